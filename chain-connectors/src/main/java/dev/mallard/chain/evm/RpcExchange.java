@@ -111,7 +111,7 @@ final class RpcExchange {
         }
         return List.copyOf(responses.values());
       }
-      RpcThrottle.pause(timer, Backoff.delay(RETRY_PAUSE, attempt));
+      RpcThrottle.pause(timer, Duration.ofNanos(Backoff.delay(RETRY_PAUSE.toNanos(), attempt)));
     }
   }
 

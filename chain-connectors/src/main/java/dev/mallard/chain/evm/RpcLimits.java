@@ -54,7 +54,7 @@ public record RpcLimits(
 
   /** Returns the back-off after the given number of earlier consecutive failures. */
   Duration backoff(int failures) {
-    Duration pause = Backoff.delay(backoffMin, Math.min(failures, DOUBLINGS_MAX));
-    return pause.compareTo(backoffMax) < 0 ? pause : backoffMax;
+    int doublings = Math.min(failures, DOUBLINGS_MAX);
+    return Duration.ofNanos(Backoff.delay(backoffMin.toNanos(), doublings, backoffMax.toNanos()));
   }
 }

@@ -46,7 +46,7 @@ final class RpcRetry {
           throw fault;
         }
       }
-      RpcThrottle.pause(Backoff.delay(BACKOFF_MIN, retry));
+      RpcThrottle.pause(Duration.ofNanos(Backoff.delay(BACKOFF_MIN.toNanos(), retry)));
     }
     return requests.run();
   }

@@ -1,7 +1,5 @@
 package dev.mallard.stake.internal;
 
-import java.time.Duration;
-
 /**
  * Computes exponential back-off delays. The caller keeps the state: the last delay, or the number
  * of failures. Delays are not negative, may have any unit, and never overflow.
@@ -36,10 +34,5 @@ public final class Backoff {
   public static long delay(long first, long doublings, long max) {
     int shift = Math.clamp(doublings, 0, Long.SIZE - 1);
     return first > max >> shift ? max : first << shift;
-  }
-
-  /** Returns {@code first} doubled the given number of times, without a limit of its own. */
-  public static Duration delay(Duration first, long doublings) {
-    return Duration.ofNanos(delay(first.toNanos(), doublings));
   }
 }

@@ -3,7 +3,6 @@ package dev.mallard.stake.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.math.BigInteger;
-import java.time.Duration;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -31,10 +30,5 @@ final class BackoffTest {
     assertEquals(10, Backoff.next(5, 5, 60));
     assertEquals(60, Backoff.next(40, 5, 60));
     assertEquals(Integer.MAX_VALUE, Backoff.next(Integer.MAX_VALUE - 1, Integer.MAX_VALUE));
-  }
-
-  @Test
-  void aDurationDoubles() {
-    assertEquals(Duration.ofSeconds(2), Backoff.delay(Duration.ofMillis(250), 3));
   }
 }
