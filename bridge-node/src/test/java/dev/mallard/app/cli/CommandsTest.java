@@ -165,7 +165,7 @@ final class CommandsTest {
     assertTrue(run.err().contains("api.chain-files = " + wrong), run.err());
     assertTrue(run.err().contains("0b03, but remote.inbox in this configuration is 0x"), run.err());
     assertTrue(run.err().contains("outbox = (nothing)"), run.err());
-    assertTrue(chainFiles(other).err().contains("file of chain 31337 too"));
+    assertTrue(chainFiles(other).err().contains("list the file of chain 31337 and"));
     assertTrue(chainFiles(own, "gone.toml").err().contains("chain files that this user may read"));
   }
 
