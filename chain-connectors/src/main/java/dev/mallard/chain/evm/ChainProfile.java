@@ -142,13 +142,7 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
         Math.min(gasMax, transactionGasMax()));
   }
 
-  int logRangeBlocksMax(RpcLimits usual) {
-    return number(ProfileKey.LOG_RANGE_BLOCKS_MAX)
-        .map(Long::intValue)
-        .orElse(usual.logRangeBlocksMax());
-  }
-
-  Optional<Long> number(ProfileKey key) {
+  private Optional<Long> number(ProfileKey key) {
     return text(key).map(Long::valueOf);
   }
 

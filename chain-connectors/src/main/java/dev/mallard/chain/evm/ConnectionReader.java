@@ -43,7 +43,7 @@ final class ConnectionReader {
       return Optional.empty();
     }
     // This call throws unless the stream is connected.
-    BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized);
+    BundleLimits _ = BundleLimitsQuery.read(pool, outbox, outgoing, finalized);
     RpcCall call = RpcCall.view(outbox, OUTBOX.outboxAt(id(outgoing.destination())), finalized);
     BridgeAddress remote =
         pool.confirmedView(
@@ -86,7 +86,7 @@ final class ConnectionReader {
    * synced up to the deployment does not make it look like version 1.
    */
   private ContractsVersion readVersion(RpcEndpoint endpoint) throws EndpointFaultException {
-    return ContractsVersion.read(
+    return ContractsVersionQuery.read(
         call -> {
           RpcResponse response = endpoint.send(call);
           if (response.object("the Outbox").asData().length == 0) {

@@ -6,8 +6,6 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.HexFormat;
-import java.util.Locale;
-import java.util.Optional;
 import org.web3j.abi.TypeReference;
 import org.web3j.abi.datatypes.Address;
 
@@ -16,30 +14,12 @@ import org.web3j.abi.datatypes.Address;
  * for the sender of a message.
  */
 public final class ContractErrors {
-  /** The selector of {@code Error(string)}, with which Solidity's {@code require} reverts. */
-  private static final String ERROR_STRING_SELECTOR = "08c379a0";
-
   private static final int SELECTOR_BYTES = 4;
   private static final int WORD_BYTES = 32;
   private static final int TEXT_BYTES_MAX = 200;
 
   /** Creates a decoder for the errors of all bridge contracts. */
   public ContractErrors() {}
-
-  /**
-   * Returns the error's name for use in a message, or its selector if no bridge contract declares
-   * it.
-   *
-   * @param data revert data in hex; may be empty or malformed
-   */
-  String nameOf(String data) {
-    int end = 2 + 2 * SELECTOR_BYTES;
-    if (data.length() < end) {
-      return "no reason given";
-    }
-    String selector = data.substring(2, end).toLowerCase(Locale.ROOT);
-    return name(selector).orElse("unknown error 0x" + selector);
-  }
 
   /**
    * Returns a machine-readable identifier of the error: its name, or its selector if no bridge
@@ -50,13 +30,7 @@ public final class ContractErrors {
       return "NoReasonGiven";
     }
     String selector = HexFormat.of().formatHex(data, 0, SELECTOR_BYTES);
-    return name(selector).orElse("0x" + selector);
-  }
-
-  private static Optional<String> name(String selector) {
-    return ERROR_STRING_SELECTOR.equals(selector)
-        ? Optional.of("Error")
-        : KnownErrors.find(selector).map(known -> known.error().getName());
+    return KnownErrors.name(selector).orElse("0x" + selector);
   }
 
   /**
@@ -69,7 +43,7 @@ public final class ContractErrors {
       return "no reason was given";
     }
     String selector = HexFormat.of().formatHex(data, 0, SELECTOR_BYTES);
-    if (ERROR_STRING_SELECTOR.equals(selector)) {
+    if (KnownErrors.ERROR_STRING_SELECTOR.equals(selector)) {
       return "it says: " + text(data);
     }
     return KnownErrors.find(selector)

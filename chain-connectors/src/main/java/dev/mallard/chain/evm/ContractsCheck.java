@@ -41,7 +41,7 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
     boolean isOutboxNamed = outboxOfInbox.equals(Optional.of(outbox));
     boolean isInboxNamed = inboxOfOutbox.equals(Optional.of(inbox));
     if (isOutboxNamed && isInboxNamed) {
-      Optional<String> newer = ContractsVersion.read(endpoint::send, outbox).problem();
+      Optional<String> newer = ContractsVersionQuery.read(endpoint::send, outbox).problem();
       return newer.isPresent()
           ? List.of(configError("outbox", outbox, newer.get()))
           : checkDeploymentBlock(endpoint, outgoing);

@@ -2,7 +2,6 @@ package dev.mallard.chain.evm;
 
 import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
 
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +10,6 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthGetCode;
-import org.web3j.utils.Numeric;
 
 /**
  * The version of a deployment's contracts, as its Outbox reports it.
@@ -44,28 +42,9 @@ public record ContractsVersion(long major, long minor) {
           "delivering a large message can earn a validator less than not delivering it",
           "the gateway of release 0.2.0 sends towards an expired validator set, with no refund");
 
-  /** Sends one JSON-RPC call. */
-  @FunctionalInterface
-  interface Rpc {
-    RpcResponse send(RpcCall call) throws EndpointFaultException;
-  }
-
   /**
-   * Reads the version of an Outbox. Its code is searched for {@code VERSION()} first, because a
-   * failed call proves nothing: an endpoint's own failure can look like a revert.
-   */
-  static ContractsVersion read(Rpc rpc, BridgeAddress outbox) throws EndpointFaultException {
-    byte[] code = rpc.send(RpcCall.code(outbox, "latest")).object("the Outbox's code").asData();
-    if (!BridgeAbi.hasFunction(Numeric.toHexString(code), OUTBOX.VERSION())) {
-      return UNVERSIONED;
-    }
-    RpcCall call = RpcCall.view(outbox, OUTBOX.VERSION(), "latest");
-    AbiReader fields = rpc.send(call).abi("the contracts' version");
-    return new ContractsVersion(fields.number(0), fields.number(1));
-  }
-
-  /**
-   * Reads the version of an Outbox through a web3j client.
+   * Reads the version of an Outbox through a web3j client. The Outbox's code is searched for {@code
+   * VERSION()} first, because an endpoint's own failure can look like a revert.
    *
    * @throws IOException if the chain node does not respond, or the contract reports no valid
    *     version

@@ -236,7 +236,7 @@ final class EndpointState {
   private void onFault(State next, String reason) {
     enter(next, reason);
     heldUntil = Instant.MIN;
-    checkDueAt = clock.instant().plus(limits.backoff(faultsInARow++));
+    checkDueAt = clock.instant().plus(RpcBackoff.delay(limits, faultsInARow++));
   }
 
   private void enter(State next, String reason) {

@@ -290,7 +290,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public BundleLimits bundleLimits(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
-    return BundleLimitsReader.read(pool, options.outbox(), outgoing, heads().finalized().ref());
+    return BundleLimitsQuery.read(pool, options.outbox(), outgoing, heads().finalized().ref());
   }
 
   @Override

@@ -134,7 +134,7 @@ public final class EvmNode {
 
   /** Returns the version of the deployment that an Outbox belongs to. */
   public ContractsVersion contractsVersion(BridgeAddress outbox) throws IOException {
-    return ContractsVersion.read(call -> RpcRetry.send(endpoint, call), outbox);
+    return ContractsVersionQuery.read(call -> RpcRetry.send(endpoint, call), outbox);
   }
 
   /**

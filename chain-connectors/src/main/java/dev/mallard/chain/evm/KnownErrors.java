@@ -11,6 +11,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.web3j.abi.CustomErrorEncoder;
@@ -23,6 +24,9 @@ import org.web3j.abi.datatypes.generated.Uint256;
  * large generated wrappers are loaded only on the first revert.
  */
 final class KnownErrors {
+  /** The selector of {@code Error(string)}, with which Solidity's {@code require} reverts. */
+  static final String ERROR_STRING_SELECTOR = "08c379a0";
+
   /** Solidity's built-in {@code Panic(uint256)}, which no generated wrapper declares. */
   private static final CustomError PANIC =
       new CustomError("Panic", List.of(TypeReference.create(Uint256.class)));
@@ -353,5 +357,27 @@ final class KnownErrors {
 
   private static void add(CustomError error, String sentence) {
     BY_SELECTOR.put(CustomErrorEncoder.encode(error).substring(2, 10), new Known(error, sentence));
+  }
+
+  /**
+   * Returns the name of the error in revert data for use in a message, or its selector if no bridge
+   * contract declares it.
+   *
+   * @param data revert data in hex; may be empty or malformed
+   */
+  static String describe(String data) {
+    int end = "0x".length() + ERROR_STRING_SELECTOR.length();
+    if (data.length() < end) {
+      return "no reason given";
+    }
+    String selector = data.substring(2, end).toLowerCase(Locale.ROOT);
+    return name(selector).orElse("unknown error 0x" + selector);
+  }
+
+  /** Returns the name of the error with the given selector, in lower-case hex without a prefix. */
+  static Optional<String> name(String selector) {
+    return ERROR_STRING_SELECTOR.equals(selector)
+        ? Optional.of("Error")
+        : find(selector).map(known -> known.error().getName());
   }
 }

@@ -94,7 +94,7 @@ final class NewHeadSubscription implements AutoCloseable {
         hasWarned |= misconfiguration.isPresent();
       }
       failuresInARow = wasSubscribed ? 0 : failuresInARow + 1;
-      Duration pause = limits.backoff(failuresInARow);
+      Duration pause = RpcBackoff.delay(limits, failuresInARow);
       LOG.debug(
           "the new-head subscription at {} ended; reconnecting in {} ms, polling continues",
           HttpEndpoint.name(url),

@@ -59,9 +59,14 @@ final class RpcEndpoint {
     this.exchange = exchange;
     this.isFinalityInstant = profile.isFinalityInstant();
     this.batchCalls =
-        new AdaptiveLimit(
-            profile.number(ProfileKey.BATCH_CALLS_MAX).map(Long::intValue).orElse(BATCH_CALLS_MAX));
-    this.logs = new LogReader(profile.logRangeBlocksMax(limits), exchange.retriesFailures());
+        new AdaptiveLimit(setting(profile, ProfileKey.BATCH_CALLS_MAX, BATCH_CALLS_MAX));
+    int logRange = setting(profile, ProfileKey.LOG_RANGE_BLOCKS_MAX, limits.logRangeBlocksMax());
+    this.logs = new LogReader(logRange, exchange.retriesFailures());
+  }
+
+  private static int setting(ChainProfile profile, ProfileKey key, int defaultValue) {
+    String value = profile.settings().get(key);
+    return value == null ? defaultValue : (int) Long.parseLong(value);
   }
 
   /** Returns an endpoint for a running bridge node, which retries failed requests. */

@@ -1,6 +1,5 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.stake.internal.Backoff;
 import java.time.Duration;
 
 /**
@@ -21,7 +20,6 @@ public record RpcLimits(
     Duration backoffMin,
     Duration backoffMax,
     int logRangeBlocksMax) {
-  private static final int DOUBLINGS_MAX = 16;
 
   /** Limits that suit a chain node on the same machine, and most hosted endpoints. */
   public static final RpcLimits DEFAULT =
@@ -50,11 +48,5 @@ public record RpcLimits(
       throw new IllegalArgumentException(
           "the response size limit must be at least 64 KiB, and the log range at least one block");
     }
-  }
-
-  /** Returns the back-off after the given number of earlier consecutive failures. */
-  Duration backoff(int failures) {
-    int doublings = Math.min(failures, DOUBLINGS_MAX);
-    return Duration.ofNanos(Backoff.delay(backoffMin.toNanos(), doublings, backoffMax.toNanos()));
   }
 }

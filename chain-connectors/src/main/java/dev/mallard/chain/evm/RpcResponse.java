@@ -70,7 +70,7 @@ sealed interface RpcResponse {
 
     /** Returns the name of the error with which the contract reverted. */
     String errorName() {
-      return new ContractErrors().nameOf(data);
+      return KnownErrors.describe(data);
     }
 
     boolean isRateLimit() {

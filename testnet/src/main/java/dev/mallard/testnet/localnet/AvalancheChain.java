@@ -82,7 +82,7 @@ final class AvalancheChain extends ContractChain {
     await("was not created", _ -> setup.attach().isEmpty());
     Path result = home().resolve("blockchain-id");
     if (!Files.exists(result)) {
-      throw StartFailedException.of(setup, "could not create the L1");
+      throw setup.startFailure("could not create the L1");
     }
     return Files.readString(result);
   }

@@ -29,8 +29,7 @@ record AvalanchePrograms(Path node, Path plugin, Path setup) {
       new GoProgram.Recipe(MODULE, "the Avalanche L1 set-up tool", "about a minute");
 
   /** Returns the programs, after building any that are not cached, which takes minutes. */
-  static AvalanchePrograms ensureBuilt(Progress progress, LocalChain.OnStarted onStarted)
-      throws IOException {
+  static AvalanchePrograms ensureBuilt(Progress progress, OnStarted onStarted) throws IOException {
     return new AvalanchePrograms(
         GoProgram.ofCheckout(NODE).ensureBuilt(progress, onStarted),
         GoProgram.ofCheckout(PLUGIN).ensureBuilt(progress, onStarted),

@@ -21,6 +21,13 @@ public final class Await {
     boolean holds() throws IOException;
   }
 
+  /** Waits for conditions, with a timeout that the implementation chooses. */
+  @FunctionalInterface
+  public interface Waiter {
+    /** Returns once the condition holds, or throws an exception that names the description. */
+    void await(String description, Condition condition) throws IOException;
+  }
+
   /** Polls until the condition holds or the time limit expires, and returns whether it held. */
   public static boolean until(Duration timeout, Condition condition) {
     return until(timeout, POLL, condition);

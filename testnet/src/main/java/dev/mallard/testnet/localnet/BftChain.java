@@ -17,15 +17,6 @@ final class BftChain extends ContractChain {
       new GoProgram.Recipe("chain", "the BFT chain", "1 to 8 minutes");
 
   /**
-   * The maximum number of validators. Each chain node takes 200 MiB of memory, and 5 % of a core
-   * when idle.
-   */
-  static final int VALIDATORS_MAX = 10;
-
-  /** CometBFT's limit on the total voting power. */
-  private static final BigInteger POWER_MAX = BigInteger.valueOf(Long.MAX_VALUE / 8);
-
-  /**
    * The number of consecutive ports that the chain program reserves for each node. The first is
    * JSON-RPC, the second WebSocket.
    */
@@ -45,32 +36,6 @@ final class BftChain extends ContractChain {
     super(id, folder, onStarted);
     this.program = program;
     this.stakes = List.copyOf(stakes);
-  }
-
-  /**
-   * Checks that a local BFT chain can have these stakes.
-   *
-   * @throws IllegalArgumentException if it cannot; the message states the limit
-   */
-  static void checkStakes(List<BigInteger> stakes) {
-    if (stakes.size() > VALIDATORS_MAX) {
-      throw new IllegalArgumentException(
-          "--stakes: "
-              + stakes.size()
-              + " validators of a BFT chain are too many for one machine, as each runs a chain node"
-              + " and a bridge node; give at most "
-              + VALIDATORS_MAX
-              + ", or use --chains evm");
-    }
-    BigInteger total = stakes.stream().reduce(BigInteger.ZERO, BigInteger::add);
-    if (total.compareTo(POWER_MAX) > 0) {
-      throw new IllegalArgumentException(
-          "--stakes: "
-              + total
-              + " in total exceeds the voting power limit of a BFT chain; give smaller stakes, "
-              + POWER_MAX
-              + " in total at most, or use --chains evm");
-    }
   }
 
   @Override

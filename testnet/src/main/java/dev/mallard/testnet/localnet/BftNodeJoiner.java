@@ -34,8 +34,7 @@ final class BftNodeJoiner {
    *
    * @param onStarted notified of the process before the node responds
    */
-  static ChainNode start(
-      NetworkState.Side side, NetworkFolder folder, LocalChain.OnStarted onStarted)
+  static ChainNode start(NetworkState.Side side, NetworkFolder folder, OnStarted onStarted)
       throws IOException {
     ChainNode first = side.chainNodes().getFirst();
     Path firstHome = first.home().orElseThrow();
@@ -62,7 +61,7 @@ final class BftNodeJoiner {
     ChainNode node = singleValidatorChain.startNode(index, port);
     if (!Await.until(
         TIMEOUT, () -> node.blockNumber().orElse(-1) >= first.blockNumber().orElse(0))) {
-      throw StartFailedException.of(node.process(), "did not sync the chain's blocks");
+      throw node.process().startFailure("did not sync the chain's blocks");
     }
     return node;
   }

@@ -81,7 +81,7 @@ final class BridgeNodeStarter {
       throw new StartFailedException("stopped");
     }
     if (exitedProcess().isPresent()) {
-      throw StartFailedException.of(exitedProcess().get(), "exited during start-up");
+      throw exitedProcess().get().startFailure("exited during start-up");
     }
     if (!held) {
       throw timeoutError(lacking(state));

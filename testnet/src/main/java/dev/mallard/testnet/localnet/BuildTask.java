@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param description a description for progress messages, such as "installing Lodestar"
  */
-record BuildTask(String description, Progress progress, LocalChain.OnStarted onStarted) {
+record BuildTask(String description, Progress progress, OnStarted onStarted) {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
 
   /**

@@ -27,8 +27,7 @@ record CachedFolder(
   }
 
   /** Returns the folder, after filling it unless an earlier run has completed that. */
-  Path ensureFilled(Path cache, Progress progress, LocalChain.OnStarted onStarted)
-      throws IOException {
+  Path ensureFilled(Path cache, Progress progress, OnStarted onStarted) throws IOException {
     Path folder = cache.resolve(name + "-" + GoProgram.hash(sources));
     Path done = folder.resolve("done");
     Files.createDirectories(cache);

@@ -34,7 +34,15 @@ public record ChainNodeStatus(NetworkState.ChainNode node, String condition, Opt
     if (process.get().isPaused()) {
       return new ChainNodeStatus(node, "HALTED", OptionalLong.empty());
     }
-    OptionalLong block = side.height(node);
+    OptionalLong block = height(side, node);
     return new ChainNodeStatus(node, block.isPresent() ? "runs" : "SILENT", block);
+  }
+
+  /** Returns a chain node's latest block number, or empty if the node does not respond. */
+  static OptionalLong height(NetworkState.Side side, NetworkState.ChainNode node) {
+    if (side.isComet()) {
+      return CometChain.height(node);
+    }
+    return side.hasContracts() ? node.blockNumber() : node.ledgerHeight();
   }
 }

@@ -47,7 +47,7 @@ record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
     RsmId id = plan.id(side);
     List<BigInteger> stakes = plan.stakes(side);
     NetworkFolder folder = plan.folder();
-    LocalChain.OnStarted started = network::onStarted;
+    OnStarted started = network::onStarted;
     return switch (plan.chains().get(side)) {
       case EVM -> new AnvilChain(id, /* port= */ 0, SLOTS_IN_AN_EPOCH, ACCOUNTS, folder, started);
       case BFT -> new BftChain(built(BftChain.PROGRAM), id, stakes, folder, started);

@@ -20,12 +20,6 @@ public final class CometChain extends LocalChain {
   public static final GoProgram.Recipe PROGRAM =
       new GoProgram.Recipe("abci", "the ABCI chain", "up to 4 minutes");
 
-  /**
-   * The maximum initial power of a validator. The application accepts twice as much, so that the
-   * power can still be raised.
-   */
-  private static final BigInteger POWER_MAX = BigInteger.TWO.pow(39);
-
   private final Path program;
   private final List<BigInteger> stakes;
 
@@ -34,20 +28,6 @@ public final class CometChain extends LocalChain {
     super(id, folder, onStarted);
     this.program = program;
     this.stakes = List.copyOf(stakes);
-  }
-
-  /**
-   * Checks that a local CometBFT chain can have these stakes.
-   *
-   * @throws IllegalArgumentException if it cannot; the message states the limits
-   */
-  static void checkStakes(List<BigInteger> stakes) {
-    if (stakes.size() > BftChain.VALIDATORS_MAX
-        || stakes.stream().anyMatch(stake -> stake.compareTo(POWER_MAX) > 0)) {
-      throw new IllegalArgumentException(
-          ("--stakes: a cometbft chain has at most " + BftChain.VALIDATORS_MAX)
-              + (" validators, each with a stake of at most " + POWER_MAX));
-    }
   }
 
   @Override

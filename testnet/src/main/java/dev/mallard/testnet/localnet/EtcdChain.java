@@ -96,11 +96,17 @@ public final class EtcdChain extends LocalChain {
    *
    * @param liveMember a running member, through which the membership is changed
    */
-  static ChainNode replace(LocalNetwork network, RsmId id, ChainNode dead, ChainNode liveMember)
+  static ChainNode replace(
+      RsmId id,
+      ChainNode dead,
+      ChainNode liveMember,
+      NetworkFolder folder,
+      OnStarted onStarted,
+      Await.Waiter waiter)
       throws IOException {
     String name = dead.process().name();
     // etcd rejects membership changes for some seconds after any fault, so they are retried.
-    network.await(
+    waiter.await(
         "the removal of " + name,
         () -> {
           for (String row :
@@ -114,13 +120,13 @@ public final class EtcdChain extends LocalChain {
     int port = FreePorts.range(2);
     String add = "member add " + name + " --peer-urls=" + peerUrl(port);
     StringBuilder output = new StringBuilder();
-    network.await(
+    waiter.await(
         add, () -> !output.append(CommandResult.run(ctl(liveMember, add)).orThrow()).isEmpty());
     String initialCluster =
         output.toString().replaceFirst("(?s).*ETCD_INITIAL_CLUSTER=\"([^\"]*)\".*", "$1");
-    NetworkFolder.deleteTree(network.folder().chains().resolve(name + ".etcd"));
+    NetworkFolder.deleteTree(folder.chains().resolve(name + ".etcd"));
     Path program = Path.of(dead.command().getFirst());
-    return new EtcdChain(program, id, 1, login(dead), network.folder(), network::onStarted)
+    return new EtcdChain(program, id, 1, login(dead), folder, onStarted)
         .startMember(name, port, initialCluster, "existing");
   }
 
@@ -156,8 +162,7 @@ public final class EtcdChain extends LocalChain {
         login.map(root -> List.of("user add " + root, "auth enable")).orElse(List.of())) {
       CommandResult result = CommandResult.run(ctl(first, arguments));
       if (!result.isSuccess()) {
-        throw StartFailedException.of(
-            first.process(), "could not enable authentication: " + result.output());
+        throw first.process().startFailure("could not enable authentication: " + result.output());
       }
     }
   }

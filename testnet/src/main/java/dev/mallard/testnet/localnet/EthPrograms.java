@@ -26,8 +26,7 @@ record EthPrograms(Path geth, List<String> lodestar) {
    * Returns the programs, after building or installing any that are not cached, which takes
    * minutes.
    */
-  static EthPrograms ensureBuilt(Progress progress, LocalChain.OnStarted onStarted)
-      throws IOException {
+  static EthPrograms ensureBuilt(Progress progress, OnStarted onStarted) throws IOException {
     Path geth = GoProgram.ofCheckout(GETH).ensureBuilt(progress, onStarted);
     Path cache = GoProgram.cacheFolder(System.getenv());
     Path sources = Checkout.find(LODESTAR).orElseThrow();

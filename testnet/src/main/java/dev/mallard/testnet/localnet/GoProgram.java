@@ -96,7 +96,7 @@ public final class GoProgram {
   /**
    * Returns the path of the executable, after building it if it is not cached, which takes minutes.
    */
-  public Path ensureBuilt(Progress progress, LocalChain.OnStarted onStarted) throws IOException {
+  public Path ensureBuilt(Progress progress, OnStarted onStarted) throws IOException {
     Path program = program();
     if (isBuilt()) {
       return program;

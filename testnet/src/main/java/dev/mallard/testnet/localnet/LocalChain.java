@@ -29,16 +29,6 @@ public abstract class LocalChain {
     this.onStarted = onStarted;
   }
 
-  /**
-   * A callback that receives each process before it responds, so that the process can be stopped
-   * even if the start fails.
-   */
-  @FunctionalInterface
-  public interface OnStarted {
-    /** Called as soon as the process has been started. */
-    void onStarted(ChildProcess process) throws IOException;
-  }
-
   /** Starts the chain's processes, and waits only where one process depends on another. */
   abstract void launch() throws IOException;
 
@@ -86,7 +76,7 @@ public abstract class LocalChain {
             POLL,
             () -> exitedProcess().isPresent() || nodes.stream().allMatch(hasReachedStep));
     if (exitedProcess().isPresent()) {
-      throw StartFailedException.of(exitedProcess().get(), "exited during start-up");
+      throw exitedProcess().get().startFailure("exited during start-up");
     }
     if (!held) {
       Running late =

@@ -238,7 +238,12 @@ public final class LocalNetwork implements AutoCloseable {
     Side before = side(side);
     ChainNode member =
         EtcdChain.replace(
-            this, before.id(), before.chainNodeOf(index), before.chainNodeOf(liveIndex));
+            before.id(),
+            before.chainNodeOf(index),
+            before.chainNodeOf(liveIndex),
+            folder,
+            this::onStarted,
+            this::await);
     NodeFiles files = new NodeFiles(folder, new SecureRandom());
     ValidatorKeys keys = ValidatorKeys.generate(files.random());
     Node node = files.plan(before, index, BigInteger.ONE, keys, FreePorts.pick(2));
@@ -298,7 +303,8 @@ public final class LocalNetwork implements AutoCloseable {
     }
     Side resumed = side(side);
     if (!Await.until(
-        RESUME_TIMEOUT, () -> nodes.stream().allMatch(node -> resumed.height(node).isPresent()))) {
+        RESUME_TIMEOUT,
+        () -> nodes.stream().allMatch(node -> ChainNodeStatus.height(resumed, node).isPresent()))) {
       throw new StartFailedException(
           "chain "
               + side(side).chainId()

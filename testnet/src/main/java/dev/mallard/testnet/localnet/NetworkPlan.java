@@ -54,11 +54,11 @@ public record NetworkPlan(
       if (chains.size() > 2 || !chains.contains(ChainFamily.EVM)) {
         throw new IllegalArgumentException("--chains: with cometbft write cometbft,evm");
       }
-      CometChain.checkStakes(stakes.chains().get(chains.indexOf(ChainFamily.COMETBFT)));
+      LocalStakeLimits.checkComet(stakes.chains().get(chains.indexOf(ChainFamily.COMETBFT)));
     }
     for (int side = 0; side < chains.size(); side++) {
       if (chains.get(side) == ChainFamily.BFT) {
-        BftChain.checkStakes(stakes.chains().get(side));
+        LocalStakeLimits.checkBft(stakes.chains().get(side));
       }
     }
   }

@@ -99,14 +99,6 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       return new LedgerDesk(id(), Ledgers.open(url), InstantSource.system());
     }
 
-    /** Returns a chain node's latest block number, or empty if the node does not respond. */
-    OptionalLong height(ChainNode node) {
-      if (isComet()) {
-        return CometChain.height(node);
-      }
-      return hasContracts() ? node.blockNumber() : node.ledgerHeight();
-    }
-
     /** Returns the chain node that a validator's bridge node connects to. */
     public ChainNode chainNodeOf(int validator) {
       return chainNodes.get(validator % chainNodes.size());
@@ -216,6 +208,16 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     /** Shuts the process down gracefully, if it is still running. */
     void stop() {
       attach().ifPresent(ChildProcess::close);
+    }
+
+    /**
+     * Returns an exception for a failed start, which quotes the end of the process's log.
+     *
+     * @param problem the failure, phrased to follow the process's name, as in "chain-7 …"
+     */
+    StartFailedException startFailure(String problem) {
+      return new StartFailedException(
+          name + " " + problem + "; its log is " + log + ", which ends with:\n" + logTail());
     }
 
     String logTail() {

@@ -16,14 +16,4 @@ public final class StartFailedException extends IOException {
   public StartFailedException(String message, Throwable cause) {
     super(message, cause);
   }
-
-  /**
-   * Returns an exception that quotes the end of a process's log.
-   *
-   * @param problem the failure, phrased to follow the process's name, as in "chain-7 …"
-   */
-  static StartFailedException of(NetworkState.Running process, String problem) {
-    String log = "its log is " + process.log() + ", which ends with:\n" + process.logTail();
-    return new StartFailedException(process.name() + " " + problem + "; " + log);
-  }
 }
