@@ -135,7 +135,7 @@ final class JavaSnapshot {
     } else {
       addProvidedKeys(keys, facts);
     }
-    Class<?> chainFile = type(keys.isEnum() ? "setup.ChainFile" : "evm.client.ChainFile");
+    Class<?> chainFile = type(keys.isEnum() ? "setup.ChainFile" : "evm.chainfile.ChainFile");
     Field chainKeys = open(chainFile.getDeclaredField("KEYS"));
     ((Collection<?>) chainKeys.get(null)).forEach(key -> facts.add("chain.toml " + key));
     return facts;

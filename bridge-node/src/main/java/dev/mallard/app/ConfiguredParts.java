@@ -1,13 +1,13 @@
 package dev.mallard.app;
 
-import dev.mallard.app.cli.NodeDependencies;
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.SignatureScheme;
-import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.certify.SignerUnavailableException;
+import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignatureScheme;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.node.Connectors;
 import dev.mallard.node.ContractServices;
 import dev.mallard.node.MallardNode;

@@ -10,6 +10,7 @@ import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.keys.SignerRecovery;
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;

@@ -1,6 +1,8 @@
 package dev.mallard.certify;
 
 import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.keys.SignatureScheme;
+import dev.mallard.keys.SignerCheck;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 

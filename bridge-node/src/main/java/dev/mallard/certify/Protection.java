@@ -1,5 +1,6 @@
 package dev.mallard.certify;
 
+import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.util.Locale;

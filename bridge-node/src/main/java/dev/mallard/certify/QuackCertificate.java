@@ -1,6 +1,8 @@
 package dev.mallard.certify;
 
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.keys.SignerCheck;
+import dev.mallard.keys.SignerRecovery;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;

@@ -4,8 +4,7 @@
  *
  * <p>Each replica builds a bundle from its own chain node and signs only what it built, after
  * recording that durably so that it never double-signs. The signers of a certificate hold more
- * stake than may be Byzantine, so the destination can accept a certified bundle from any peer. The
- * package also holds the bridge key and the digests that it signs.
+ * stake than may be Byzantine, so the destination can accept a certified bundle from any peer.
  */
 @NullMarked
 package dev.mallard.certify;

@@ -1,6 +1,7 @@
 package dev.mallard.config;
 
 import dev.mallard.chain.TextFile;
+import dev.mallard.config.input.PastedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.mallard.config;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.TextFile;
 import dev.mallard.chain.spi.ConnectorProvider;
+import dev.mallard.config.input.UserPaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import dev.mallard.certify.Protection;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.spi.ConnectorProvider;
+import dev.mallard.config.input.Urls;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.net.URI;

@@ -1,10 +1,10 @@
 package dev.mallard.config;
 
-import dev.mallard.certify.BridgeKeystore;
-import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.RemoteKey;
-import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.http.CaFile;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.RemoteKey;
+import dev.mallard.keys.SignatureScheme;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

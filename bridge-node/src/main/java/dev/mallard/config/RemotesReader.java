@@ -1,7 +1,8 @@
 package dev.mallard.config;
 
-import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.Mistake;
+import dev.mallard.config.input.Urls;
+import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;

@@ -1,11 +1,11 @@
 package dev.mallard.config;
 
-import dev.mallard.certify.RemoteKey;
 import dev.mallard.chain.http.AddressFailover;
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.http.ConnectionFailure;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.ServerTrust;
+import dev.mallard.keys.RemoteKey;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;

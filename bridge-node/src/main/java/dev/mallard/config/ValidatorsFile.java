@@ -1,6 +1,7 @@
 package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.config.input.UserPaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Funds;
 import dev.mallard.guide.Governance;
-import dev.mallard.net.PeerStatus;
+import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;

@@ -1,8 +1,9 @@
 package dev.mallard.net;
 
-import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Protection;
-import dev.mallard.certify.SigningDomain;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SigningDomain;
+import dev.mallard.net.flow.NetLimits;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Endpoint;

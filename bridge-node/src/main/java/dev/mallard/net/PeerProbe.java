@@ -1,9 +1,10 @@
 package dev.mallard.net;
 
-import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.Introduction;
-import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.certify.SigningDomain;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.keys.SigningDomain;
+import dev.mallard.net.connection.Handshake;
+import dev.mallard.net.tls.TlsIdentity;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -12,6 +13,7 @@ import dev.mallard.wire.FrameCodec;
 import dev.mallard.wire.PeerMessage;
 import dev.mallard.wire.WireFormat;
 import dev.mallard.wire.WireLimits;
+import dev.mallard.wire.identity.Introduction;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,8 +1,9 @@
 package dev.mallard.node;
 
-import dev.mallard.certify.SigningDomain;
+import dev.mallard.keys.SigningDomain;
+import dev.mallard.node.thread.ThreadWorkers;
 import dev.mallard.replica.BridgeReplica;
-import dev.mallard.replica.Topology;
+import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;

@@ -1,12 +1,12 @@
 package dev.mallard.node;
 
-import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.SignerUnavailableException;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;

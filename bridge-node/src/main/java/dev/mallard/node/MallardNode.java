@@ -1,18 +1,21 @@
 package dev.mallard.node;
 
 import dev.mallard.api.ApiServer;
-import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.SignatureScheme;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignatureScheme;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.metrics.EmptyBlocksMetric;
 import dev.mallard.metrics.NodeMetrics;
 import dev.mallard.metrics.StoreSamples;
 import dev.mallard.metrics.TrafficMetrics;
-import dev.mallard.net.PeerTraffic;
+import dev.mallard.net.connection.PeerTraffic;
+import dev.mallard.node.health.ChainStatus;
+import dev.mallard.node.health.HealthLog;
+import dev.mallard.node.health.RestoreDiagnosis;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.internal.Backoff;
 import dev.mallard.stake.registry.Registry;

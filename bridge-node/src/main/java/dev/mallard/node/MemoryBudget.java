@@ -1,8 +1,8 @@
 package dev.mallard.node;
 
-import dev.mallard.net.NetLimits;
-import dev.mallard.replica.SharedBytes;
-import dev.mallard.replica.StreamMemory;
+import dev.mallard.net.flow.NetLimits;
+import dev.mallard.replica.port.SharedBytes;
+import dev.mallard.replica.port.StreamMemory;
 import dev.mallard.store.kv.StoreLimits;
 
 /**

@@ -1,9 +1,9 @@
 package dev.mallard.node;
 
-import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignatureScheme;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.store.kv.RecordStore;
 import io.netty.channel.Channel;
@@ -25,14 +25,14 @@ public interface NodeEnvironment {
   }
 
   /**
-   * Returns the record store that the journal writes to, which may wrap the given store. See {@link
-   * BridgeStore#open}.
+   * Returns the record store that the journal writes to, which may wrap the given store. See {@code
+   * BridgeStore.open}.
    */
   default RecordStore journalDisk(RecordStore disk) {
     return disk;
   }
 
-  /** Receives every peer socket before its first byte is sent. See {@link PeerNetwork}. */
+  /** Receives every peer socket before its first byte is sent. See {@code PeerNetwork}. */
   default void onPeerSocket(Channel socket) {}
 
   /** Returns the transport through which the streams send, which may wrap the given network. */

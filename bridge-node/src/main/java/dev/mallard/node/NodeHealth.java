@@ -1,6 +1,8 @@
 package dev.mallard.node;
 
-import dev.mallard.net.PeerStatus;
+import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.node.health.ChainStatus;
+import dev.mallard.node.health.RemoteInboxCheck;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.Stake;

@@ -5,6 +5,7 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Continuity;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.node.health.PruningHealth;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;

@@ -9,7 +9,7 @@ import dev.mallard.chain.ledger.Recipient;
 import dev.mallard.chain.spi.LedgerProvider;
 import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.chain.spi.NodeService;
-import dev.mallard.config.Urls;
+import dev.mallard.config.input.Urls;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.ConnectorProvider;
-import dev.mallard.config.Urls;
+import dev.mallard.config.input.Urls;
 import dev.mallard.stake.BridgeAddress;
 import java.net.URI;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package dev.mallard.provider;
 
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.spi.LedgerProvider;
-import dev.mallard.config.PastedText;
 import dev.mallard.config.Plugins;
+import dev.mallard.config.input.PastedText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Locale;

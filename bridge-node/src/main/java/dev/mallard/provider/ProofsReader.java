@@ -3,7 +3,7 @@ package dev.mallard.provider;
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.chain.cometbft.TrustedBlock;
 import dev.mallard.chain.spi.ChainSettings;
-import dev.mallard.config.Urls;
+import dev.mallard.config.input.Urls;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

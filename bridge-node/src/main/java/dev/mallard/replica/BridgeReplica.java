@@ -1,5 +1,13 @@
 package dev.mallard.replica;
 
+import dev.mallard.replica.destination.DestinationStream;
+import dev.mallard.replica.port.ReplicaPorts;
+import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.replica.source.SourceStream;
+import dev.mallard.replica.stream.EpochTransitions;
+import dev.mallard.replica.stream.ReplicaValues;
+import dev.mallard.replica.stream.StateMachines;
+import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.journal.RecoveredDestination;

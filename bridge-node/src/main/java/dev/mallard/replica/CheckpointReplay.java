@@ -7,6 +7,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.replica.stream.Checkpoint;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,8 @@ package dev.mallard.replica;
 
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.replica.stream.Checkpoint;
+import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.StakeTable;

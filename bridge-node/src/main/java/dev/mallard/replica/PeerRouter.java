@@ -2,8 +2,10 @@ package dev.mallard.replica;
 
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.chain.PeerChannel;
-import dev.mallard.net.PeerListener;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.net.connection.PeerListener;
+import dev.mallard.replica.destination.DestinationStream;
+import dev.mallard.replica.source.SourceStream;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

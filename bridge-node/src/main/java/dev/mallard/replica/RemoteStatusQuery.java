@@ -4,6 +4,8 @@ import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.port.Workers;
+import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;

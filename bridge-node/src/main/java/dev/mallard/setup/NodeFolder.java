@@ -1,12 +1,12 @@
 package dev.mallard.setup;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.Protection;
-import dev.mallard.certify.SignatureScheme;
 import dev.mallard.config.SecretFile;
 import dev.mallard.config.TomlText;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureScheme;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.mallard.status;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.EndpointStatus;
-import dev.mallard.net.PeerStatus;
+import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;

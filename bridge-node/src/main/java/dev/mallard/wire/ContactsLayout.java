@@ -1,7 +1,7 @@
 package dev.mallard.wire;
 
-import dev.mallard.certify.Contact;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.wire.identity.Contact;
 import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 

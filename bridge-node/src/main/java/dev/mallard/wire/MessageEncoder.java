@@ -2,12 +2,12 @@ package dev.mallard.wire;
 
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.stream.OfferedBundle;
-import dev.mallard.certify.Contact;
-import dev.mallard.certify.Introduction;
 import dev.mallard.certify.SignedAttestation;
-import dev.mallard.certify.SignedContact;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.Outcome;
+import dev.mallard.wire.identity.Contact;
+import dev.mallard.wire.identity.Introduction;
+import dev.mallard.wire.identity.SignedContact;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Encodes messages, each prefixed with its type and length. {@link MessageDecoder} reads them. */

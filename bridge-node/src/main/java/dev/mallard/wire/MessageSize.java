@@ -1,10 +1,10 @@
 package dev.mallard.wire;
 
 import dev.mallard.c3b.stream.Signature;
-import dev.mallard.certify.Introduction;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.wire.identity.Introduction;
 
 /**
  * Computes a message's size in a frame, including its type and length prefix, without encoding it.

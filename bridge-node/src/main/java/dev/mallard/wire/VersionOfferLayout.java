@@ -1,14 +1,14 @@
 package dev.mallard.wire;
 
 import dev.mallard.c3b.stream.Signature;
-import dev.mallard.certify.Contact;
-import dev.mallard.certify.SignedContact;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.wire.PeerMessage.ContactsMessage;
 import dev.mallard.wire.PeerMessage.VersionOffer;
+import dev.mallard.wire.identity.Contact;
+import dev.mallard.wire.identity.SignedContact;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.mallard.api;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ChainListing;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.chainfile.ChainListing;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.replica.SourceStatus;
+import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

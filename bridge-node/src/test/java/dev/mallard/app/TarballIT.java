@@ -4,7 +4,7 @@ import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -15,6 +15,8 @@ import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.keys.SignatureScheme;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;

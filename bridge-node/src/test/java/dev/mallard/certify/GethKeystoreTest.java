@@ -3,6 +3,9 @@ package dev.mallard.certify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.process.SmallHeap;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.c3b.stream.Signature;
+import dev.mallard.keys.PlaceholderSigner;
+import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

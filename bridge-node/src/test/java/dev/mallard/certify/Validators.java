@@ -4,6 +4,9 @@ import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.Signature;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureScheme;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
@@ -77,7 +80,7 @@ public final class Validators {
     return table.replica(index);
   }
 
-  SignatureScheme scheme() {
+  public SignatureScheme scheme() {
     return scheme;
   }
 
@@ -85,7 +88,7 @@ public final class Validators {
     return digests;
   }
 
-  BridgeKey keyOf(int replica) {
+  public BridgeKey keyOf(int replica) {
     return keys.get(replica);
   }
 

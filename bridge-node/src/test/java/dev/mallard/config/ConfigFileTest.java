@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.cometbft.LightClientOptions;
+import dev.mallard.keys.SigningDomain;
 import dev.mallard.provider.EvmChain;
 import java.io.IOException;
 import java.net.URI;

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.config.input.Urls;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;

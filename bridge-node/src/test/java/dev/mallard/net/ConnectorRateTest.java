@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.limit.TokenBucket;
+import dev.mallard.net.flow.InboundWork;
+import dev.mallard.net.flow.NetLimits;
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
 import dev.mallard.wire.PeerMessages;

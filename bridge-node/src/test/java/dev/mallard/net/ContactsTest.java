@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.base.PeerFault;
-import dev.mallard.certify.Contact;
-import dev.mallard.certify.ContactDigest;
-import dev.mallard.certify.SignedContact;
 import dev.mallard.fixture.TestPorts;
+import dev.mallard.net.discovery.AddressBookTest;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.wire.PeerMessage;
+import dev.mallard.wire.identity.Contact;
+import dev.mallard.wire.identity.ContactDigest;
+import dev.mallard.wire.identity.SignedContact;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.util.ArrayList;

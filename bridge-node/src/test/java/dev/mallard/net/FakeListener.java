@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import dev.mallard.net.connection.PeerListener;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
@@ -9,7 +10,7 @@ import java.util.List;
  * A listener that records messages and connection events. It marks messages as processed
  * immediately, unless {@link #hold} was called.
  */
-final class FakeListener implements PeerListener {
+public final class FakeListener implements PeerListener {
   record Arrived(ReplicaId from, PeerMessage message) {}
 
   private final List<Arrived> arrived = new ArrayList<>();
@@ -39,12 +40,12 @@ final class FakeListener implements PeerListener {
   }
 
   /** Stops marking messages as processed, which causes backpressure. */
-  synchronized void hold() {
+  public synchronized void hold() {
     holding = true;
   }
 
   /** Marks the held messages as processed, and stops holding further messages. */
-  void release() {
+  public void release() {
     List<Runnable> all;
     synchronized (this) {
       holding = false;
@@ -54,15 +55,15 @@ final class FakeListener implements PeerListener {
     all.forEach(Runnable::run);
   }
 
-  synchronized List<PeerMessage> messages(ReplicaId from) {
+  public synchronized List<PeerMessage> messages(ReplicaId from) {
     return arrived.stream().filter(a -> a.from.equals(from)).map(Arrived::message).toList();
   }
 
-  synchronized int count() {
+  public synchronized int count() {
     return arrived.size();
   }
 
-  synchronized List<String> events() {
+  public synchronized List<String> events() {
     return List.copyOf(events);
   }
 }

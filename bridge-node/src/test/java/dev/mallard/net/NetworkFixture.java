@@ -1,12 +1,17 @@
 package dev.mallard.net;
 
 import dev.mallard.c3b.base.PeerFault;
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.Protection;
-import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.certify.SigningDomain;
 import dev.mallard.certify.Validators;
 import dev.mallard.fixture.TestPorts;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.keys.SigningDomain;
+import dev.mallard.net.connection.Handshake;
+import dev.mallard.net.connection.PeerListener;
+import dev.mallard.net.flow.NetLimits;
+import dev.mallard.net.tls.TlsEngine;
+import dev.mallard.net.tls.TlsIdentity;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.ReplicaId;
@@ -44,11 +49,11 @@ import java.util.stream.Stream;
  * A set of replicas on the loopback interface. Replicas 0 and 1 belong to RSM 7, and all higher
  * numbers to RSM 8. A replica dials the replicas with higher numbers.
  */
-final class NetworkFixture implements AutoCloseable {
-  static final RsmId RSM = new RsmId(7);
-  static final RsmId OTHER_RSM = new RsmId(8);
+public final class NetworkFixture implements AutoCloseable {
+  public static final RsmId RSM = new RsmId(7);
+  public static final RsmId OTHER_RSM = new RsmId(8);
   static final String HOST = "127.0.0.1";
-  static final List<SigningDomain> SIGNS_FOR = signsFor(1);
+  public static final List<SigningDomain> SIGNS_FOR = signsFor(1);
 
   private static final int REPLICAS_MAX = 12;
 
@@ -68,7 +73,7 @@ final class NetworkFixture implements AutoCloseable {
   /** Both ends of every connection, in the order of their creation. */
   private final List<Channel> sockets = Collections.synchronizedList(new ArrayList<>());
 
-  NetworkFixture(int replicas) {
+  public NetworkFixture(int replicas) {
     try {
       folder = Files.createTempDirectory("contacts");
     } catch (IOException e) {
@@ -90,28 +95,28 @@ final class NetworkFixture implements AutoCloseable {
    * Sets the endpoint that the registries list for a replica. A validator can register any
    * endpoint.
    */
-  void setEndpoint(int number, Endpoint endpoint) {
+  public void setEndpoint(int number, Endpoint endpoint) {
     endpoints.set(number, endpoint);
   }
 
-  Endpoint endpoint(int number) {
+  public Endpoint endpoint(int number) {
     return endpoints.get(number);
   }
 
   /**
    * Returns the signing domains of both chains. The argument selects the Inbox address of RSM 8.
    */
-  static List<SigningDomain> signsFor(int inbox) {
+  public static List<SigningDomain> signsFor(int inbox) {
     return List.of(
         new SigningDomain(RSM, Validators.key(100).address()),
         new SigningDomain(OTHER_RSM, Validators.key(100 + inbox).address()));
   }
 
-  static ReplicaId id(int number) {
+  public static ReplicaId id(int number) {
     return new ReplicaId(number < 2 ? RSM : OTHER_RSM, KEYS.get(number).address());
   }
 
-  static BridgeKey key(int number) {
+  public static BridgeKey key(int number) {
     return KEYS.get(number);
   }
 
@@ -119,12 +124,12 @@ final class NetworkFixture implements AutoCloseable {
    * Returns a generator of messages for the stream from RSM 7 to RSM 8. Its certificates have at
    * most one signature.
    */
-  static PeerMessages messages(long seed) {
+  public static PeerMessages messages(long seed) {
     return new PeerMessages(seed, 1, Optional.of(new StreamId(RSM, OTHER_RSM)));
   }
 
   /** Returns limits with short timeouts and the production wire limits. */
-  static NetLimits limits() {
+  public static NetLimits limits() {
     return new NetLimits(
         WireLimits.defaults(),
         new NetLimits.Deadlines(2_000, 2_000, 2_000, 5_000, 2_000, 6_000, 50),
@@ -134,11 +139,11 @@ final class NetworkFixture implements AutoCloseable {
         new NetLimits.Retry(20, 200, 1_000, 300, 1_000));
   }
 
-  TlsIdentity identity(int number) {
+  public TlsIdentity identity(int number) {
     return identities.get(number);
   }
 
-  int port(int number) {
+  public int port(int number) {
     return endpoints.get(number).port();
   }
 
@@ -164,7 +169,7 @@ final class NetworkFixture implements AutoCloseable {
   }
 
   /** Returns the Hello that replica {@code from} sends to replica {@code to}. */
-  PeerMessage.Hello hello(int from, int to) {
+  public PeerMessage.Hello hello(int from, int to) {
     return hello(from, id(to));
   }
 
@@ -179,11 +184,11 @@ final class NetworkFixture implements AutoCloseable {
   }
 
   /** Connects a raw socket to replica {@code to}, and exchanges Hellos as replica {@code from}. */
-  RawPeer authenticatedPeer(int from, int to) throws IOException {
+  public RawPeer authenticatedPeer(int from, int to) throws IOException {
     return RawPeer.authenticated(port(to), identity(from), hello(from, to));
   }
 
-  PeerNetworkOptions options(int number, NetLimits limits, List<SigningDomain> signsFor) {
+  public PeerNetworkOptions options(int number, NetLimits limits, List<SigningDomain> signsFor) {
     return options(number, limits, table(id(number).rsm()), signsFor);
   }
 
@@ -253,7 +258,7 @@ final class NetworkFixture implements AutoCloseable {
    * Returns a validator set for RSM 7 in the given epoch, whose members have the test keys with the
    * given numbers.
    */
-  static StakeTable validatorSet(int epoch, IntStream keys) {
+  public static StakeTable validatorSet(int epoch, IntStream keys) {
     List<Validator> validators = new ArrayList<>();
     keys.forEach(key ->
         validators.add(
@@ -274,15 +279,15 @@ final class NetworkFixture implements AutoCloseable {
     return start(options(number, limits(), alone, SIGNS_FOR), listener);
   }
 
-  PeerNetwork start(int number, NetLimits limits, PeerListener listener) {
+  public PeerNetwork start(int number, NetLimits limits, PeerListener listener) {
     return start(network(number, limits, listener, TlsEngine.best()));
   }
 
-  PeerNetwork start(PeerNetworkOptions options, PeerListener listener) {
+  public PeerNetwork start(PeerNetworkOptions options, PeerListener listener) {
     return start(network(options, listener, TlsEngine.best()));
   }
 
-  PeerNetwork start(int number, PeerListener listener) {
+  public PeerNetwork start(int number, PeerListener listener) {
     return start(number, limits(), listener);
   }
 
@@ -296,13 +301,13 @@ final class NetworkFixture implements AutoCloseable {
   }
 
   /** Returns the fault counts of all of a network's peers, summed by kind. */
-  static Map<PeerFault, Long> faults(PeerNetwork network) {
+  public static Map<PeerFault, Long> faults(PeerNetwork network) {
     Map<PeerFault, Long> all = new EnumMap<>(PeerFault.class);
     network.statuses().forEach(peer -> peer.faults().forEach((f, n) -> all.merge(f, n, Long::sum)));
     return all;
   }
 
-  List<Channel> sockets() {
+  public List<Channel> sockets() {
     synchronized (sockets) {
       return List.copyOf(sockets);
     }

@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import dev.mallard.net.tls.TlsIdentity;
 import dev.mallard.wire.EncodedFrame;
 import dev.mallard.wire.FrameCodec;
 import dev.mallard.wire.PeerMessage;
@@ -18,7 +19,7 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /** A minimal peer on a blocking socket, with which tests can violate the protocol. */
-final class RawPeer implements AutoCloseable {
+public final class RawPeer implements AutoCloseable {
   private static final int READ_MILLIS_MAX = 20_000;
   private static final FrameCodec CODEC = new FrameCodec(WireLimits.defaults());
 
@@ -34,7 +35,7 @@ final class RawPeer implements AutoCloseable {
   }
 
   /** Opens a TCP connection without TLS. */
-  static RawPeer plain(int port) throws IOException {
+  public static RawPeer plain(int port) throws IOException {
     return new RawPeer(new Socket(InetAddress.getLoopbackAddress(), port));
   }
 
@@ -45,7 +46,7 @@ final class RawPeer implements AutoCloseable {
   }
 
   /** Opens a connection and runs the TLS handshake, trusting any server certificate. */
-  static RawPeer tls(int port, @Nullable TlsIdentity identity) throws IOException {
+  public static RawPeer tls(int port, @Nullable TlsIdentity identity) throws IOException {
     SSLContext context = identity == null ? withoutKey() : identity.context();
     SSLSocket socket =
         (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
@@ -65,7 +66,7 @@ final class RawPeer implements AutoCloseable {
   }
 
   /** Opens a TLS connection, sends the Hello and reads the reply. */
-  static RawPeer authenticated(int port, TlsIdentity identity, PeerMessage hello)
+  public static RawPeer authenticated(int port, TlsIdentity identity, PeerMessage hello)
       throws IOException {
     RawPeer peer = tls(port, identity);
     peer.send(List.of(hello));
@@ -73,7 +74,7 @@ final class RawPeer implements AutoCloseable {
     return peer;
   }
 
-  void send(List<PeerMessage> messages) throws IOException {
+  public void send(List<PeerMessage> messages) throws IOException {
     EncodedFrame frame = CODEC.encode(messages);
     for (byte[] part : frame.parts()) {
       out.write(part);
@@ -82,7 +83,7 @@ final class RawPeer implements AutoCloseable {
   }
 
   /** Sends the messages with each byte in its own TLS record. */
-  void sendByteByByte(List<PeerMessage> messages) throws IOException {
+  public void sendByteByByte(List<PeerMessage> messages) throws IOException {
     for (byte[] part : CODEC.encode(messages).parts()) {
       for (byte value : part) {
         out.write(value);
@@ -90,19 +91,19 @@ final class RawPeer implements AutoCloseable {
     }
   }
 
-  void sendBytes(byte[] bytes) throws IOException {
+  public void sendBytes(byte[] bytes) throws IOException {
     out.write(bytes);
     out.flush();
   }
 
-  byte[] readFrame() throws IOException {
+  public byte[] readFrame() throws IOException {
     byte[] content = new byte[in.readInt()];
     in.readFully(content);
     return content;
   }
 
   /** Discards input until the other side closes the connection, and fails if it stays open. */
-  void awaitClosed() {
+  public void awaitClosed() {
     try {
       in.transferTo(OutputStream.nullOutputStream());
     } catch (SocketTimeoutException e) {

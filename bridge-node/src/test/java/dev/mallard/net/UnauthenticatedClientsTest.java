@@ -5,6 +5,8 @@ import static dev.mallard.net.NetworkFixture.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.net.flow.NetLimits;
+import dev.mallard.net.tls.TlsEngine;
 import dev.mallard.wire.PeerMessage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

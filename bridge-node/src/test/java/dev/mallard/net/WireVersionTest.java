@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.wire.DecodedFrame;
 import dev.mallard.wire.FrameCodec;

@@ -32,22 +32,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** A fake chain of empty blocks, with failures that a test can inject. */
-final class FakeChain implements ChainConnector {
+public final class FakeChain implements ChainConnector {
   private final RsmId rsm;
-  volatile long finalized = 100;
-  final Queue<Long> eventsFrom = new ConcurrentLinkedQueue<>();
-  volatile Optional<Funds> funds = Optional.empty();
+  public volatile long finalized = 100;
+  public final Queue<Long> eventsFrom = new ConcurrentLinkedQueue<>();
+  public volatile Optional<Funds> funds = Optional.empty();
   volatile Continuity continuity = new Continuity.Untracked();
-  volatile boolean isUnreachable;
-  volatile boolean isOutboxUnreachable;
-  volatile boolean isInboxUnreachable;
-  volatile Runnable headListener = () -> {};
-  volatile @Nullable Error injectedError;
-  volatile OutboxRead.@Nullable FinalityBroken finalityViolation;
+  public volatile boolean isUnreachable;
+  public volatile boolean isOutboxUnreachable;
+  public volatile boolean isInboxUnreachable;
+  public volatile Runnable headListener = () -> {};
+  public volatile @Nullable Error injectedError;
+  public volatile OutboxRead.@Nullable FinalityBroken finalityViolation;
   volatile LieReport.Stage reportStage = LieReport.Stage.OPEN;
 
   /** The number of the block that contains the only delivery. */
-  volatile long deliveredIn = Long.MAX_VALUE;
+  public volatile long deliveredIn = Long.MAX_VALUE;
 
   /** The entries returned for unfinalized blocks, whatever range is requested. */
   volatile List<UnfinalEntries> unfinal = List.of();
@@ -58,11 +58,11 @@ final class FakeChain implements ChainConnector {
   /** The statements of each misbehaviour report attempt. */
   final Queue<List<SignedStatement>> reports = new ConcurrentLinkedQueue<>();
 
-  FakeChain(RsmId rsm) {
+  public FakeChain(RsmId rsm) {
     this.rsm = rsm;
   }
 
-  synchronized void advance(int blocks) {
+  public synchronized void advance(int blocks) {
     finalized += blocks;
   }
 

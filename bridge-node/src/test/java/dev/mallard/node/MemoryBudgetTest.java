@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.replica.SharedBytes;
-import dev.mallard.replica.StreamMemory;
+import dev.mallard.replica.port.SharedBytes;
+import dev.mallard.replica.port.StreamMemory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

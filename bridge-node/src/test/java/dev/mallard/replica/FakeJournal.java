@@ -17,21 +17,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An in-memory journal that a test can make full, failing or slow. */
-final class FakeJournal implements Journal {
+public final class FakeJournal implements Journal {
   /** The accepted commits, in order. */
-  final List<List<StoreWrite>> commits = new ArrayList<>();
+  public final List<List<StoreWrite>> commits = new ArrayList<>();
 
   /**
    * The futures of the accepted commits, in order. The test completes them unless {@link
    * #isAutoCompleting} is set.
    */
-  final List<CompletableFuture<Void>> futures = new ArrayList<>();
+  public final List<CompletableFuture<Void>> futures = new ArrayList<>();
 
-  final Map<Long, CertifiedBundle> inbound = new HashMap<>();
+  public final Map<Long, CertifiedBundle> inbound = new HashMap<>();
   final Map<Long, CertifiedBundle> outbound = new HashMap<>();
   boolean isFull;
-  boolean isFailing;
-  boolean isAutoCompleting = true;
+  public boolean isFailing;
+  public boolean isAutoCompleting = true;
 
   @Override
   public CompletableFuture<Void> commit(List<StoreWrite> writes) {

@@ -1,16 +1,17 @@
 package dev.mallard.replica;
 
+import dev.mallard.replica.port.StreamLoop;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /** An event loop that a test runs manually. Time advances only when the test moves it. */
-final class ManualLoop implements StreamLoop {
+public final class ManualLoop implements StreamLoop {
   private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
-  long now = 1_000;
-  @Nullable Throwable haltCause;
+  public long now = 1_000;
+  public @Nullable Throwable haltCause;
 
   /** Runs all queued tasks, including those that they queue. */
-  void runPending() {
+  public void runPending() {
     for (Runnable step = queue.poll(); step != null; step = queue.poll()) {
       step.run();
     }

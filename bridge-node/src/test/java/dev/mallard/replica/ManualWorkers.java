@@ -1,11 +1,12 @@
 package dev.mallard.replica;
 
+import dev.mallard.replica.port.Workers;
 import java.util.ArrayDeque;
 
 /** Workers that run only when the test asks, with a queue capacity that the test sets. */
-final class ManualWorkers implements Workers {
+public final class ManualWorkers implements Workers {
   private final ArrayDeque<Work> queue = new ArrayDeque<>();
-  int capacity = Integer.MAX_VALUE;
+  public int capacity = Integer.MAX_VALUE;
 
   private record Work(Runnable work, Runnable failed) {}
 
@@ -23,12 +24,12 @@ final class ManualWorkers implements Workers {
     queue.add(new Work(work, failed));
   }
 
-  int waiting() {
+  public int waiting() {
     return queue.size();
   }
 
   /** Runs all queued tasks. As in a node, a task that throws runs its failure callback. */
-  void runPending() {
+  public void runPending() {
     for (Work next = queue.poll(); next != null; next = queue.poll()) {
       try {
         next.work().run();

@@ -2,8 +2,8 @@ package dev.mallard.setup;
 
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
-import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ChainListing;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.chainfile.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ChainListing;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.chainfile.ChainListing;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.Charset;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.fixture.Tables;
-import dev.mallard.net.PeerStatus;
+import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.util.ArrayList;

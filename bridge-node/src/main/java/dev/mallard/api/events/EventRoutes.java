@@ -9,7 +9,7 @@ import dev.mallard.api.http.Response;
 import dev.mallard.api.json.MessageJson;
 import dev.mallard.api.query.IndexReads;
 import dev.mallard.chain.MessageId;
-import dev.mallard.config.Eip55;
+import dev.mallard.config.input.Eip55;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageRecord;

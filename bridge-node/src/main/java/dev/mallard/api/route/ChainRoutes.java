@@ -13,7 +13,7 @@ import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
-import dev.mallard.replica.SourceStatus;
+import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

@@ -1,7 +1,7 @@
 package dev.mallard.api.route;
 
 import dev.mallard.api.http.Parameters;
-import dev.mallard.config.Eip55;
+import dev.mallard.config.input.Eip55;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

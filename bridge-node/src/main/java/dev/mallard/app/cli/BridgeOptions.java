@@ -2,7 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TextFile;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
  * The options that select the bridge that a command works on: its chain files, given with {@code
  * --chain} or found in a folder.
  */
-final class BridgeOptions extends CommandSupport {
+public final class BridgeOptions extends CommandSupport {
   private static final Path WORKING_DIRECTORY = Path.of("");
   private static final Path LOCAL_NETWORK = Path.of(".mallard/testnet");
 
@@ -65,12 +65,12 @@ final class BridgeOptions extends CommandSupport {
   private @Nullable Path folder;
 
   /** Returns whether {@code --chain} or {@code --dir} was given. */
-  boolean isChosen() {
+  public boolean isChosen() {
     return !files.isEmpty() || folder != null;
   }
 
   /** Returns all chains in the order of their files, and fails if there are fewer than two. */
-  List<ChainFile> chains() throws IOException {
+  public List<ChainFile> chains() throws IOException {
     List<ChainFile> chains = findChains();
     if (chains.size() < 2) {
       refuseLocalNetwork("two chains");
@@ -102,7 +102,7 @@ final class BridgeOptions extends CommandSupport {
    * Returns the chains that the files describe, which may be none. Duplicates are dropped, because
    * {@code mallard init} copies chain files.
    */
-  List<ChainFile> findChains() throws IOException {
+  public List<ChainFile> findChains() throws IOException {
     List<ChainFile> chains = new ArrayList<>();
     for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
       ChainFile chain = ChainFile.read(file);
@@ -134,7 +134,7 @@ final class BridgeOptions extends CommandSupport {
    * Returns the chain that {@code --at} names, or all chains if {@code id} is null. Fails rather
    * than return an empty list.
    */
-  List<ChainFile> at(@Nullable Long id) throws IOException {
+  public List<ChainFile> at(@Nullable Long id) throws IOException {
     List<ChainFile> chains = findChains();
     if (chains.isEmpty()) {
       refuseLocalNetwork("a chain");
@@ -155,13 +155,13 @@ final class BridgeOptions extends CommandSupport {
   }
 
   /** Returns the source and destination chains of a message, in that order. */
-  List<ChainFile> of(MessageId id) throws IOException {
+  public List<ChainFile> of(MessageId id) throws IOException {
     List<ChainFile> chains = chains();
     return List.of(named(chains, id.stream().source()), named(chains, id.stream().destination()));
   }
 
   /** Returns the file of a chain that a message ID refers to, and fails if there is none. */
-  static ChainFile named(List<ChainFile> chains, RsmId id) throws IOException {
+  public static ChainFile named(List<ChainFile> chains, RsmId id) throws IOException {
     return ChainFile.find(chains, id)
         .orElseThrow(() ->
             new IOException("check the ID, or give the file of chain " + id + " with --chain"));
@@ -173,7 +173,7 @@ final class BridgeOptions extends CommandSupport {
    * given, because such chains are unrelated to the local test network. The fallback is the local
    * test network's folder.
    */
-  Path folder() throws IOException {
+  public Path folder() throws IOException {
     Path chosen = folder;
     if (chosen != null) {
       return chosen;
@@ -216,7 +216,7 @@ final class BridgeOptions extends CommandSupport {
    * Returns the keystore of a local test network's user, or empty if the folder is not such a
    * network or {@code --chain} was given.
    */
-  Optional<Path> testUserKeystore() throws IOException {
+  public Optional<Path> testUserKeystore() throws IOException {
     Path key = folder().resolve(USER_KEYSTORE);
     boolean isLocal = files.isEmpty() && Files.exists(folder().resolve(LOCAL_STATE));
     return isLocal && Files.exists(key) ? Optional.of(key) : Optional.empty();

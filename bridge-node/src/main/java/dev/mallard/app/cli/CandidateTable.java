@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.text.TextTable;
@@ -11,7 +11,7 @@ import java.util.List;
  * Formats the candidates for a chain's first validator set as a table, for the administrator to
  * review.
  */
-final class CandidateTable {
+public final class CandidateTable {
   private static final BigInteger HUNDRED = BigInteger.valueOf(100);
 
   private CandidateTable() {}
@@ -20,7 +20,7 @@ final class CandidateTable {
    * Returns the table's lines. A candidate's self-declared endpoint is untrusted text bound for a
    * terminal, so it is shown only if it is well-formed.
    */
-  static List<String> lines(FirstEpoch epoch) {
+  public static List<String> lines(FirstEpoch epoch) {
     TextTable table = new TextTable(List.of("bridge key", "stake", "share", "endpoint"));
     for (FirstEpoch.Candidate candidate : epoch.candidates()) {
       table.row(
@@ -33,7 +33,7 @@ final class CandidateTable {
     return table.lines();
   }
 
-  static String share(BigInteger stake, BigInteger total) {
+  public static String share(BigInteger stake, BigInteger total) {
     return stake.multiply(HUNDRED).divide(total) + " %";
   }
 }

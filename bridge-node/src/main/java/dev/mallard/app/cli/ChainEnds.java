@@ -1,25 +1,25 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.certify.BridgeKey;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.keys.BridgeKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** One account's connections to several chains, closed together. */
-final class ChainEnds implements AutoCloseable {
+public final class ChainEnds implements AutoCloseable {
   private final BridgeKey key;
   private final List<ChainClient> clients = new ArrayList<>();
 
-  ChainEnds(BridgeKey key) {
+  public ChainEnds(BridgeKey key) {
     this.key = key;
   }
 
   /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
-  static ChainClient connect(ChainFile file) throws IOException {
+  public static ChainClient connect(ChainFile file) throws IOException {
     ChainClient chain = ChainClient.connect(file);
     if (chain.chainId() != file.id().value()) {
       chain.close();
@@ -33,14 +33,14 @@ final class ChainEnds implements AutoCloseable {
     return chain;
   }
 
-  WritableChain open(ChainFile file) throws IOException {
+  public WritableChain open(ChainFile file) throws IOException {
     ChainClient chain = connect(file);
     clients.add(chain);
     return new WritableChain(file, chain, Wallet.open(chain, key));
   }
 
   /** Connects to each chain, and returns the connections in the order of the files. */
-  List<WritableChain> open(List<ChainFile> files) throws IOException {
+  public List<WritableChain> open(List<ChainFile> files) throws IOException {
     List<WritableChain> ends = new ArrayList<>();
     for (ChainFile file : files) {
       ends.add(open(file));

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 
 /** The optional FILE parameters of a command that works on exactly two chains. */
-final class ChainPairParameters extends CommandSupport {
+public final class ChainPairParameters extends CommandSupport {
   @Parameters(
       arity = "0..2",
       paramLabel = "FILE",
@@ -15,7 +15,7 @@ final class ChainPairParameters extends CommandSupport {
   private List<Path> files = List.of();
 
   /** Returns whether the command line has no FILE parameter. */
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return files.isEmpty();
   }
 
@@ -23,7 +23,7 @@ final class ChainPairParameters extends CommandSupport {
    * Reads two different chains from the FILE parameters or, if there are none, from {@code --chain}
    * or {@code --dir}.
    */
-  List<ChainFile> chains(BridgeOptions bridge) throws IOException {
+  public List<ChainFile> chains(BridgeOptions bridge) throws IOException {
     require(
         files.isEmpty() || (files.size() == 2 && !bridge.isChosen()),
         "name two files, or use only --chain or --dir");

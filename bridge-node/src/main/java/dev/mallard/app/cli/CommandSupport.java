@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.config.Amounts;
-import dev.mallard.config.PastedText;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.PastedText;
 import dev.mallard.stake.BridgeAddress;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -34,11 +34,11 @@ public abstract class CommandSupport {
     return command().getErr();
   }
 
-  protected final void println(String... lines) {
+  public final void println(String... lines) {
     List.of(lines).forEach(out()::println);
   }
 
-  final void warn(String warning) {
+  public final void warn(String warning) {
     err().println("warning: " + warning);
   }
 
@@ -46,11 +46,11 @@ public abstract class CommandSupport {
    * Warns, for each of the options that was given, that it has no effect for the reason {@code
    * why}.
    */
-  final void warnOfUnused(String why, String... options) {
+  public final void warnOfUnused(String why, String... options) {
     warnOfUnused(why, List.of(options));
   }
 
-  final void warnOfUnused(String why, List<String> options) {
+  public final void warnOfUnused(String why, List<String> options) {
     options.stream().filter(this::isGiven).forEach(name -> warn(name + " has no effect " + why));
   }
 
@@ -73,7 +73,7 @@ public abstract class CommandSupport {
    * Converts the value of {@code --amount} to the token's smallest unit. A malformed or
    * non-positive amount is a usage error.
    */
-  final BigInteger units(String amount, int decimals) {
+  public final BigInteger units(String amount, int decimals) {
     try {
       BigInteger units = Amounts.units(Amounts.parse(amount), decimals);
       require(units.signum() > 0, "--amount " + amount + " is not above 0");
@@ -87,7 +87,7 @@ public abstract class CommandSupport {
    * Parses an address in an option that also accepts other text. Options that take only an address
    * use {@link Converters.Address}.
    */
-  final BridgeAddress address(String option, String text) {
+  public final BridgeAddress address(String option, String text) {
     try {
       return new Converters.Address().convert(text);
     } catch (TypeConversionException invalid) {
@@ -95,7 +95,7 @@ public abstract class CommandSupport {
     }
   }
 
-  final MessageId messageId(String text) {
+  public final MessageId messageId(String text) {
     String error =
         "'" + text + "' is no message id; write SOURCE-DESTINATION-INDEX, as in 31337-31338-7";
     try {

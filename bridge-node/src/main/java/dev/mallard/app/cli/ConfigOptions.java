@@ -5,7 +5,7 @@ import dev.mallard.chain.http.ServerTrust;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.client.ChainFiles;
+import dev.mallard.evm.chainfile.ChainFiles;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that locate a node's configuration file and override its keys. */
-final class ConfigOptions extends CommandSupport {
+public final class ConfigOptions extends CommandSupport {
   @Option(
       names = "--config",
       paramLabel = "FILE",
@@ -31,17 +31,17 @@ final class ConfigOptions extends CommandSupport {
       })
   private Map<String, String> flags = new LinkedHashMap<>();
 
-  Path file() {
+  public Path file() {
     return file;
   }
 
   /** Reads the configuration. If it is invalid, prints all errors and returns empty. */
-  Optional<NodeConfig> load() {
+  public Optional<NodeConfig> load() {
     return report(read());
   }
 
   /** Reads and validates the configuration, including the chain files that it names. */
-  ConfigResult read() {
+  public ConfigResult read() {
     ConfigResult reading = ConfigFile.read(file, System.getenv(), flags);
     List<Mistake> errors =
         reading instanceof ConfigResult.Valid valid ? ChainFiles.errors(valid.config()) : List.of();
@@ -52,7 +52,7 @@ final class ConfigOptions extends CommandSupport {
    * Prints a valid configuration's warnings, adds its RPC certificate authorities to the trusted
    * ones, and returns it. For an invalid configuration, prints the errors and returns empty.
    */
-  Optional<NodeConfig> report(ConfigResult reading) {
+  public Optional<NodeConfig> report(ConfigResult reading) {
     return switch (reading) {
       case ConfigResult.Valid valid -> {
         valid.warnings().forEach(this::warn);

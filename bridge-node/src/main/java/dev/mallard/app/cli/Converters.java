@@ -1,10 +1,10 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.config.Amounts;
-import dev.mallard.config.Eip55;
-import dev.mallard.config.PrivateKeys;
-import dev.mallard.config.Urls;
-import dev.mallard.evm.client.ChainListing;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.config.input.PrivateKeys;
+import dev.mallard.config.input.Urls;
+import dev.mallard.evm.chainfile.ChainListing;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -19,7 +19,7 @@ import picocli.CommandLine.TypeConversionException;
  * The converters for {@code @Option(converter = …)}. Each reports an invalid value as a usage
  * error.
  */
-final class Converters {
+public final class Converters {
   private Converters() {}
 
   /**
@@ -41,7 +41,7 @@ final class Converters {
   }
 
   /** Parses the address of an account or a contract. */
-  static final class Address implements ITypeConverter<BridgeAddress> {
+  public static final class Address implements ITypeConverter<BridgeAddress> {
     @Override
     public BridgeAddress convert(String text) {
       return read(text, Eip55::parse, "'" + text + "' is no address: ");
@@ -49,7 +49,7 @@ final class Converters {
   }
 
   /** Parses a decimal number that is not a token amount. */
-  static final class Decimal implements ITypeConverter<BigDecimal> {
+  public static final class Decimal implements ITypeConverter<BigDecimal> {
     @Override
     public BigDecimal convert(String text) {
       return read(text, Amounts::parse);
@@ -57,7 +57,7 @@ final class Converters {
   }
 
   /** Parses an amount of the native token, and checks that it can be expressed in wei. */
-  static final class NativeAmount implements ITypeConverter<BigDecimal> {
+  public static final class NativeAmount implements ITypeConverter<BigDecimal> {
     @Override
     public BigDecimal convert(String text) {
       BigInteger _ = read(text, amount -> Amounts.toWei(Amounts.parse(amount)));
@@ -66,7 +66,7 @@ final class Converters {
   }
 
   /** Parses an HTTP URL. Error messages do not repeat the URL, which may contain credentials. */
-  static final class Url implements ITypeConverter<URI> {
+  public static final class Url implements ITypeConverter<URI> {
     @Override
     public URI convert(String text) {
       String errorPrefix = "it takes a URL like http://host:8545, but ";
@@ -75,7 +75,7 @@ final class Converters {
   }
 
   /** Parses an HTTP URL that must not contain credentials. */
-  static final class PublicUrl implements ITypeConverter<URI> {
+  public static final class PublicUrl implements ITypeConverter<URI> {
     @Override
     public URI convert(String text) {
       return read(text, ChainListing::parseUrl, "");
@@ -83,7 +83,7 @@ final class Converters {
   }
 
   /** Parses the name of a chain or a token. */
-  static final class Name implements ITypeConverter<String> {
+  public static final class Name implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
       return read(text, ChainListing::parseName);
@@ -91,7 +91,7 @@ final class Converters {
   }
 
   /** Parses a token's symbol. */
-  static final class Symbol implements ITypeConverter<String> {
+  public static final class Symbol implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
       return read(text, ChainListing::parseSymbol);
@@ -102,7 +102,7 @@ final class Converters {
    * Parses the path of a file that holds a secret. It rejects a value that looks like a private key
    * and names no file, because other tools take the key itself as the argument.
    */
-  static final class SecretPath implements ITypeConverter<Path> {
+  public static final class SecretPath implements ITypeConverter<Path> {
     @Override
     public Path convert(String text) {
       Path file = new UserPath().convert(text);

@@ -4,10 +4,10 @@ import dev.mallard.app.cli.NodeUrlOptions.Node;
 import dev.mallard.chain.Printable;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.audit.StreamFault;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.guide.Quote.Warning;
-import dev.mallard.replica.SourceStatus;
+import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -27,9 +27,9 @@ import tools.jackson.databind.JsonNode;
  * @param sources the streams for which a queried node is known to be on the source chain; only such
  *     a node detects a reorg
  */
-record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamId> sources) {
+public record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamId> sources) {
   /** The result when no node was queried. */
-  static final HaltReports NONE = new HaltReports(List.of(), List.of(), List.of());
+  public static final HaltReports NONE = new HaltReports(List.of(), List.of(), List.of());
 
   private static final int REASON_CHARS_MAX = 300;
 
@@ -37,8 +37,8 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
    * Queries all nodes in parallel. A node that the user did not name, and that was only found in
    * the folder, may be offline or misconfigured without counting as a failure.
    */
-  static HaltReports read(NodeUrlOptions options, Path folder, ChainFile first, ChainFile second)
-      throws IOException {
+  public static HaltReports read(
+      NodeUrlOptions options, Path folder, ChainFile first, ChainFile second) throws IOException {
     HaltReports all = empty();
     boolean isChosen = options.isChosen();
     try (HttpClient http = NodeApi.newHttpClient()) {
@@ -222,12 +222,12 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
   }
 
   /** Returns the halts caused by a reorg, which affect all nodes of the source chain. */
-  List<StreamFault> reorgs() {
+  public List<StreamFault> reorgs() {
     return faults.stream().filter(StreamFault::isReorg).toList();
   }
 
   /** Returns the halts that may affect only one node, followed by the failures. */
-  List<String> warnings() {
+  public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     faults.stream().filter(fault -> !fault.isReorg()).forEach(fault -> warnings.add(fault.text()));
     warnings.addAll(failures);

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.config.PastedText;
+import dev.mallard.config.input.PastedText;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
 import java.nio.file.Path;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that set a new node's listen address, REST port and folder. */
-final class ListenOptions extends CommandSupport {
+public final class ListenOptions extends CommandSupport {
   private static final int API_PORT = 8001;
   private static final int PORT_MAX = 65_535;
 
@@ -31,15 +31,15 @@ final class ListenOptions extends CommandSupport {
       description = "The folder to write the files to (default: the current folder).")
   private Path folder = Path.of(".");
 
-  NodeFolder folder() {
+  public NodeFolder folder() {
     return new NodeFolder(folder, new SecureRandom());
   }
 
-  String host() {
+  public String host() {
     return PastedText.trim(host);
   }
 
-  int apiPort() {
+  public int apiPort() {
     return apiPort;
   }
 
@@ -47,7 +47,7 @@ final class ListenOptions extends CommandSupport {
    * Parses {@code --endpoint} and validates it together with the listen options. Values with which
    * the node could not start are usage errors.
    */
-  Endpoint endpoint(String text) {
+  public Endpoint endpoint(String text) {
     Optional<Endpoint> endpoint = Endpoint.parse(PastedText.trim(text));
     require(
         endpoint.isPresent(),

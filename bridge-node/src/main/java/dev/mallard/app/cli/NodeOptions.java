@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
  * The option that selects the running nodes to query: those of the given configuration files, or
  * else the folder's own node or all nodes of a local network.
  */
-final class NodeOptions {
+public final class NodeOptions {
   /** The default file name of a node's configuration. */
   static final String CONFIG = "node.toml";
 
@@ -40,7 +40,7 @@ final class NodeOptions {
    *
    * @param folder the bridge's folder, which may be that of a local network
    */
-  Map<String, NodeApi> nodes(Path folder, HttpClient http) throws IOException {
+  public Map<String, NodeApi> nodes(Path folder, HttpClient http) throws IOException {
     Map<String, NodeApi> nodes = new TreeMap<>();
     for (Map.Entry<String, NodeConfig> node : configs(folder).entrySet()) {
       nodes.put(node.getKey(), NodeApi.of(node.getValue().api(), http));

@@ -16,9 +16,9 @@ import picocli.CommandLine.Option;
  * The options that select the nodes which a token holder's command queries: those at the given
  * URLs, or else the configured ones.
  */
-final class NodeUrlOptions extends CommandSupport {
+public final class NodeUrlOptions extends CommandSupport {
   /** The command-line flags that select nodes. */
-  static final List<String> NAMES = List.of("--node", "--config");
+  public static final List<String> NAMES = List.of("--node", "--config");
 
   @Option(
       names = "--node",
@@ -46,7 +46,7 @@ final class NodeUrlOptions extends CommandSupport {
    *
    * @param folder the bridge's folder, which may be that of a local network
    */
-  List<NodeApi> nodes(Path folder, HttpClient http) throws IOException {
+  public List<NodeApi> nodes(Path folder, HttpClient http) throws IOException {
     return nodesWithChains(folder, http).stream().map(Node::api).toList();
   }
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks that a chain can run a bridge, before a command spends or bonds anything on it. */
-final class Preflight {
+public final class Preflight {
   private Preflight() {}
 
   /**
@@ -17,7 +17,7 @@ final class Preflight {
    *
    * @throws IOException if the probe fails or finds a problem
    */
-  static void require(ChainClient chain, PrintWriter out) throws IOException {
+  public static void require(ChainClient chain, PrintWriter out) throws IOException {
     ProbeReport report = chain.probe();
     report
         .warnings()
@@ -31,7 +31,7 @@ final class Preflight {
   }
 
   /** Returns the reasons why a bridge cannot run on the chain, each with its remedy. */
-  static List<String> problems(ProbeReport report) {
+  public static List<String> problems(ProbeReport report) {
     List<String> problems = new ArrayList<>(report.problems());
     ChainCapacity.problem(report.profile().transactionGasMax()).ifPresent(problems::add);
     return problems;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that override settings of a chain's profile. */
-final class ProfileOptions extends CommandSupport {
+public final class ProfileOptions extends CommandSupport {
   @Option(
       names = "--finality",
       paramLabel = "RULE",
@@ -30,7 +30,7 @@ final class ProfileOptions extends CommandSupport {
    * Returns {@code base} with the command-line overrides applied. An invalid override is a usage
    * error.
    */
-  ChainProfile applyTo(ChainProfile base) {
+  public ChainProfile applyTo(ChainProfile base) {
     Map<ProfileKey, String> values = new HashMap<>(base.settings());
     settings.forEach((name, value) -> values.put(key(name), value));
     if (finality != null) {

@@ -2,7 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.http.ServerTrust;
-import dev.mallard.config.UserPaths;
+import dev.mallard.config.input.UserPaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class RpcCaOption {
   }
 
   /** Returns the absolute path of the CA file named by the option or its environment variable. */
-  static Optional<Path> file(CommandLine command, Map<String, String> environment) {
+  public static Optional<Path> file(CommandLine command, Map<String, String> environment) {
     return named(command, environment).map(RpcCaOption::path);
   }
 

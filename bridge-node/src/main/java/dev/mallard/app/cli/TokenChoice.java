@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Resolves the tokens and chains named on the command line. An invalid name is a usage error. */
-record TokenChoice(CommandSupport command) {
-  static final String NATIVE = "native";
+public record TokenChoice(CommandSupport command) {
+  public static final String NATIVE = "native";
 
   /**
    * Matches text that looks like an address, even a malformed one, which must not be mistaken for a
@@ -23,7 +23,7 @@ record TokenChoice(CommandSupport command) {
    * Parses a token address. Returns the zero address for the native token, and empty if the text is
    * a symbol.
    */
-  Optional<BridgeAddress> address(String option, String text) {
+  public Optional<BridgeAddress> address(String option, String text) {
     if (NATIVE.equalsIgnoreCase(text.strip())) {
       return Optional.of(BridgeAddress.ZERO);
     }
@@ -33,7 +33,7 @@ record TokenChoice(CommandSupport command) {
   }
 
   /** Returns the only token in {@code found}. No match, or more than one, is a usage error. */
-  TokenCatalog.Entry only(String option, String text, List<TokenCatalog.Entry> found) {
+  public TokenCatalog.Entry only(String option, String text, List<TokenCatalog.Entry> found) {
     String subject = option + " '" + text + "' ";
     command.require(
         !found.isEmpty(), subject + "is not a token of this bridge: see `mallard token list`");
@@ -49,7 +49,7 @@ record TokenChoice(CommandSupport command) {
   }
 
   /** Returns the file of the chain whose id an option gives. */
-  ChainFile chain(String option, long id, List<ChainFile> chains) {
+  public ChainFile chain(String option, long id, List<ChainFile> chains) {
     return chains.stream()
         .filter(chain -> chain.id().value() == id)
         .findFirst()

@@ -1,12 +1,12 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.BridgeKeystore;
-import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureSchemes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
  * The options and logic shared by commands that send transactions: selects the paying account, and
  * shows the planned transactions and their cost before sending them.
  */
-final class TransactionOptions extends CommandSupport {
+public final class TransactionOptions extends CommandSupport {
   private final Terminal terminal = Terminal.ofProcess();
 
   @Option(
@@ -53,34 +53,35 @@ final class TransactionOptions extends CommandSupport {
   /**
    * The flags of this mixin, so that a run that sends no transaction can warn that they are unused.
    */
-  static final List<String> NAMES = List.of("--key", "--password-file", "--yes", "--dry-run");
+  public static final List<String> NAMES =
+      List.of("--key", "--password-file", "--yes", "--dry-run");
 
   /** The result of executing a transaction plan. */
-  enum Result {
+  public enum Result {
     DONE,
     ONLY_SHOWN,
     REFUSED;
 
-    boolean isDone() {
+    public boolean isDone() {
       return this == DONE;
     }
 
-    int exitCode() {
+    public int exitCode() {
       return this == REFUSED ? ExitCode.FAILED : ExitCode.OK;
     }
   }
 
-  boolean isDryRun() {
+  public boolean isDryRun() {
     return dryRun;
   }
 
   /** Opens the keystore given with {@code --key}. */
-  BridgeKey open() throws IOException {
+  public BridgeKey open() throws IOException {
     return open(Optional.empty());
   }
 
   /** Opens the keystore given with {@code --key}, or else {@code defaultKeystore}. */
-  BridgeKey open(Optional<Path> defaultKeystore) throws IOException {
+  public BridgeKey open(Optional<Path> defaultKeystore) throws IOException {
     Path key =
         Optional.ofNullable(keystore)
             .or(() -> defaultKeystore)
@@ -95,7 +96,8 @@ final class TransactionOptions extends CommandSupport {
    * @param file the password file; if null, the password is read from the default file beside the
    *     keystore, or else prompted for
    */
-  static BridgeKey open(Terminal terminal, Path key, @Nullable Path file) throws IOException {
+  public static BridgeKey open(Terminal terminal, Path key, @Nullable Path file)
+      throws IOException {
     if (Files.notExists(key)) {
       throw new IOException(
           "keystore "
@@ -121,7 +123,7 @@ final class TransactionOptions extends CommandSupport {
   }
 
   /** Returns a keystore's default password file: its path with the extension {@code .password}. */
-  static Path defaultPasswordFile(Path key) {
+  public static Path defaultPasswordFile(Path key) {
     String name = String.valueOf(key.getFileName());
     int dot = name.lastIndexOf('.');
     return key.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + ".password");
@@ -131,16 +133,16 @@ final class TransactionOptions extends CommandSupport {
    * Returns the writer for the plan and its progress: standard error if {@code --json} occupies
    * standard output, and otherwise standard output.
    */
-  PrintWriter progressWriter() {
+  public PrintWriter progressWriter() {
     return command().getParseResult().matchedOptionValue("--json", false) ? err() : out();
   }
 
-  Result execute(TransactionPlan plan) throws IOException {
+  public Result execute(TransactionPlan plan) throws IOException {
     return execute(List.of(plan));
   }
 
   /** Shows the steps that remain in the plans, asks for confirmation, and executes them. */
-  Result execute(List<TransactionPlan> plans) throws IOException {
+  public Result execute(List<TransactionPlan> plans) throws IOException {
     PrintWriter out = progressWriter();
     List<TransactionPlan> open = new ArrayList<>();
     for (TransactionPlan plan : plans) {
@@ -168,7 +170,7 @@ final class TransactionOptions extends CommandSupport {
   }
 
   /** Returns a consumer that prints each progress line immediately, indented. */
-  static Consumer<String> progress(PrintWriter out) {
+  public static Consumer<String> progress(PrintWriter out) {
     return line -> out.println("  " + line);
   }
 

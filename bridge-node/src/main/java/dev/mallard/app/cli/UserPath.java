@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.config.UserPaths;
+import dev.mallard.config.input.UserPaths;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

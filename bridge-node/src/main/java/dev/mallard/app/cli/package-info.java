@@ -1,4 +1,7 @@
-/** The subcommands of {@code mallard}, with their options and output formats. */
+/**
+ * The options, output formats and exit codes that the subcommands of {@code mallard} share. The
+ * sub-packages hold the commands, grouped by who runs them.
+ */
 @NullMarked
 package dev.mallard.app.cli;
 

@@ -4,8 +4,8 @@ import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.config.Eip55;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.evm.chainfile.ChainFile;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;

@@ -3,8 +3,8 @@ package dev.mallard.evm.admin;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TokenMetadata;

@@ -3,7 +3,7 @@ package dev.mallard.evm.admin;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.client.WritableChain;

@@ -1,6 +1,6 @@
 package dev.mallard.evm.audit;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
 import dev.mallard.guide.EscrowCover;

@@ -6,7 +6,7 @@ import static dev.mallard.chain.evm.ContractsFeature.DEFERRED_CANCELLATIONS;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -1,6 +1,6 @@
 package dev.mallard.evm.audit;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.audit.AuditReport.Token;
 import dev.mallard.evm.client.EscrowCoverReader;
 import dev.mallard.evm.client.PinnedChain;

@@ -11,6 +11,7 @@ import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

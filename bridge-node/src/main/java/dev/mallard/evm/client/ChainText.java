@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import java.net.URI;
 import java.util.Optional;

@@ -1,6 +1,8 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.chainfile.ChainListing;
 import java.util.Map;
 import java.util.OptionalInt;
 

@@ -1,6 +1,7 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

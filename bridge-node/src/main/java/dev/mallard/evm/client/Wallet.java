@@ -1,8 +1,8 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.TransactionSigner;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

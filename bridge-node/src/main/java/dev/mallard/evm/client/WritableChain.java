@@ -5,7 +5,8 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 /**
- * Client-side access to an EVM chain: chain files, contract calls, logs, wallets and transaction
- * plans.
+ * Client-side access to an EVM chain: contract calls, logs, wallets and transaction plans.
  *
  * <p>A command describes its transactions as a {@link dev.mallard.evm.client.TransactionPlan}
  * before it sends any, so that the user can review the steps and their cost. A step can check on

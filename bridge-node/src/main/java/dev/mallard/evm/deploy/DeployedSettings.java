@@ -4,7 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.mallard.evm.deploy;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.mallard.evm.gateway;
 
-import dev.mallard.config.Eip55;
+import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;

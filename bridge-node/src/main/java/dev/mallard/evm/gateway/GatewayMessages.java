@@ -4,7 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractErrors;
-import dev.mallard.config.Eip55;
+import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;

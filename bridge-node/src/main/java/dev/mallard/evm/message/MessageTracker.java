@@ -5,7 +5,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import java.io.IOException;
 import java.math.BigInteger;

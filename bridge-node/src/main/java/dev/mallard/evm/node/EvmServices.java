@@ -4,7 +4,7 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.audit.GovernanceSource;
-import dev.mallard.evm.client.ChainFiles;
+import dev.mallard.evm.chainfile.ChainFiles;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.node.ContractServices;

@@ -1,15 +1,15 @@
 package dev.mallard.evm.node;
 
-import dev.mallard.certify.SigningDomain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.audit.GovernanceSource;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.price.DeliveryTotals;
 import dev.mallard.evm.price.LossNote;
 import dev.mallard.evm.price.PriceBounds;
 import dev.mallard.evm.price.RecentDeliveries;
 import dev.mallard.guide.FeeReport;
+import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

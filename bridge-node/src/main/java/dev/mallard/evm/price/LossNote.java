@@ -1,7 +1,7 @@
 package dev.mallard.evm.price;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.stake.StreamId;
 import java.math.BigDecimal;

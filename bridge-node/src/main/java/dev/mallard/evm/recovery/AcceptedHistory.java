@@ -4,7 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

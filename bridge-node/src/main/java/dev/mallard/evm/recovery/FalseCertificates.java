@@ -6,7 +6,6 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.c3b.stream.Signature;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
@@ -19,6 +18,7 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

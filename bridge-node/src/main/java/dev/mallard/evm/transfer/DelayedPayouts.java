@@ -5,7 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;

@@ -4,8 +4,8 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Migrator;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;

@@ -3,7 +3,7 @@ package dev.mallard.evm.transfer;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.message.MessageTracker;

@@ -3,7 +3,7 @@ package dev.mallard.evm.transfer;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.client.TokenMetadata;

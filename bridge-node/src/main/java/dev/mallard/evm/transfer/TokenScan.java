@@ -3,7 +3,7 @@ package dev.mallard.evm.transfer;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;

@@ -5,7 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;

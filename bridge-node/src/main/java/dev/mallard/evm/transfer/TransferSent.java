@@ -2,8 +2,8 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

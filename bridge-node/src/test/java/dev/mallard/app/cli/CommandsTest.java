@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.mallard.app.cli.check.CheckCommand;
+import dev.mallard.app.cli.check.NodeDependencies;
+import dev.mallard.app.cli.node.DoctorCommand;
+import dev.mallard.app.cli.node.NodeCommand;
+import dev.mallard.app.cli.node.NodeStarter;
 import dev.mallard.config.ConfigFile;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;

@@ -1,11 +1,12 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.BridgeSigner;
+import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
@@ -21,7 +22,7 @@ import java.util.List;
  * Fake node dependencies: a fixed bridge key and a local registry with one validator. Connecting to
  * a chain always fails.
  */
-final class FakeNodeDependencies implements NodeDependencies {
+public final class FakeNodeDependencies implements NodeDependencies {
   private static final BridgeKey KEY = Validators.key(7);
 
   private final BridgeAddress registered;
@@ -31,7 +32,7 @@ final class FakeNodeDependencies implements NodeDependencies {
   }
 
   /** Returns dependencies whose bridge key is the registered validator's. */
-  static FakeNodeDependencies withRegisteredKey() {
+  public static FakeNodeDependencies withRegisteredKey() {
     return new FakeNodeDependencies(KEY.address());
   }
 

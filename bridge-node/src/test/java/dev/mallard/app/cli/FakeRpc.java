@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A minimal JSON-RPC server that returns a fixed result for each method. */
-final class FakeRpc implements AutoCloseable {
+public final class FakeRpc implements AutoCloseable {
   private final HttpServer server;
   private final Map<String, Object> results = new ConcurrentHashMap<>();
 
-  FakeRpc(long chainId, long headSeconds) throws IOException {
+  public FakeRpc(long chainId, long headSeconds) throws IOException {
     JsonObject block =
         new JsonObject()
             .put("number", "0x10")
@@ -47,7 +47,7 @@ final class FakeRpc implements AutoCloseable {
     results.put(method, result);
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 

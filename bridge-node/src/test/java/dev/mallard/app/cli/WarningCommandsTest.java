@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.ApiServer;
 import dev.mallard.api.FakeNodeView;
+import dev.mallard.app.cli.node.DoctorCommand;
+import dev.mallard.app.cli.node.StatusCommand;
 import dev.mallard.config.ConfigFolder;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.transfer.QuoteService;

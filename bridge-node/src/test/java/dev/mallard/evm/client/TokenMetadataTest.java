@@ -2,6 +2,8 @@ package dev.mallard.evm.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.chainfile.ChainListing;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.stake.BridgeAddress;

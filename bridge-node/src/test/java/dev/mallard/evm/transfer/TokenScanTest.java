@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonArray;

@@ -1,7 +1,8 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
 
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import java.math.BigInteger;
 
 /** Detects whether an Outbox records bundle limits for its streams ([OUT-3]). */

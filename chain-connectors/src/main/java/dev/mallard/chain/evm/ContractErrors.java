@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.mallard.chain.evm.internal.rpc.KnownErrors;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Instant;

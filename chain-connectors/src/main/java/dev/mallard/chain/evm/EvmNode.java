@@ -1,6 +1,17 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.evm.internal.probe.ChainProbe;
+import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
+import dev.mallard.chain.evm.internal.rpc.BatchingWeb3jService;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
+import dev.mallard.chain.evm.internal.rpc.RetryingWeb3jService;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -1,11 +1,12 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.BridgeAbi.INBOX;
-import static dev.mallard.chain.evm.BridgeAbi.id;
-import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.INBOX;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
 
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.internal.abi.CertificateCallData;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;

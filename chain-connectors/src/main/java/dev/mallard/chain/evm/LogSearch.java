@@ -1,6 +1,11 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogReader;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import java.io.IOException;
  * transaction can never be mined. It is safe to send it again with the next nonce.
  */
 public final class NonceTakenException extends IOException {
-  NonceTakenException(String message) {
+  public NonceTakenException(String message) {
     super(message);
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.evm.internal.rpc.HttpEnvironment;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +20,10 @@ public interface RpcEnvironment extends AutoCloseable {
   @FunctionalInterface
   interface Transport {
 
-    /** Returns the response's body, or fails as {@link HttpEndpoint#post(byte[])} does. */
+    /**
+     * Returns the response's body, or fails as {@link
+     * dev.mallard.chain.http.HttpEndpoint#post(byte[])} does.
+     */
     byte[] post(byte[] request) throws IOException;
 
     /** Removes the URL's access keys from a text that the server sent. */

@@ -1,7 +1,8 @@
 /**
- * Connects to EVM chains that run the bridge's contracts, over JSON-RPC. Every RPC response is
- * untrusted until the strict parsers in this package have validated it. ABI encoding, transactions
- * and signatures use web3j.
+ * Connects to EVM chains that run the bridge's contracts, over JSON-RPC. This package holds the
+ * public types, and the {@code internal} packages hold the implementation. Every RPC response is
+ * untrusted until a strict parser has validated it. ABI encoding, transactions and signatures use
+ * web3j.
  *
  * <p>An endpoint may lag, prune, serve a fork or drop logs, so reads go through {@code RpcPool},
  * which fails over between endpoints and can require a quorum of them to agree. {@code HeadReader}

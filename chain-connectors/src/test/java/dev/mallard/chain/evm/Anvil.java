@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * An Anvil process: a real EVM chain for one test. It mines a block for each transaction, and
  * blocks are final at a depth of two.
  */
-final class Anvil implements TestNode, AutoCloseable {
+public final class Anvil implements TestNode, AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   private final Path folder;
@@ -40,7 +40,7 @@ final class Anvil implements TestNode, AutoCloseable {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
-  static Anvil start(Path folder, long chainId) throws Exception {
+  public static Anvil start(Path folder, long chainId) throws Exception {
     Anvil anvil = new Anvil(folder, chainId, TestPorts.free());
     try {
       anvil.awaitUp();
@@ -56,7 +56,7 @@ final class Anvil implements TestNode, AutoCloseable {
     return URI.create("http://127.0.0.1:" + port);
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
@@ -66,7 +66,7 @@ final class Anvil implements TestNode, AutoCloseable {
   }
 
   /** Shuts the process down gracefully, which saves the chain's state in the folder. */
-  void stop() throws InterruptedException {
+  public void stop() throws InterruptedException {
     process.destroy();
     if (!process.waitFor(10, TimeUnit.SECONDS)) {
       process.destroyForcibly().waitFor();
@@ -74,12 +74,12 @@ final class Anvil implements TestNode, AutoCloseable {
   }
 
   /** Restarts the process on the same port with the saved state. */
-  void restart() throws Exception {
+  public void restart() throws Exception {
     process = launch();
     awaitUp();
   }
 
-  JsonNode rpc(String method, Object... params) {
+  public JsonNode rpc(String method, Object... params) {
     return rpc.call(method, params);
   }
 
@@ -105,7 +105,7 @@ final class Anvil implements TestNode, AutoCloseable {
    * Turns automatic mining off, so that transactions stay in the pool until {@link #mine} is
    * called.
    */
-  void stopMining() {
+  public void stopMining() {
     rpc("evm_setAutomine", false);
     mining = false;
   }
@@ -128,7 +128,7 @@ final class Anvil implements TestNode, AutoCloseable {
     return receipt;
   }
 
-  long blockNumber() {
+  public long blockNumber() {
     return Long.decode(rpc("eth_blockNumber").stringValue());
   }
 

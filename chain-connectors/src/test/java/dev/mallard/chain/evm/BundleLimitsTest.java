@@ -13,6 +13,7 @@ import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;

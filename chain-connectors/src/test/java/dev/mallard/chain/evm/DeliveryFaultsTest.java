@@ -7,6 +7,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.nio.file.Path;

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;

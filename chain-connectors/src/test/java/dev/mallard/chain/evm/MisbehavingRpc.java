@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A JSON-RPC proxy in front of a real chain, into which tests inject faults. */
-final class MisbehavingRpc implements AutoCloseable {
+public final class MisbehavingRpc implements AutoCloseable {
   private final JsonMapper json = JsonMapper.builder().build();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -63,7 +63,7 @@ final class MisbehavingRpc implements AutoCloseable {
 
   /** Rewrites individual JSON-RPC responses. */
   @FunctionalInterface
-  interface Rewriter {
+  public interface Rewriter {
     /**
      * Returns a rewriter that changes the first log of each non-empty {@code eth_getLogs} response.
      */
@@ -90,11 +90,11 @@ final class MisbehavingRpc implements AutoCloseable {
     server.start();
   }
 
-  static MisbehavingRpc inFrontOf(TestNode node) throws IOException {
+  public static MisbehavingRpc inFrontOf(TestNode node) throws IOException {
     return new MisbehavingRpc(node.url());
   }
 
-  URI url() {
+  public URI url() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
@@ -102,7 +102,7 @@ final class MisbehavingRpc implements AutoCloseable {
     fault = injected;
   }
 
-  void inject(Rewriter injected) {
+  public void inject(Rewriter injected) {
     rewriter = injected;
   }
 
@@ -110,18 +110,18 @@ final class MisbehavingRpc implements AutoCloseable {
    * Rejects matching transactions with the given error message, without forwarding them to the
    * chain.
    */
-  void refuse(Predicate<RawTransaction> filter, String message) {
+  public void refuse(Predicate<RawTransaction> filter, String message) {
     refusal = message;
     isRefused = filter;
   }
 
-  void clearFaults() {
+  public void clearFaults() {
     isRefused = transaction -> false;
     fault = Fault.NONE;
     rewriter = (method, params, response) -> {};
   }
 
-  long requests() {
+  public long requests() {
     return requests.get();
   }
 

@@ -12,6 +12,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.kit.Eventually;
 import dev.mallard.stake.Hash32;
 import java.nio.file.Path;

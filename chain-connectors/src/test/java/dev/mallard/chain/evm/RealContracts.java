@@ -6,6 +6,7 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.TableUpdate;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -47,7 +48,7 @@ import tools.jackson.databind.JsonNode;
  * The production contracts deployed on an {@link Anvil}, connected to a remote chain with four
  * validators.
  */
-final class RealContracts {
+public final class RealContracts {
   private static final int VALIDATORS = 4;
   private static final int SIGNERS = 3;
 
@@ -64,7 +65,7 @@ final class RealContracts {
   private final BridgeAddress registry;
   private final BridgeAddress stakeModule;
 
-  RealContracts(Anvil anvil, RsmId source) {
+  public RealContracts(Anvil anvil, RsmId source) {
     this(anvil, source, BridgeAddress.ZERO);
   }
 
@@ -74,11 +75,11 @@ final class RealContracts {
    * @param stakeModule the staking module that holds the validators' stake, or zero if they bond in
    *     the registry
    */
-  RealContracts(Anvil anvil, RsmId source, BridgeAddress stakeModule) {
+  public RealContracts(Anvil anvil, RsmId source, BridgeAddress stakeModule) {
     this(anvil, source, stakeModule, 1, 2);
   }
 
-  RealContracts(
+  public RealContracts(
       Anvil anvil,
       RsmId source,
       BridgeAddress stakeModule,
@@ -125,7 +126,7 @@ final class RealContracts {
   }
 
   /** Registers the given local validators with equal stake, and starts this chain's first epoch. */
-  void activate(Credentials... localValidators) {
+  public void activate(Credentials... localValidators) {
     // New bonds are not capped, because each later validator bonds as much as each initial one.
     call(registry, "setRules", List.of(new Uint96(0), new Uint64(0), new Bool(false)));
     for (Credentials each : localValidators) {
@@ -137,7 +138,7 @@ final class RealContracts {
         List.of(new Uint256(localValidators.length), new Uint256(100L * localValidators.length)));
   }
 
-  void register(Credentials validator) {
+  public void register(Credentials validator) {
     BridgeAddress key = BridgeAddress.fromHex(validator.getAddress());
     RsmId local = new RsmId(anvil.chainId());
     Hash32 proof = KeccakAccumulator.keccak(KeyProof.text(local, registry, deployer, key));
@@ -152,7 +153,7 @@ final class RealContracts {
   }
 
   /** Connects another remote chain, whose attestations are bound to the given Outbox. */
-  void open(RsmId chain, BridgeAddress remoteOutbox) {
+  public void open(RsmId chain, BridgeAddress remoteOutbox) {
     call(
         outbox,
         "open",
@@ -165,7 +166,7 @@ final class RealContracts {
    * Announces a replacement and skips its notice period, then installs the same validators and
    * starts a rewind to entry 0.
    */
-  void reanchorAtStart() {
+  public void reanchorAtStart() {
     call(outbox, "announceReplacement", List.of(new Uint64(source.value())));
     anvil.rpc("evm_increaseTime", Duration.ofDays(31).toSeconds());
     anvil.mine(1);
@@ -176,7 +177,7 @@ final class RealContracts {
   }
 
   /** Completes the rewind by undoing the Inbox's only entry. */
-  void unwindFirst(Hash32 entryHash) {
+  public void unwindFirst(Hash32 entryHash) {
     call(
         inbox,
         "unwind",
@@ -191,12 +192,12 @@ final class RealContracts {
   }
 
   /** Makes a validator leave the set at the end of the epoch. */
-  void resign(BridgeAddress key) {
+  public void resign(BridgeAddress key) {
     call(registry, "resign", List.of(address(key)));
   }
 
   /** Sends a heartbeat on behalf of the given validator. */
-  void heartbeat(Credentials validator) {
+  public void heartbeat(Credentials validator) {
     callAs(BridgeAddress.fromHex(validator.getAddress()), registry, "awake", List.of());
   }
 
@@ -204,7 +205,7 @@ final class RealContracts {
    * Tells the Outbox that the remote chain, whose Inbox is {@code remoteInbox}, has adopted the
    * local validator set of the given epoch.
    */
-  void confirm(Epoch epoch, BridgeAddress remoteInbox) {
+  public void confirm(Epoch epoch, BridgeAddress remoteInbox) {
     callAs(
         inbox,
         outbox,
@@ -213,7 +214,7 @@ final class RealContracts {
   }
 
   /** Opens a connection in the Outbox to another remote chain with the given Outbox and Inbox. */
-  void open(RsmId chain, BridgeAddress remoteOutbox, BridgeAddress remoteInbox) {
+  public void open(RsmId chain, BridgeAddress remoteOutbox, BridgeAddress remoteInbox) {
     call(
         outbox,
         "open",
@@ -224,7 +225,7 @@ final class RealContracts {
    * Sends a transaction to the StakeRegistry from the deployer's account, and returns the result
    * for the caller to check.
    */
-  SubmissionStatus.Mined callRegistry(String data) {
+  public SubmissionStatus.Mined callRegistry(String data) {
     JsonNode receipt =
         anvil.transact(
             Map.of(
@@ -239,7 +240,7 @@ final class RealContracts {
   }
 
   /** Returns the accumulator that the registry has recorded for a count of the outgoing stream. */
-  Hash32 recordedAcc(long count) {
+  public Hash32 recordedAcc(long count) {
     String data =
         BridgeAbi.REGISTRY
             .accAt(BridgeAbi.id(source), BridgeAbi.unsigned(count))
@@ -267,24 +268,24 @@ final class RealContracts {
     return new StakeTable(source, Epoch.FIRST, rows, FaultModel.bft(Stake.of(10L * rows.size())));
   }
 
-  BridgeAddress outbox() {
+  public BridgeAddress outbox() {
     return outbox;
   }
 
-  BridgeAddress inbox() {
+  public BridgeAddress inbox() {
     return inbox;
   }
 
-  BridgeAddress registry() {
+  public BridgeAddress registry() {
     return registry;
   }
 
   /** Sends a message to an account without code. */
-  void send(RsmId destination, int flags, long deadlineSeconds, byte[] payload) {
+  public void send(RsmId destination, int flags, long deadlineSeconds, byte[] payload) {
     send(destination, deployer, flags, deadlineSeconds, payload);
   }
 
-  void send(
+  public void send(
       RsmId destination, BridgeAddress recipient, int flags, long deadlineSeconds, byte[] payload) {
     call(
         outbox,
@@ -302,12 +303,12 @@ final class RealContracts {
    * Returns a delivery that starts at the stream's first entry, certified by three of the four
    * validators.
    */
-  Delivery certified(List<OutboxEntry> entries, long sequence) {
+  public Delivery certified(List<OutboxEntry> entries, long sequence) {
     return certified(0, Hash32.ZERO, entries, sequence);
   }
 
   /** Returns a certified delivery that continues from the given bundle number and accumulator. */
-  Delivery certified(
+  public Delivery certified(
       long previousSequence, Hash32 previousAcc, List<OutboxEntry> entries, long sequence) {
     RsmId local = new RsmId(anvil.chainId());
     dev.mallard.stake.StreamId stream = new dev.mallard.stake.StreamId(source, local);
@@ -337,7 +338,7 @@ final class RealContracts {
    * Returns the attestation digest that the Inbox computes for the first epoch and a zero header
    * hash.
    */
-  byte[] digest(RsmId chain, long sequence, long count, Hash32 acc) {
+  public byte[] digest(RsmId chain, long sequence, long count, Hash32 acc) {
     String data =
         encode(
             "attestationDigest",

@@ -2,6 +2,9 @@ package dev.mallard.chain.evm;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.evm.internal.abi.RegistryTableResponse;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import net.jqwik.api.ForAll;

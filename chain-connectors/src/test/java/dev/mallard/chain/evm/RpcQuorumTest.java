@@ -15,6 +15,7 @@ import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.kit.Submissions;
 import java.net.URI;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP proxy to a local port, whose connections a test can close, refuse or mute. */
-final class TcpRelay implements AutoCloseable {
+public final class TcpRelay implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private final AtomicInteger connections = new AtomicInteger();
@@ -22,32 +22,32 @@ final class TcpRelay implements AutoCloseable {
   private volatile boolean refusing;
   private volatile boolean muted;
 
-  TcpRelay(int target) throws IOException {
+  public TcpRelay(int target) throws IOException {
     this.target = target;
     this.server = new ServerSocket();
     server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     executor.execute(this::accept);
   }
 
-  int port() {
+  public int port() {
     return server.getLocalPort();
   }
 
-  int connections() {
+  public int connections() {
     return connections.get();
   }
 
   /** Sets whether new connections are closed immediately. */
-  void refuse(boolean isRefusing) {
+  public void refuse(boolean isRefusing) {
     refusing = isRefusing;
   }
 
   /** Sets whether data is discarded while the connections stay open. */
-  void mute(boolean isMuted) {
+  public void mute(boolean isMuted) {
     muted = isMuted;
   }
 
-  void closeConnections() {
+  public void closeConnections() {
     for (Socket socket : sockets) {
       quietlyClose(socket);
     }

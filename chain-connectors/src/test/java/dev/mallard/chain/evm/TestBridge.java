@@ -39,10 +39,11 @@ import tools.jackson.databind.JsonNode;
  * A fake Outbox and Inbox deployed on a {@link TestNode}, with helpers to send messages and to
  * build deliveries and connectors.
  */
-final class TestBridge {
-  static final RsmId OTHER = new RsmId(7002);
-  static final Credentials KEY = Credentials.create(ECKeyPair.create(BigInteger.valueOf(4711)));
-  static final RpcLimits LIMITS =
+public final class TestBridge {
+  public static final RsmId OTHER = new RsmId(7002);
+  public static final Credentials KEY =
+      Credentials.create(ECKeyPair.create(BigInteger.valueOf(4711)));
+  public static final RpcLimits LIMITS =
       new RpcLimits(
           Duration.ofMillis(500),
           Duration.ofMillis(800),
@@ -50,7 +51,7 @@ final class TestBridge {
           Duration.ofMillis(50),
           Duration.ofMillis(200),
           50);
-  static final FeeOptions FEES =
+  public static final FeeOptions FEES =
       new FeeOptions(
           BigInteger.valueOf(1_000_000_000),
           BigInteger.valueOf(2_000_000_000),
@@ -58,7 +59,7 @@ final class TestBridge {
           2,
           5_000_000);
 
-  static final BridgeAddress OTHER_ADDRESS =
+  public static final BridgeAddress OTHER_ADDRESS =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000a11ce");
 
   private final TestNode node;
@@ -66,7 +67,7 @@ final class TestBridge {
   private final BridgeAddress outbox;
   private final BridgeAddress inbox;
 
-  TestBridge(TestNode node) {
+  public TestBridge(TestNode node) {
     this.node = node;
     this.dapp = node.account();
     this.outbox = deploy("FakeOutbox");
@@ -76,23 +77,23 @@ final class TestBridge {
     node.mine(3);
   }
 
-  StreamId outgoing() {
+  public StreamId outgoing() {
     return new StreamId(new RsmId(node.chainId()), OTHER);
   }
 
-  StreamId incoming() {
+  public StreamId incoming() {
     return outgoing().reverse();
   }
 
-  BridgeAddress outbox() {
+  public BridgeAddress outbox() {
     return outbox;
   }
 
-  BridgeAddress inbox() {
+  public BridgeAddress inbox() {
     return inbox;
   }
 
-  EvmOptions options(List<URI> urls) {
+  public EvmOptions options(List<URI> urls) {
     return options(urls, LIMITS);
   }
 
@@ -123,7 +124,7 @@ final class TestBridge {
     return connector(options(List.of(url), RpcLimits.DEFAULT), finality);
   }
 
-  ChainConnector connector(URI... urls) {
+  public ChainConnector connector(URI... urls) {
     return connector(options(List.of(urls)));
   }
 
@@ -131,7 +132,7 @@ final class TestBridge {
     return connector(options(List.of(urls)), finality);
   }
 
-  static ChainConnector connector(EvmOptions options) {
+  public static ChainConnector connector(EvmOptions options) {
     return connector(options, FinalityProof.NODE_IS_TRUSTED);
   }
 
@@ -145,7 +146,7 @@ final class TestBridge {
   }
 
   /** Sends entries to the remote chain in one block, without finalizing it. */
-  void send(int entries) {
+  public void send(int entries) {
     send(OTHER, entries, 0);
   }
 
@@ -177,7 +178,7 @@ final class TestBridge {
    * Returns a delivery of the incoming stream's entries {@code first..last}, with a dummy
    * certificate.
    */
-  Delivery delivery(long first, long last) {
+  public Delivery delivery(long first, long last) {
     return delivery(incoming(), first, last);
   }
 

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.testnet.localnet.NetworkPlan;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.util.ArrayList;
 import java.util.List;
 import org.web3j.crypto.Credentials;

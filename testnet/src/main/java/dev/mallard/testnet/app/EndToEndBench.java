@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.bench.BenchReport;
+import dev.mallard.testnet.bench.report.BenchReport;
 import dev.mallard.testnet.demo.Burst;
 import dev.mallard.testnet.demo.BurstReplay;
 import dev.mallard.testnet.demo.DeliveryLatency;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
 

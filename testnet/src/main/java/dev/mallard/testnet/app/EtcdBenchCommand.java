@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.certify.Protection;
-import dev.mallard.testnet.demo.Scorecard;
+import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.etcd.MirrorBench;
 import dev.mallard.testnet.etcd.SnapshotBench;
-import dev.mallard.testnet.localnet.ChainFamily;
-import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.NetworkPlan;
+import dev.mallard.testnet.localnet.state.ChainFamily;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

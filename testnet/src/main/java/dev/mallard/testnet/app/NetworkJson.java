@@ -2,10 +2,10 @@ package dev.mallard.testnet.app;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.client.NodeFigures;
-import dev.mallard.testnet.demo.NodeMonitor;
-import dev.mallard.testnet.demo.ProcessUsage;
+import dev.mallard.testnet.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

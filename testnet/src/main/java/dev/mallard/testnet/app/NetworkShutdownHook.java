@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.client.NodeFigures;
-import dev.mallard.testnet.demo.NodeMonitor;
-import dev.mallard.testnet.demo.ProcessUsage;
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

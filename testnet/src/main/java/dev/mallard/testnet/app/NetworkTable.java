@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.client.NodeFigures;
-import dev.mallard.testnet.demo.NodeMonitor;
-import dev.mallard.testnet.demo.ProcessUsage;
+import dev.mallard.testnet.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import dev.mallard.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;

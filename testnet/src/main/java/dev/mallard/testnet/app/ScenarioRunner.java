@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.demo.ProgressView;
-import dev.mallard.testnet.demo.Report;
+import dev.mallard.testnet.demo.report.ProgressView;
+import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

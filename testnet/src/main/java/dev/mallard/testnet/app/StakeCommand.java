@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.epochs.ValidatorClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
 import picocli.CommandLine.Command;

@@ -7,7 +7,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.attack.Attack.Attacker;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.attack;
 
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.attack;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

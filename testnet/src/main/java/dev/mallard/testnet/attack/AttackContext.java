@@ -1,9 +1,9 @@
 package dev.mallard.testnet.attack;
 
-import dev.mallard.testnet.demo.NodeMonitor;
+import dev.mallard.testnet.demo.monitor.NodeMonitor;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.Progress;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.attack;
 
 import dev.mallard.testnet.attack.NodeMeter.Impact;
-import dev.mallard.testnet.demo.Latencies;
+import dev.mallard.testnet.demo.report.Latencies;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.attack;
 
-import dev.mallard.net.TlsIdentity;
+import dev.mallard.net.tls.TlsIdentity;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;

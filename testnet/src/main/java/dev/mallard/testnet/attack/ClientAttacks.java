@@ -1,7 +1,7 @@
 package dev.mallard.testnet.attack;
 
 import dev.mallard.testnet.attack.Attack.Attacker;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.attack;
 
-import dev.mallard.testnet.demo.ProcessUsage;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.demo.monitor.ProcessUsage;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.attack;
 
 import dev.mallard.testnet.attack.Attack.Attacker;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -1,5 +1,12 @@
 package dev.mallard.testnet.bench;
 
+import dev.mallard.testnet.bench.cluster.Batches;
+import dev.mallard.testnet.bench.cluster.BenchScenario;
+import dev.mallard.testnet.bench.cluster.Contender;
+import dev.mallard.testnet.bench.contender.MallardContender;
+import dev.mallard.testnet.bench.network.Network;
+import dev.mallard.testnet.bench.report.BenchReport;
+import dev.mallard.testnet.bench.report.BenchText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;

@@ -1,5 +1,12 @@
 package dev.mallard.testnet.bench;
 
+import dev.mallard.testnet.bench.cluster.BenchScenario;
+import dev.mallard.testnet.bench.cluster.Contender;
+import dev.mallard.testnet.bench.cluster.FalseAck;
+import dev.mallard.testnet.bench.contender.DirectContender;
+import dev.mallard.testnet.bench.contender.KafkaContender;
+import dev.mallard.testnet.bench.contender.MallardContender;
+import dev.mallard.testnet.bench.network.Network;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

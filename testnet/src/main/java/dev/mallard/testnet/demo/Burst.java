@@ -1,9 +1,13 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.demo.monitor.ProcessUsage;
+import dev.mallard.testnet.demo.monitor.Route;
+import dev.mallard.testnet.demo.workload.DemoTransferRequest;
+import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.Parallel;
-import dev.mallard.testnet.localnet.Progress;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.localnet.process.Progress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

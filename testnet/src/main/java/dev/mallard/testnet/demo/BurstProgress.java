@@ -1,8 +1,11 @@
 package dev.mallard.testnet.demo;
 
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
-import dev.mallard.testnet.localnet.Parallel;
+import dev.mallard.testnet.demo.evidence.StreamEvidence;
+import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
+import dev.mallard.testnet.demo.monitor.Route;
+import dev.mallard.testnet.demo.workload.TokenBridgeClient;
+import dev.mallard.testnet.localnet.process.Parallel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

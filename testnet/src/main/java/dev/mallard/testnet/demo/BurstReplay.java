@@ -2,11 +2,12 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.testnet.localnet.Action;
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.Parallel;
+import dev.mallard.testnet.localnet.process.Action;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

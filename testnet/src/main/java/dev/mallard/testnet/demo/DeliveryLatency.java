@@ -1,8 +1,13 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.demo.fault.Victims;
+import dev.mallard.testnet.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.demo.monitor.StageTimes;
+import dev.mallard.testnet.demo.report.Latencies;
+import dev.mallard.testnet.demo.workload.HonestTraffic;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
+import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
 import java.util.List;
 
 /**

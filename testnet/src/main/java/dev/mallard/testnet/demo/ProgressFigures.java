@@ -1,6 +1,9 @@
 package dev.mallard.testnet.demo;
 
 import dev.mallard.client.NodeFigures;
+import dev.mallard.testnet.demo.evidence.TransferState;
+import dev.mallard.testnet.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.demo.workload.TransferTracker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

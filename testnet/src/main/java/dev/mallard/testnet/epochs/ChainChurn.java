@@ -2,9 +2,9 @@ package dev.mallard.testnet.epochs;
 
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.EpochOutlook.Member;
-import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.NetworkState.Node;
-import dev.mallard.testnet.localnet.NetworkState.Side;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkState.Node;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;

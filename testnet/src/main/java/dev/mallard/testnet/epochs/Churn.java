@@ -1,9 +1,9 @@
 package dev.mallard.testnet.epochs;
 
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.NetworkState.Side;
-import dev.mallard.testnet.localnet.Parallel;
+import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.etcd;
 
-import dev.mallard.testnet.demo.ProgressView;
-import dev.mallard.testnet.demo.Report;
-import dev.mallard.testnet.demo.Scorecard;
-import dev.mallard.testnet.localnet.CommandResult;
+import dev.mallard.testnet.demo.report.ProgressView;
+import dev.mallard.testnet.demo.report.Report;
+import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

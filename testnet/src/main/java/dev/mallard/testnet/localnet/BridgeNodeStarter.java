@@ -1,9 +1,12 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.client.NodeApi;
-import dev.mallard.testnet.localnet.NetworkState.Node;
-import dev.mallard.testnet.localnet.NetworkState.Running;
-import dev.mallard.testnet.localnet.NetworkState.Side;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.localnet.state.NetworkState.Node;
+import dev.mallard.testnet.localnet.state.NetworkState.Running;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.testnet.localnet.chain.CometChain;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,21 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.NetworkState.Side;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.localnet.chain.AvalancheChain;
+import dev.mallard.testnet.localnet.chain.BftChain;
+import dev.mallard.testnet.localnet.chain.CometChain;
+import dev.mallard.testnet.localnet.chain.EtcdChain;
+import dev.mallard.testnet.localnet.chain.EthChain;
+import dev.mallard.testnet.localnet.chain.LocalChain;
+import dev.mallard.testnet.localnet.process.OnStarted;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
+import dev.mallard.testnet.localnet.toolchain.AvalanchePrograms;
+import dev.mallard.testnet.localnet.toolchain.EthPrograms;
+import dev.mallard.testnet.localnet.toolchain.GoProgram;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -2,6 +2,8 @@ package dev.mallard.testnet.localnet;
 
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.chain.ContractChain;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;

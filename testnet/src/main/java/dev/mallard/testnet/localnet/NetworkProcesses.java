@@ -1,5 +1,7 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.testnet.localnet.process.Action;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

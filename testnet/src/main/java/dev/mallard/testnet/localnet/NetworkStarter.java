@@ -1,10 +1,24 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.chain.evm.ChainProfile;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.localnet.NetworkState.Node;
-import dev.mallard.testnet.localnet.NetworkState.Side;
+import dev.mallard.testnet.localnet.chain.CometChain;
+import dev.mallard.testnet.localnet.chain.ContractChain;
+import dev.mallard.testnet.localnet.chain.LocalChain;
+import dev.mallard.testnet.localnet.node.NodeFiles;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.localnet.state.ChainFamily;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState.Node;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
+import dev.mallard.testnet.localnet.state.NetworkStateFile;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

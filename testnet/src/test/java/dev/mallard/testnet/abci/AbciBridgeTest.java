@@ -8,7 +8,7 @@ import dev.mallard.config.ConfigResult;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.process.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
-import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;

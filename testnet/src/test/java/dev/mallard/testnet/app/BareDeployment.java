@@ -1,20 +1,20 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.localnet.AnvilChain;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

@@ -19,7 +19,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.transfer.QuoteService;
-import dev.mallard.replica.SourceStatus;
+import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Migrator;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;

@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.config.Amounts;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.TokenBridgeClient;
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.api.json.Json;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.EscrowCover.Basis;
-import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

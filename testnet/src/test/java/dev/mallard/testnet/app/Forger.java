@@ -2,12 +2,12 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.bundle.BundleHeaderHash;
 import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.evm.admin.FirstEpoch;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.stake.BridgeAddress;

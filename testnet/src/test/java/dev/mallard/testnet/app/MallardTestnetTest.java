@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.NetworkStateFile;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkStateFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -13,7 +13,7 @@ import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.app.HolderChains.Result;
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.process.Await;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;

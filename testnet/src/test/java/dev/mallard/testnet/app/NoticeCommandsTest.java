@@ -9,7 +9,7 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.evm.transfer.TransferRequest;
 import dev.mallard.guide.Quote;

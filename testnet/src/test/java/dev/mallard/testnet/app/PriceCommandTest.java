@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
@@ -23,6 +22,7 @@ import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
+import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.NodelessNetwork;

@@ -1,18 +1,18 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.ValidatorKeys;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.ChildProcess;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;

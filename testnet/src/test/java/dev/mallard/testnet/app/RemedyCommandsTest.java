@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;
-import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.Mallard;
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import dev.mallard.testnet.signer.FakeSigner;
 import java.io.IOException;

@@ -2,19 +2,19 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.BridgeKeystore;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.MallardNode;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.AnvilChain;
-import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.signer.FakeSigner;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.BridgeKeystore;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureSchemes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.attack.NodeMeter.Impact;
-import dev.mallard.testnet.demo.Latencies;
+import dev.mallard.testnet.demo.report.Latencies;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

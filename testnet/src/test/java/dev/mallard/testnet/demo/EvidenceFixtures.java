@@ -3,13 +3,22 @@ package dev.mallard.testnet.demo;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.DemoEvidence.FaultWindow;
-import dev.mallard.testnet.demo.DemoTransfer.Asset;
-import dev.mallard.testnet.demo.DemoTransfer.Phase;
-import dev.mallard.testnet.demo.DemoTransfer.Purpose;
-import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
-import dev.mallard.testnet.demo.StreamEvidence.Execution;
-import dev.mallard.testnet.demo.TransferResult.Stage;
+import dev.mallard.testnet.demo.evidence.BundleCounts;
+import dev.mallard.testnet.demo.evidence.DemoEvidence;
+import dev.mallard.testnet.demo.evidence.DemoEvidence.FaultWindow;
+import dev.mallard.testnet.demo.evidence.DemoTransfer;
+import dev.mallard.testnet.demo.evidence.DemoTransfer.Asset;
+import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
+import dev.mallard.testnet.demo.evidence.DemoTransfer.Purpose;
+import dev.mallard.testnet.demo.evidence.NodeEvidence;
+import dev.mallard.testnet.demo.evidence.StreamEvidence;
+import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
+import dev.mallard.testnet.demo.evidence.StreamEvidence.Execution;
+import dev.mallard.testnet.demo.evidence.SupplyEvidence;
+import dev.mallard.testnet.demo.evidence.TransferResult;
+import dev.mallard.testnet.demo.evidence.TransferResult.Stage;
+import dev.mallard.testnet.demo.evidence.TransferState;
+import dev.mallard.testnet.demo.evidence.ValidatorChange;
 import dev.mallard.testnet.epochs.EpochChange;
 import java.math.BigInteger;
 import java.util.List;
@@ -20,15 +29,15 @@ import java.util.Optional;
  * Builds the evidence of a demo run that passes every check, and variants in which a test replaces
  * one part.
  */
-final class EvidenceFixtures {
-  static final StreamId OUT = new StreamId(new RsmId(31_337), new RsmId(31_338));
+public final class EvidenceFixtures {
+  public static final StreamId OUT = new StreamId(new RsmId(31_337), new RsmId(31_338));
   static final StreamId BACK = new StreamId(new RsmId(31_338), new RsmId(31_337));
   static final FaultWindow WINDOW = new FaultWindow(1_000, 1_010);
 
   /** The deadline of transfers that are meant to expire, in Unix seconds. */
-  static final long DEADLINE = 900;
+  public static final long DEADLINE = 900;
 
-  static final EpochChange EPOCH =
+  public static final EpochChange EPOCH =
       new EpochChange(
           31_337,
           2,
@@ -38,7 +47,7 @@ final class EvidenceFixtures {
 
   private EvidenceFixtures() {}
 
-  static DemoEvidence good() {
+  public static DemoEvidence good() {
     return new DemoEvidence(
         List.of(
             settled(1, Purpose.SUCCEED, TransferState.EXECUTED),
@@ -66,7 +75,7 @@ final class EvidenceFixtures {
         new ValidatorChange(List.of(EPOCH), List.of(), List.of()));
   }
 
-  static TransferResult settled(long index, Purpose purpose, TransferState state) {
+  public static TransferResult settled(long index, Purpose purpose, TransferState state) {
     long sent = 10_000 * index;
     DemoTransfer transfer =
         new DemoTransfer(
@@ -85,11 +94,11 @@ final class EvidenceFixtures {
         Map.of(Stage.SENT, sent, Stage.FINALIZED, sent + 2_000, Stage.EXECUTED, sent + 3_500));
   }
 
-  static DeliveryTransaction delivery(long seconds, long first, long last) {
+  public static DeliveryTransaction delivery(long seconds, long first, long last) {
     return transaction(seconds, Optional.empty(), first, last);
   }
 
-  static DeliveryTransaction reverted(long seconds, String reason, long first, long last) {
+  public static DeliveryTransaction reverted(long seconds, String reason, long first, long last) {
     return transaction(seconds, Optional.of(reason), first, last);
   }
 
@@ -99,7 +108,7 @@ final class EvidenceFixtures {
         "0xd" + seconds, seconds, seconds, "0xab", revertReason, first, last, 100_000);
   }
 
-  static SupplyEvidence supply(long before, long circulating, long locked, long wrapped) {
+  public static SupplyEvidence supply(long before, long circulating, long locked, long wrapped) {
     return new SupplyEvidence(
         "token",
         BigInteger.valueOf(before),
@@ -108,7 +117,7 @@ final class EvidenceFixtures {
         BigInteger.valueOf(wrapped));
   }
 
-  static NodeEvidence node(String name, boolean ready, boolean killed, boolean caughtUp) {
+  public static NodeEvidence node(String name, boolean ready, boolean killed, boolean caughtUp) {
     return new NodeEvidence(
         name,
         "http://127.0.0.1:1",
@@ -121,11 +130,11 @@ final class EvidenceFixtures {
         1.5);
   }
 
-  static DemoEvidence withTransfers(List<TransferResult> transfers) {
+  public static DemoEvidence withTransfers(List<TransferResult> transfers) {
     return withTransfers(good(), transfers);
   }
 
-  static DemoEvidence withTransfers(DemoEvidence e, List<TransferResult> transfers) {
+  public static DemoEvidence withTransfers(DemoEvidence e, List<TransferResult> transfers) {
     return new DemoEvidence(
         transfers,
         e.streams(),
@@ -137,7 +146,7 @@ final class EvidenceFixtures {
         e.change());
   }
 
-  static DemoEvidence withStream(StreamEvidence stream) {
+  public static DemoEvidence withStream(StreamEvidence stream) {
     DemoEvidence e = good();
     return new DemoEvidence(
         e.transfers(),
@@ -150,7 +159,7 @@ final class EvidenceFixtures {
         e.change());
   }
 
-  static DemoEvidence withSupply(SupplyEvidence supply) {
+  public static DemoEvidence withSupply(SupplyEvidence supply) {
     DemoEvidence e = good();
     return new DemoEvidence(
         e.transfers(),
@@ -163,7 +172,7 @@ final class EvidenceFixtures {
         e.change());
   }
 
-  static DemoEvidence withNodes(NodeEvidence... nodes) {
+  public static DemoEvidence withNodes(NodeEvidence... nodes) {
     DemoEvidence e = good();
     return new DemoEvidence(
         e.transfers(),
@@ -176,7 +185,7 @@ final class EvidenceFixtures {
         e.change());
   }
 
-  static DemoEvidence withFaultFree(BundleCounts counts) {
+  public static DemoEvidence withFaultFree(BundleCounts counts) {
     DemoEvidence e = good();
     return new DemoEvidence(
         e.transfers(),
@@ -189,7 +198,7 @@ final class EvidenceFixtures {
         e.change());
   }
 
-  static DemoEvidence withChange(ValidatorChange change) {
+  public static DemoEvidence withChange(ValidatorChange change) {
     DemoEvidence e = good();
     return new DemoEvidence(
         e.transfers(),

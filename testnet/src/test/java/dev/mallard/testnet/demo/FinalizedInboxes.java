@@ -3,7 +3,7 @@ package dev.mallard.testnet.demo;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -12,14 +12,14 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /** Reads the Inboxes of both chains at their latest finalized blocks. */
-final class FinalizedInboxes implements AutoCloseable {
+public final class FinalizedInboxes implements AutoCloseable {
   private final List<ChainClient> chains = new ArrayList<>();
   private final List<Inbox> inboxes = new ArrayList<>();
 
   private FinalizedInboxes() {}
 
   /** Connects to the chains of a running network. */
-  static FinalizedInboxes open(NetworkState state) {
+  public static FinalizedInboxes open(NetworkState state) {
     FinalizedInboxes all = new FinalizedInboxes();
     for (NetworkState.Side side : state.sides()) {
       ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl());
@@ -40,7 +40,7 @@ final class FinalizedInboxes implements AutoCloseable {
    * Returns the number of the last bundle from the given source that a chain has executed in a
    * finalized block ([GC-3]).
    */
-  long executed(int side, RsmId source) throws IOException {
+  public long executed(int side, RsmId source) throws IOException {
     try {
       return inboxes.get(side).stream(BigInteger.valueOf(source.value()))
           .send()

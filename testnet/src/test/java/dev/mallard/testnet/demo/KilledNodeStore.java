@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param attested the stored statements of the outgoing bundles that the node may have attested, by
  *     number
  */
-record KilledNodeStore(
+public record KilledNodeStore(
     long executed, Map<Long, BundleHeader> held, long highWater, Map<Long, Attestation> attested) {
   private static final String DATABASE = "db";
 
@@ -46,8 +46,8 @@ record KilledNodeStore(
    *
    * @param copy the folder for the copy, which must not exist yet
    */
-  static KilledNodeStore read(Path data, Path copy, StoreIdentity identity, StreamId incoming)
-      throws IOException {
+  public static KilledNodeStore read(
+      Path data, Path copy, StoreIdentity identity, StreamId incoming) throws IOException {
     Path database = Files.createDirectories(copy.resolve(DATABASE));
     try (Stream<Path> files = Files.list(data.resolve(DATABASE))) {
       for (Path file : files.toList()) {
@@ -88,7 +88,8 @@ record KilledNodeStore(
    * @param executedFinal the number of incoming bundles that the node's chain had executed in a
    *     finalized block; the node may acknowledge these without holding them ([ACK-1])
    */
-  List<String> unbackedStatements(ObservedMessages.Statements statements, long executedFinal) {
+  public List<String> unbackedStatements(
+      ObservedMessages.Statements statements, long executedFinal) {
     List<String> missing = new ArrayList<>();
     long done = Math.max(executed, executedFinal);
     for (long sequence = done + 1; sequence <= statements.acknowledged(); sequence++) {

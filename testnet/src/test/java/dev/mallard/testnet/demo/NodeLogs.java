@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the log files of a network's bridge nodes. */
-final class NodeLogs {
+public final class NodeLogs {
   private NodeLogs() {}
 
   /**
@@ -17,7 +17,7 @@ final class NodeLogs {
    *
    * @throws IOException if no log shows a graceful shutdown
    */
-  static List<String> shutdownWarnings(NetworkFolder folder) throws IOException {
+  public static List<String> shutdownWarnings(NetworkFolder folder) throws IOException {
     List<String> warnings = new ArrayList<>();
     int stops = 0;
     try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder.logs(), "node-*.log")) {

@@ -7,9 +7,9 @@ import dev.mallard.client.NodeFigures;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * A scenario that partitions one node of a running network from its peers while traffic continues,
  * and checks that the node catches up after the partition heals.
  */
-final class NodePartitionScenario {
+public final class NodePartitionScenario {
   /** A number of bundles that exceeds the number awaiting certificates in a healthy network. */
   private static final int BUNDLES = 3;
 
@@ -34,7 +34,7 @@ final class NodePartitionScenario {
   private final StreamId outgoing;
   private final Supplier<String> trace;
 
-  NodePartitionScenario(
+  public NodePartitionScenario(
       LocalNetwork network,
       ObserverPeers observers,
       int side,
@@ -49,7 +49,7 @@ final class NodePartitionScenario {
     this.trace = trace;
   }
 
-  void run() throws IOException {
+  public void run() throws IOException {
     ReplicaId id = new ReplicaId(outgoing.source(), BridgeAddress.fromHex(node(index).key()));
     await("it has peers", () -> observers.isConnected(id));
     network.partition(side, index);

@@ -3,7 +3,7 @@ package dev.mallard.testnet.demo;
 import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.net.PeerListener;
+import dev.mallard.net.connection.PeerListener;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.wire.PeerMessage;
@@ -23,13 +23,13 @@ import java.util.concurrent.locks.ReentrantLock;
  * Records the statements (attestations, acks and bundles) that nodes have sent to the {@link
  * ObserverPeers}, across node restarts. This class is thread-safe.
  */
-final class ObservedMessages {
+public final class ObservedMessages {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition updated = lock.newCondition();
   private final Map<ReplicaId, NodeRecord> records = new HashMap<>();
 
   /** The kinds of new statement that a test can wait for. */
-  enum StatementKind {
+  public enum StatementKind {
     /** The node attests an outgoing bundle for the first time ([CERT-1]). */
     ATTESTED,
     /**
@@ -49,7 +49,7 @@ final class ObservedMessages {
    * @param sent the number of the highest outgoing bundle that it sent to the other chain
    * @param contradictions descriptions of conflicting statements about the same bundle
    */
-  record Statements(
+  public record Statements(
       long acknowledged,
       NavigableSet<Long> held,
       NavigableMap<Long, BundleHeader> broadcast,
@@ -156,7 +156,8 @@ final class ObservedMessages {
    *
    * @param beyond a bundle number that the new statement must also exceed
    */
-  boolean awaitNewStatement(ReplicaId sender, StatementKind kind, long beyond, Duration timeout)
+  public boolean awaitNewStatement(
+      ReplicaId sender, StatementKind kind, long beyond, Duration timeout)
       throws InterruptedException {
     lock.lock();
     try {
@@ -180,7 +181,7 @@ final class ObservedMessages {
   }
 
   /** Returns the highest bundle number that any replica of the given source has attested. */
-  long highestAttested(RsmId source) {
+  public long highestAttested(RsmId source) {
     lock.lock();
     try {
       return records.keySet().stream()
@@ -194,7 +195,7 @@ final class ObservedMessages {
   }
 
   /** Returns a snapshot of the statements that a node has sent so far. */
-  Statements statementsOf(ReplicaId sender) {
+  public Statements statementsOf(ReplicaId sender) {
     lock.lock();
     try {
       NodeRecord all = records.computeIfAbsent(sender, unknown -> new NodeRecord());

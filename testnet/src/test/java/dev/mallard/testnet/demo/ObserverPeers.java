@@ -1,13 +1,13 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.Protection;
-import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.certify.SigningDomain;
-import dev.mallard.net.NetLimits;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.keys.SigningDomain;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerNetworkOptions;
+import dev.mallard.net.flow.NetLimits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
@@ -18,7 +18,7 @@ import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -38,7 +38,7 @@ import java.util.concurrent.TimeoutException;
  * of a killed node and speaks the wire protocol over TLS, so it receives what a validator receives,
  * but it sends no statements. Their stake is so small that the other nodes hardly depend on them.
  */
-final class ObserverPeers implements AutoCloseable {
+public final class ObserverPeers implements AutoCloseable {
   private static final int TIMEOUT_SECONDS = 20;
 
   private final Vertx vertx =
@@ -49,7 +49,7 @@ final class ObserverPeers implements AutoCloseable {
   private ObserverPeers() {}
 
   /** Kills the last node of each chain and starts an observer in its place. */
-  static ObserverPeers replaceLast(LocalNetwork network) throws IOException {
+  public static ObserverPeers replaceLast(LocalNetwork network) throws IOException {
     ObserverPeers observers = new ObserverPeers();
     try {
       for (int side = 0; side < network.state().sides().size(); side++) {
@@ -124,12 +124,12 @@ final class ObserverPeers implements AutoCloseable {
   }
 
   /** Returns the combined record of the messages that the observers have received. */
-  ObservedMessages observed() {
+  public ObservedMessages observed() {
     return observed;
   }
 
   /** Returns whether all observers are connected to the given node. */
-  boolean isConnected(ReplicaId node) {
+  public boolean isConnected(ReplicaId node) {
     return networks.stream().allMatch(observer -> observer.isConnected(node));
   }
 
@@ -137,7 +137,7 @@ final class ObserverPeers implements AutoCloseable {
    * Returns whether no observer is connected to the given node, in which case all its messages have
    * been recorded.
    */
-  boolean isDisconnected(ReplicaId node) {
+  public boolean isDisconnected(ReplicaId node) {
     return networks.stream().noneMatch(observer -> observer.isConnected(node));
   }
 

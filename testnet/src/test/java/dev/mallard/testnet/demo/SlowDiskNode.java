@@ -1,7 +1,7 @@
 package dev.mallard.testnet.demo;
 
 import dev.mallard.app.cli.ExitHook;
-import dev.mallard.app.cli.NodeCommand;
+import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
 import dev.mallard.store.kv.RecordStore;
@@ -9,7 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs the unmodified {@code mallard node} command with its journal on a {@link SlowDisk}. */
-final class SlowDiskNode {
+public final class SlowDiskNode {
   private SlowDiskNode() {}
 
   /** Starts the node with the usual command-line arguments. */

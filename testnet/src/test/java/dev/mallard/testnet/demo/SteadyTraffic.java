@@ -1,6 +1,9 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.demo.monitor.Route;
+import dev.mallard.testnet.demo.workload.DemoTransferRequest;
+import dev.mallard.testnet.demo.workload.TokenBridgeClient;
+import dev.mallard.testnet.localnet.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -13,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
  * Repeatedly sends one transfer in each direction until it is stopped, so that every block has
  * transfers and no node is idle when it is killed.
  */
-final class SteadyTraffic {
+public final class SteadyTraffic {
   private static final Duration PAUSE = Duration.ofMillis(400);
 
   private final TokenBridgeClient bridge;
@@ -24,7 +27,7 @@ final class SteadyTraffic {
    * Starts sending, with exclusive use of the client until it is stopped. It uses a dedicated
    * thread, because the common pool may have only one thread and also reports process exits.
    */
-  SteadyTraffic(TokenBridgeClient bridge) {
+  public SteadyTraffic(TokenBridgeClient bridge) {
     this.bridge = bridge;
     this.end =
         CompletableFuture.runAsync(this::send, task -> Thread.ofPlatform().daemon().start(task));
@@ -54,7 +57,7 @@ final class SteadyTraffic {
    *
    * @throws IOException if a transfer could not be submitted
    */
-  void stop() throws IOException {
+  public void stop() throws IOException {
     stopped.countDown();
     try {
       end.join();

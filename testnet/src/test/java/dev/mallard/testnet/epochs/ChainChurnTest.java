@@ -3,8 +3,8 @@ package dev.mallard.testnet.epochs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.NetworkState.Side;
 import dev.mallard.testnet.localnet.NodelessNetwork;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState.Node;
-import dev.mallard.testnet.localnet.NetworkState.Side;
 import dev.mallard.testnet.localnet.NodelessNetwork;
+import dev.mallard.testnet.localnet.state.NetworkState.Node;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.ledger;
 
-import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.Outcome;
@@ -12,6 +11,7 @@ import dev.mallard.chain.log.LogLedger;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeSigner;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
 import dev.mallard.setup.NodeFolder;
@@ -19,8 +19,8 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.status.NodeView;
-import dev.mallard.testnet.localnet.FreePorts;
-import dev.mallard.testnet.localnet.ValidatorKeys;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus;
-import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

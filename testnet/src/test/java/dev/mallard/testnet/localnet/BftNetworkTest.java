@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.DemoTransferRequest;
-import dev.mallard.testnet.demo.Route;
-import dev.mallard.testnet.demo.StreamEvidence;
-import dev.mallard.testnet.demo.TokenBridgeClient;
+import dev.mallard.testnet.demo.evidence.StreamEvidence;
+import dev.mallard.testnet.demo.monitor.Route;
+import dev.mallard.testnet.demo.workload.DemoTransferRequest;
+import dev.mallard.testnet.demo.workload.TokenBridgeClient;
+import dev.mallard.testnet.localnet.chain.BftChainTest;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.state.ChainFamily;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.StakeSpec;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -20,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a chain of four validators with real BFT consensus that is bridged to an EVM chain. */
 @Tag("system")
-final class BftNetworkTest {
+public final class BftNetworkTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   /** More transfers than fit in one delivery, so that several deliveries are in flight at once. */
@@ -69,7 +75,7 @@ final class BftNetworkTest {
     }
   }
 
-  static void send(TokenBridgeClient client, int side, int transfers) throws IOException {
+  public static void send(TokenBridgeClient client, int side, int transfers) throws IOException {
     String last = "";
     for (int i = 0; i < transfers; i++) {
       last =
@@ -85,7 +91,7 @@ final class BftNetworkTest {
     client.awaitIndex(side, last);
   }
 
-  static void awaitArrival(TokenBridgeClient client) {
+  public static void awaitArrival(TokenBridgeClient client) {
     for (StreamId stream : client.streams()) {
       assertTrue(
           Await.until(TIMEOUT, () -> executed(client, stream).equals(sent(client, stream))),

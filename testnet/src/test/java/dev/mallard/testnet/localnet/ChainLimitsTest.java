@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet;
 
-import static dev.mallard.testnet.localnet.HardforkChain.await;
-import static dev.mallard.testnet.localnet.HardforkChain.execute;
+import static dev.mallard.testnet.localnet.chain.HardforkChain.await;
+import static dev.mallard.testnet.localnet.chain.HardforkChain.execute;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,6 +19,7 @@ import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.chain.HardforkChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.mallard.chain.evm.NonceTakenException;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;

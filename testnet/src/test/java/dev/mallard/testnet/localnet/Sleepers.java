@@ -1,14 +1,15 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
 /** Starts child processes that sleep for a minute. */
-final class Sleepers {
+public final class Sleepers {
   private Sleepers() {}
 
-  static ChildProcess start(Path folder) throws IOException {
+  public static ChildProcess start(Path folder) throws IOException {
     return ChildProcess.start(
         "sleeper", List.of("sleep", "60"), folder, folder.resolve("sleeper.log"));
   }

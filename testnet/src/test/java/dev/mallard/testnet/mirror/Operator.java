@@ -1,7 +1,7 @@
 package dev.mallard.testnet.mirror;
 
-import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.CommandResult;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

@@ -7,16 +7,22 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -27,6 +33,9 @@ final class ArchitectureTest {
   private static final String[] GENERATED = {
     "dev.mallard.contracts..", "dev.mallard.chain.generated..", "dev.mallard.rest.."
   };
+
+  private static final String EVM_INTERNALS = "dev.mallard.chain.evm.internal..";
+  private static final int PACKAGE_FILES_MAX = 30;
 
   private JavaClasses all = new ClassFileImporter().importClasses();
 
@@ -142,7 +151,7 @@ final class ArchitectureTest {
   void oneAdapterUsesVertxInternals() {
     noClasses()
         .that()
-        .doNotHaveFullyQualifiedName("dev.mallard.net.VertxInternals")
+        .doNotHaveFullyQualifiedName("dev.mallard.net.vertx.VertxInternals")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.vertx.core.internal..", "io.vertx.core..impl..")
@@ -196,6 +205,8 @@ final class ArchitectureTest {
                     "dev.mallard.chain.evm..",
                     "dev.mallard.contracts..",
                     "dev.mallard.certify..",
+                    "dev.mallard.keys",
+                    "dev.mallard.wire.identity",
                     "dev.mallard.evm..",
                     "dev.mallard.testnet..")))
         .should()
@@ -214,6 +225,7 @@ final class ArchitectureTest {
             "dev.mallard.certify..",
             "dev.mallard.deliver..",
             "dev.mallard.follow..",
+            "dev.mallard.keys..",
             "dev.mallard.net..",
             "dev.mallard.replica..",
             "dev.mallard.store..",
@@ -270,7 +282,43 @@ final class ArchitectureTest {
     assertFalse(errors.contains("c3b does not depend on stake"), errors::toString);
   }
 
-  /** Every package is a slice, so a package and its sub-packages form no cycle either. */
+  @Test
+  void onlyTheEvmConnectorUsesItsInternalPackages() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("dev.mallard.chain.evm..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(EVM_INTERNALS)
+        .check(all);
+  }
+
+  /** Public types of the library modules do not count, because releases fix their packages. */
+  @Test
+  void noPackageHasMoreThanThirtyFiles() {
+    Map<String, Long> crowded =
+        all.stream()
+            .filter(JavaClass::isTopLevelClass)
+            .filter(type -> !type.getSimpleName().equals("package-info"))
+            .filter(not(resideInAnyPackage(GENERATED)))
+            .filter(type -> !type.getPackageName().endsWith(".jmh_generated"))
+            .filter(type -> !isLibraryApi(type))
+            .collect(groupingBy(JavaClass::getPackageName, TreeMap::new, counting()));
+    crowded.values().removeIf(files -> files <= PACKAGE_FILES_MAX);
+    assertEquals(Map.of(), crowded);
+  }
+
+  private static boolean isLibraryApi(JavaClass type) {
+    return type.getModifiers().contains(JavaModifier.PUBLIC)
+        && resideInAnyPackage("dev.mallard.chain..", "dev.mallard.stake..").test(type)
+        && !resideInAnyPackage("..internal..").test(type);
+  }
+
+  /**
+   * Every package is a slice, so a package and its sub-packages form no cycle either. The exception
+   * is {@code chain.evm}: releases fix its public types there, both the entry points that use the
+   * internal packages and the options that those packages read.
+   */
   @Test
   void packagesHaveNoCycles() {
     slices()
@@ -278,6 +326,8 @@ final class ArchitectureTest {
         .should()
         .beFreeOfCycles()
         .ignoreDependency(resideInAnyPackage(GENERATED), resideInAnyPackage(GENERATED))
+        .ignoreDependency(
+            resideInAnyPackage(EVM_INTERNALS), resideInAnyPackage("dev.mallard.chain.evm"))
         .check(all);
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.replica.ReplicaPorts;
+import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;

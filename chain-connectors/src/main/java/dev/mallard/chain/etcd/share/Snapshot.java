@@ -1,6 +1,7 @@
 package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.config.NodeConfig;
-import dev.mallard.net.PeerTraffic;
+import dev.mallard.net.connection.PeerTraffic;
 import dev.mallard.node.MallardNode;
-import dev.mallard.replica.DestinationStatus;
+import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;

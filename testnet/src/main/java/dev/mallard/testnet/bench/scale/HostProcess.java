@@ -1,7 +1,7 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.testnet.demo.ProcessUsage;
-import dev.mallard.testnet.localnet.JavaCommand;
+import dev.mallard.testnet.demo.monitor.ProcessUsage;
+import dev.mallard.testnet.localnet.node.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignatureScheme;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.node.NodeEnvironment;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.net.PeerTraffic;
-import dev.mallard.testnet.demo.Latencies;
+import dev.mallard.net.connection.PeerTraffic;
+import dev.mallard.testnet.demo.report.Latencies;
 import java.util.List;
 import java.util.Map;
 

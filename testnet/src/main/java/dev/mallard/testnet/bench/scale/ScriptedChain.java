@@ -19,7 +19,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
-import dev.mallard.testnet.bench.BatchLog;
+import dev.mallard.testnet.bench.cluster.BatchLog;
 import dev.mallard.testnet.sim.forward.StubSubmitter;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.bench.BatchLog;
+import dev.mallard.testnet.bench.cluster.BatchLog;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.campaign.node;
 
-import dev.mallard.certify.BridgeKey;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.rpc.ModelEndpoint;

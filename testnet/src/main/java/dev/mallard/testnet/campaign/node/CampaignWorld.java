@@ -1,8 +1,8 @@
 package dev.mallard.testnet.campaign.node;
 
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.campaign.node;
 
 import dev.mallard.chain.evm.RpcEnvironment;
-import dev.mallard.node.NodeClock;
-import dev.mallard.replica.Workers;
+import dev.mallard.node.health.NodeClock;
+import dev.mallard.replica.port.Workers;
 import dev.mallard.stake.Hash32;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.rpc.ModelEndpoint;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.OfferedBundle;
-import dev.mallard.replica.ReplicaPorts;
+import dev.mallard.replica.port.ReplicaPorts;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;

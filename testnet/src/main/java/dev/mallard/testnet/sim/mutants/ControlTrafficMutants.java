@@ -2,7 +2,7 @@ package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.net.PeerTransport;
-import dev.mallard.replica.StreamLoop;
+import dev.mallard.replica.port.StreamLoop;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.testnet.sim.forward.ForwardingLoop;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;

@@ -5,7 +5,7 @@ import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.QuackCertificate;
-import dev.mallard.replica.StateMachines;
+import dev.mallard.replica.stream.StateMachines;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;

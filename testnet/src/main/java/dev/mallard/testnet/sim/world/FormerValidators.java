@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.world;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.certify.AttestationDigest;
-import dev.mallard.certify.BridgeKey;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StakeTable;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.replica.ReplicaPorts;
-import dev.mallard.replica.ReplicaValues;
-import dev.mallard.replica.StateMachines;
+import dev.mallard.replica.port.ReplicaPorts;
+import dev.mallard.replica.stream.ReplicaValues;
+import dev.mallard.replica.stream.StateMachines;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.testnet.sim.chain.ContractLogic;
 import dev.mallard.wire.PeerMessage;

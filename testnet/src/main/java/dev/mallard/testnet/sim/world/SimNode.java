@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
@@ -13,13 +12,14 @@ import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.LinkListener;
 import dev.mallard.follow.OutboxRecovery;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.BridgeReplica;
-import dev.mallard.replica.ReplicaPorts;
-import dev.mallard.replica.ReplicaValues;
-import dev.mallard.replica.StreamLoop;
-import dev.mallard.replica.StreamMemory;
-import dev.mallard.replica.Topology;
+import dev.mallard.replica.port.ReplicaPorts;
+import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.replica.port.StreamMemory;
+import dev.mallard.replica.stream.ReplicaValues;
+import dev.mallard.replica.stream.Topology;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochTables;

@@ -2,10 +2,10 @@ package dev.mallard.testnet.sim.world;
 
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.AttestationDigest;
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.SignerCheck;
 import dev.mallard.chain.Accumulator;
-import dev.mallard.replica.StateMachines;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignerCheck;
+import dev.mallard.replica.stream.StateMachines;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.net.PeerTraffic;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.net.connection.PeerTraffic;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.wire.PeerMessage;
 import java.io.IOException;

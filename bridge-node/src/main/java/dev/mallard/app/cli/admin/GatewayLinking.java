@@ -1,0 +1,64 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.gateway.GatewayLink;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Links two chains' gateways, on each side whose gateway the account administers. */
+record GatewayLinking(WritableChain one, WritableChain other, TransactionOptions options) {
+  /**
+   * Links the gateways as part of {@code mallard connect}. A missing or invalid gateway is
+   * reported, but does not fail that command.
+   *
+   * @return false if the user declined
+   */
+  boolean afterConnect() throws IOException {
+    TransactionOptions.Result end = link(check());
+    if (end.isDone()) {
+      printState(check());
+    }
+    return end != TransactionOptions.Result.REFUSED;
+  }
+
+  /**
+   * Prints what {@link #afterConnect} would do, for a dry run that ends before the chains are
+   * connected.
+   */
+  void preview() throws IOException {
+    GatewayLink link = check();
+    if (!link.lacksOnlyLinks()) {
+      printState(link);
+      return;
+    }
+    List<String> lines = new ArrayList<>();
+    for (WritableChain end : List.of(one, other)) {
+      for (String step : link.stepsAfterConnection(end)) {
+        lines.add("  - on chain " + end.id() + ", " + step);
+      }
+    }
+    if (!lines.isEmpty()) {
+      options.println("Later, once the chains are connected:");
+      lines.forEach(options::println);
+    }
+  }
+
+  GatewayLink check() throws IOException {
+    return GatewayLink.check(one, other);
+  }
+
+  TransactionOptions.Result link(GatewayLink link) throws IOException {
+    return options.execute(link.planLinks(List.of(one, other)));
+  }
+
+  void printState(GatewayLink link) {
+    options.println(
+        switch (link.state()) {
+          case LINKED -> "The ERC-7786 gateways are linked and verified.";
+          case INCOMPLETE -> "For ERC-7786 applications: " + link.detail() + ".";
+          case BROKEN -> "Warning: no application may use the gateways: " + link.detail() + ".";
+        });
+  }
+}

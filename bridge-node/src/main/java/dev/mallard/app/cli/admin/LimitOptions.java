@@ -1,0 +1,131 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.admin.BridgedAsset;
+import dev.mallard.evm.admin.LimitChoice;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/**
+ * The options with which {@code connect} and {@code token add} choose a token's initial rate
+ * limits.
+ */
+final class LimitOptions extends CommandSupport {
+  static final List<String> NAMES = List.of("--limit", "--limit-refill-hours", "--no-limit");
+
+  private static final String NONE = "none";
+  private static final int REFILL_HOURS_MAX = 24 * 365;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "[TOKEN=]N",
+      description = {
+        "Rate limit: whole tokens that may arrive at once in each direction, or none (default:"
+            + " about 1 %% of an ERC-20 token's supply; 10 %% of the stake, and at least 1000, for"
+            + " a native token). May be repeated. TOKEN is a symbol, an origin address, native or"
+            + " native:CHAIN; without it, N applies to all other tokens.",
+        "A limit that was set or removed before is never changed: see `mallard token limit`."
+      })
+  private List<String> limits = List.of();
+
+  @Option(
+      names = "--limit-refill-hours",
+      paramLabel = "N",
+      description = "Hours until an exhausted rate limit has refilled (default: 24).")
+  private int refillHours = 24;
+
+  @Option(
+      names = "--no-limit",
+      description = "Set no rate limits, and record that choice on the chains.")
+  private boolean isUnlimited;
+
+  /**
+   * Describes the chosen limits without amounts, for a plan that is shown before the amounts are
+   * known.
+   */
+  String describe() {
+    return isUnlimited
+        ? "go without rate limits"
+        : "set a rate limit for each token in both directions (see --limit)";
+  }
+
+  /**
+   * Returns the chosen limit for each token, in the order of {@code assets}. An invalid option is a
+   * usage error.
+   */
+  Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> assets) {
+    require(
+        !isUnlimited || (limits.isEmpty() && !isGiven("--limit-refill-hours")),
+        "--no-limit cannot be combined with --limit or --limit-refill-hours; for one token, write"
+            + " --limit TOKEN=none");
+    require(
+        refillHours > 0 && refillHours <= REFILL_HOURS_MAX,
+        "--limit-refill-hours " + refillHours + " is not from 1 to " + REFILL_HOURS_MAX);
+    List<String> general = limits.stream().filter(text -> !text.contains("=")).toList();
+    require(general.size() <= 1, "only one --limit may omit TOKEN=");
+    List<String> unused = new ArrayList<>(limits.stream().filter(t -> t.contains("=")).toList());
+    Map<BridgedAsset, LimitChoice> choices = new LinkedHashMap<>();
+    for (BridgedAsset asset : assets) {
+      List<String> specific = limits.stream().filter(text -> refersTo(text, asset)).toList();
+      require(specific.size() <= 1, "more than one --limit names " + asset.metadata().symbol());
+      unused.removeAll(specific);
+      Optional<BigInteger> capacity =
+          isUnlimited
+              ? Optional.of(BigInteger.ZERO)
+              : (specific.isEmpty() ? general : specific)
+                  .stream().findFirst().map(t -> capacity(t, asset));
+      choices.put(asset, new LimitChoice(capacity, Duration.ofHours(refillHours)));
+    }
+    if (!unused.isEmpty()) {
+      throw usageError(
+          ("--limit '" + unused.getFirst() + "' names none of this command's tokens: ")
+              + assets.stream()
+                  .map(asset -> asset.metadata().symbol())
+                  .collect(Collectors.joining(", ")));
+    }
+    return choices;
+  }
+
+  private static boolean refersTo(String option, BridgedAsset asset) {
+    int split = option.lastIndexOf('=');
+    if (split < 0) {
+      return false;
+    }
+    String name = option.substring(0, split).strip().toLowerCase(Locale.ROOT);
+    boolean isNative =
+        name.equals(TokenChoice.NATIVE)
+            || name.equals(TokenChoice.NATIVE + ":" + asset.origin().id());
+    return isNative
+        ? asset.address().equals(BridgeAddress.ZERO)
+        : name.equalsIgnoreCase(asset.address().toHex())
+            || name.equalsIgnoreCase(asset.metadata().symbol());
+  }
+
+  private BigInteger capacity(String option, BridgedAsset asset) {
+    String amount = option.substring(option.lastIndexOf('=') + 1);
+    if (NONE.equalsIgnoreCase(amount.strip())) {
+      return BigInteger.ZERO;
+    }
+    String subject = "--limit '" + option + "' for " + asset.metadata().symbol();
+    try {
+      BigInteger units = Amounts.units(Amounts.parse(amount), asset.decimals());
+      require(units.signum() > 0, subject + " is not above 0; write none for no limit");
+      require(
+          units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
+      return units;
+    } catch (IllegalArgumentException invalid) {
+      throw usageError(subject + ": " + invalid.getMessage());
+    }
+  }
+}

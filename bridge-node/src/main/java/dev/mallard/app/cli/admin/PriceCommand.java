@@ -1,0 +1,213 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainEnds;
+import dev.mallard.app.cli.ChainPairParameters;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.evm.admin.MessagePrice;
+import dev.mallard.evm.admin.PriceChange;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.price.Price;
+import dev.mallard.evm.price.StreamPrice;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code mallard price}: compares the price of messages with their cost, and changes it. */
+@Command(
+    name = "price",
+    description = {
+      "Show whether the price of messages covers what deliveries cost, or change it.",
+      "Without --set it only reads, and needs no key."
+    },
+    footer = {
+      "",
+      "A price can at most double or halve in a day, within its range. --set makes the next step:"
+          + " repeat it according to the printed schedule.",
+      "An administrator with a key sets the price. On a council each validator runs this with its"
+          + " bridge key: the first proposes, and the others approve.",
+      "With --set it exits with 1 if the account cannot contribute to the target price now."
+    })
+public final class PriceCommand extends BaseCommand {
+  @Mixin private ChainPairParameters files = new ChainPairParameters();
+
+  @Option(
+      names = "--coin-value",
+      converter = Converters.Decimal.class,
+      paramLabel = "N",
+      description =
+          "The value of one native token of the first chain in native tokens of the second. Without"
+              + " it, only the break-even rate is shown.")
+  private @Nullable BigDecimal coinValue;
+
+  @Option(
+      names = "--from",
+      paramLabel = "CHAIN",
+      description = "The ID of the source chain (default: both directions).")
+  private @Nullable Long from;
+
+  @Option(
+      names = "--wei-per-gas",
+      paramLabel = "N",
+      description =
+          "The target price, in wei of the chain of --from, or else of the first chain (default"
+              + " with --coin-value: the higher of the two chains' current gas prices, or more if"
+              + " the recent deliveries need it).")
+  private @Nullable BigInteger weiPerGas;
+
+  @Option(
+      names = "--message-gas",
+      paramLabel = "N",
+      description =
+          "The target gas overhead charged per message, on top of its own gas limit (default: what"
+              + " the two validator sets need).")
+  private @Nullable Long messageGas;
+
+  @Option(
+      names = "--blocks",
+      paramLabel = "N",
+      description = "Search the last N blocks for the last 64 deliveries (default: 50000).")
+  private long blocks = 50_000;
+
+  @Option(names = "--set", description = "Set or propose the next step towards the target price.")
+  private boolean isSet;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private JsonOption json = new JsonOption();
+  @Mixin private TransactionOptions options = new TransactionOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    checkOptions();
+    List<ChainFile> chains = chains();
+    try (DeployedChain first = DeployedChain.connect(chains.getFirst());
+        DeployedChain second = DeployedChain.connect(chains.getLast())) {
+      ConnectionComparison.requireNoError(DeploymentCheck.run(first));
+      ConnectionComparison.requireNoError(DeploymentCheck.run(second));
+      ConnectionComparison.requireNoError(ConnectionComparison.compareBindings(first, second));
+      List<PriceJson.Findings> directions = read(pin(first), pin(second));
+      PrintWriter text = isSet ? options.progressWriter() : json.text();
+      PriceText.lines(directions, isSet).forEach(text::println);
+      if (!isSet) {
+        json.print(PriceJson.of(directions, List.of()));
+        return ExitCode.OK;
+      }
+      try (ChainEnds ends = new ChainEnds(options.open())) {
+        PriceUpdater updater = new PriceUpdater(options, ends, isDerived());
+        int exitCode =
+            updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
+        json.print(PriceJson.of(directions, updater.calls()));
+        return exitCode;
+      }
+    }
+  }
+
+  private void checkOptions() {
+    require(
+        coinValue == null || coinValue.signum() > 0,
+        "--coin-value " + coinValue + " is not above 0");
+    require(
+        weiPerGas == null || weiPerGas.signum() >= 0,
+        "--wei-per-gas " + weiPerGas + " is negative");
+    require(
+        messageGas == null
+            || (messageGas >= Price.MESSAGE_GAS_MIN && messageGas <= Price.MESSAGE_GAS_MAX),
+        ("--message-gas " + messageGas + " is not between ")
+            + (Price.MESSAGE_GAS_MIN + " and " + Price.MESSAGE_GAS_MAX));
+    require(blocks > 0, "--blocks " + blocks + " is not above 0");
+    require(
+        weiPerGas == null || from != null || coinValue != null,
+        "each chain has its own wei: give --wei-per-gas with --from, or with --coin-value");
+    require(
+        !isSet || hasTargetPrice(),
+        "--set needs a price: give --coin-value to derive it, or --wei-per-gas, or --message-gas");
+    if (!isSet) {
+      warnOfUnused("without --set", TransactionOptions.NAMES);
+    }
+  }
+
+  private boolean hasTargetPrice() {
+    return coinValue != null || weiPerGas != null || messageGas != null;
+  }
+
+  /**
+   * Returns whether the target price is derived from current gas prices, and so differs from run to
+   * run.
+   */
+  private boolean isDerived() {
+    return coinValue != null && weiPerGas == null;
+  }
+
+  private List<ChainFile> chains() throws IOException {
+    List<ChainFile> chains = files.chains(bridge);
+    if (from != null) {
+      ChainFile _ = new TokenChoice(this).chain("--from", from, chains);
+    }
+    return chains;
+  }
+
+  private static PinnedChain pin(DeployedChain chain) throws IOException {
+    return PinnedChain.newest(chain.file(), chain.chain(), chain.version());
+  }
+
+  private List<PriceJson.Findings> read(PinnedChain first, PinnedChain second) throws IOException {
+    List<PriceJson.Findings> directions = new ArrayList<>();
+    for (PinnedChain source : List.of(first, second)) {
+      if (from != null && source.id().value() != from) {
+        continue;
+      }
+      boolean isFirst = source.equals(first);
+      StreamPrice stream = StreamPrice.read(source, isFirst ? second : first, blocks);
+      Optional<BigDecimal> rate =
+          Optional.ofNullable(coinValue)
+              .map(value -> isFirst ? value : BigDecimal.ONE.divide(value, MathContext.DECIMAL128));
+      Optional<PriceChange> change =
+          hasTargetPrice()
+              ? Optional.of(PriceChange.plan(stream, targetPrice(stream, rate, isFirst)))
+              : Optional.empty();
+      directions.add(new PriceJson.Findings(stream, rate, change));
+    }
+    return directions;
+  }
+
+  private Price targetPrice(StreamPrice stream, Optional<BigDecimal> rate, boolean isFirst)
+      throws IOException {
+    long gas = messageGas == null ? stream.usualMessageGas() : messageGas;
+    BigInteger wei = stream.price().weiPerGas();
+    if (weiPerGas != null) {
+      wei =
+          from == null && !isFirst && coinValue != null
+              ? new MessagePrice(new BigDecimal(weiPerGas), coinValue).onSecond()
+              : weiPerGas;
+    } else if (rate.isPresent()) {
+      var destination = stream.destination().chain();
+      wei =
+          MessagePrice.now(stream.source().chain(), destination, rate.get())
+              .onFirst()
+              .max(stream.breakEvenWei(gas, rate.get(), destination.feePerGas()));
+    }
+    require(
+        wei.compareTo(Price.WEI_PER_GAS_MAX) <= 0,
+        (wei + " wei per gas is more than the Outbox of chain " + stream.source().id())
+            + " can charge: check --coin-value and --wei-per-gas");
+    return new Price(wei, gas);
+  }
+}

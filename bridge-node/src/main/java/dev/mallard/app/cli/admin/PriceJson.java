@@ -1,0 +1,107 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.api.json.GovernanceJson;
+import dev.mallard.evm.admin.PriceChange;
+import dev.mallard.evm.price.Coverage;
+import dev.mallard.evm.price.DeliveryTotals;
+import dev.mallard.evm.price.Price;
+import dev.mallard.evm.price.PriceRange;
+import dev.mallard.evm.price.PriceSchedule;
+import dev.mallard.evm.price.StreamPrice;
+import dev.mallard.stake.RsmId;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The report of {@code mallard price --json}.
+ *
+ * @param directions the state of each direction before {@code --set} changed anything
+ * @param calls the state, after {@code --set}, of the steps that were due
+ */
+record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
+  /**
+   * The result for one direction.
+   *
+   * @param rate the value of one native token of the source in native tokens of the destination, if
+   *     the user gave it
+   */
+  record Findings(StreamPrice stream, Optional<BigDecimal> rate, Optional<PriceChange> change) {}
+
+  record Direction(
+      RsmId source,
+      RsmId destination,
+      Price price,
+      Instant setAt,
+      PriceRange.Interval range,
+      long usualMessageGas,
+      BigInteger destinationGasPrice,
+      String feeShare,
+      Optional<String> rate,
+      DeliveryTotals measured,
+      DeliveryTotals receipts,
+      Optional<Comparison> past,
+      Comparison current,
+      boolean transfersMayPayLowestPrice,
+      List<GovernanceJson.Notice> notices,
+      Optional<Schedule> schedule) {}
+
+  record Comparison(
+      BigInteger earnedWei,
+      BigInteger costWei,
+      Optional<String> breakEvenRate,
+      Optional<Boolean> isCovered) {}
+
+  record Schedule(
+      Price wanted,
+      boolean isReachable,
+      Price reached,
+      boolean isRangeHeld,
+      List<PriceSchedule.Step> steps) {}
+
+  static PriceJson of(List<Findings> findings, List<TokenChanges.Step> calls) {
+    return new PriceJson(findings.stream().map(PriceJson::direction).toList(), calls);
+  }
+
+  private static Direction direction(Findings found) {
+    StreamPrice stream = found.stream();
+    return new Direction(
+        stream.source().id(),
+        stream.destination().id(),
+        stream.price(),
+        stream.bounds().setAt(),
+        stream.bounds().range().weiPerGas(),
+        stream.usualMessageGas(),
+        stream.gasPrice(),
+        stream.share().fraction(),
+        found.rate().map(BigDecimal::toPlainString),
+        stream.measured(),
+        stream.receipts(),
+        Optional.of(comparison(stream.past(), found.rate()))
+            .filter(any -> stream.measured().deliveries() > 0),
+        comparison(stream.current(), found.rate()),
+        stream.hasLowestPrice(),
+        GovernanceJson.notices(stream.notices()),
+        found.change().map(PriceJson::schedule));
+  }
+
+  private static Comparison comparison(Coverage coverage, Optional<BigDecimal> rate) {
+    return new Comparison(
+        coverage.earnedWei(),
+        coverage.costWei(),
+        coverage.breakEvenRate(),
+        coverage.isCovered(rate));
+  }
+
+  private static Schedule schedule(PriceChange change) {
+    PriceSchedule schedule = change.schedule();
+    return new Schedule(
+        schedule.wanted(),
+        schedule.isReachable(),
+        schedule.reached(),
+        change.isRangeHeld(),
+        schedule.steps());
+  }
+}

@@ -1,0 +1,172 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.admin.PriceChange;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.price.Coverage;
+import dev.mallard.evm.price.DeliveryTotals;
+import dev.mallard.evm.price.PriceRange;
+import dev.mallard.evm.price.PriceSchedule;
+import dev.mallard.evm.price.StreamPrice;
+import dev.mallard.text.TextTable;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Formats the report of {@code mallard price} for a terminal. An instance formats one direction.
+ */
+final class PriceText {
+  private final List<String> lines = new ArrayList<>();
+  private final StreamPrice stream;
+  private final Optional<BigDecimal> rate;
+  private final String source;
+  private final String destination;
+
+  private PriceText(PriceJson.Findings found) {
+    this.stream = found.stream();
+    this.rate = found.rate();
+    this.source = "chain " + stream.source().id();
+    this.destination = "chain " + stream.destination().id();
+  }
+
+  /**
+   * Returns the report's lines for all directions.
+   *
+   * @param isSet whether {@code --set} was given; a plan then follows, so no next step is suggested
+   */
+  static List<String> lines(List<PriceJson.Findings> directions, boolean isSet) {
+    List<String> all = new ArrayList<>();
+    for (PriceJson.Findings found : directions) {
+      PriceText text = new PriceText(found);
+      text.price();
+      text.deliveries();
+      text.verdict();
+      found.change().ifPresent(text::schedule);
+      all.addAll(text.lines);
+      all.add("");
+    }
+    PriceJson.Findings first = directions.getFirst();
+    if (!isSet) {
+      all.add(
+          first.change().isEmpty()
+              ? "Next: give the rate of the native tokens with --coin-value, to get a price."
+              : "Nothing was changed. The source chain's administrator does that with --set.");
+    }
+    return all;
+  }
+
+  private void price() {
+    PriceRange.Interval range = stream.bounds().range().weiPerGas();
+    lines.add(
+        ("From " + ChainText.label(stream.source().file()))
+            + (" to " + ChainText.label(stream.destination().file())));
+    lines.add("  price: " + stream.price().text() + ", set at " + stream.bounds().setAt());
+    lines.add(
+        ("  range: " + range.min() + " to " + range.max() + " wei per gas")
+            + ("; the validator sets need a messageGas of " + stream.usualMessageGas()));
+    lines.add("  gas on " + destination + " now costs " + stream.gasPrice() + " wei");
+    stream.notices().forEach(notice -> lines.add("  Warning: " + notice.text() + "."));
+    if (stream.hasLowestPrice()) {
+      lines.add(
+          "  A replacement is announced. While its notice runs, transfers pay the lowest price that"
+              + " this stream has had, so they may earn less than the present price suggests.");
+    }
+  }
+
+  private void deliveries() {
+    DeliveryTotals measured = stream.measured();
+    if (measured.deliveries() == 0) {
+      lines.add("  no recent delivery carried a message, so only the prices of gas are compared");
+    } else {
+      lines.add(
+          ("  recent deliveries: " + measured.deliveries() + ", with " + measured.gas() + " gas")
+              + ("; their messages: " + measured.messages() + ", with fees of ")
+              + (Amounts.rounded(measured.feesWei()) + " ")
+              + ChainText.nativeUnit(stream.source().file()));
+      TextTable table =
+          new TextTable(
+              List.of("", "cost on " + destination, "earned on " + source, "break-even rate", ""));
+      row(table, "as delivered", stream.past());
+      row(table, "at today's prices", stream.current());
+      table.lines().forEach(line -> lines.add("    " + line));
+      lines.add("    in each chain's native token; earned by " + stream.share().earners());
+    }
+    DeliveryTotals receipts = stream.receipts();
+    if (receipts.deliveries() > 0) {
+      lines.add(
+          "  not counted: deliveries of only receipts or validator sets, which pay no fee: "
+              + (receipts.deliveries() + ", for " + Amounts.rounded(receipts.costWei()) + " ")
+              + ChainText.nativeUnit(stream.destination().file()));
+    }
+  }
+
+  private void row(TextTable table, String name, Coverage coverage) {
+    table.row(
+        name,
+        Amounts.rounded(coverage.costWei()),
+        Amounts.rounded(coverage.earnedWei()),
+        coverage.breakEvenRate().orElse("-"),
+        coverage.isCovered(rate).map(isCovered -> isCovered ? "covered" : "LOSS").orElse(""));
+  }
+
+  private void verdict() {
+    Coverage coverage = stream.current();
+    String cost = stream.measured().deliveries() == 0 ? "gas on " + destination : "deliveries";
+    String verdict = (coverage.isCovered(rate).orElse(true) ? "covers " : "DOES NOT COVER ") + cost;
+    String worth = "one native token of " + source + " is worth ";
+    String condition =
+        coverage
+            .breakEvenRate()
+            .map(breakEven ->
+                rate.map(given -> " if " + worth + Coverage.formatRate(given))
+                        .orElse(" only if " + worth + "at least " + breakEven)
+                    + (" of " + destination))
+            .orElse(" at any rate");
+    lines.add("  Verdict: the price " + verdict + condition + ".");
+  }
+
+  private void schedule(PriceChange change) {
+    PriceSchedule schedule = change.schedule();
+    String wanted = "  Target: " + schedule.wanted().text();
+    List<PriceSchedule.Step> steps = schedule.steps();
+    if (!schedule.isReachable()) {
+      lines.add(wanted + ". The Outbox's bounds never allow that.");
+      lines.add("  The closest price is " + schedule.reached().text() + ".");
+      return;
+    }
+    if (steps.isEmpty()) {
+      lines.add(wanted + ", which is the present price.");
+      return;
+    }
+    String count = steps.size() == 1 ? "1 step" : steps.size() + " steps";
+    lines.add(wanted + ". That takes " + count + "; the earliest end is " + when(steps.getLast()));
+    TextTable table = new TextTable(List.of("step", "earliest", "wei per gas", "messageGas", ""));
+    for (int i = 0; i < steps.size(); i++) {
+      PriceSchedule.Step step = steps.get(i);
+      table.row(
+          i + 1,
+          when(step),
+          step.price().weiPerGas(),
+          step.price().messageGas(),
+          step.movesRange() ? "moves the range" : "");
+    }
+    table.lines().forEach(line -> lines.add("    " + line));
+    if (change.isRangeHeld()) {
+      lines.add(
+          "  A pause or a cancellation freezes the range for 30 days after its end. The dates"
+              + " assume that it ends now, so a move may be possible earlier or later.");
+    } else if (steps.stream().anyMatch(PriceSchedule.Step::movesRange)) {
+      lines.add(
+          "  A move of the range warns holders to leave, and needs 30 days without a pause or a"
+              + " cancellation on either chain.");
+    }
+  }
+
+  private String when(PriceSchedule.Step step) {
+    Instant time = step.notBefore();
+    return time.isAfter(stream.now()) ? time.toString() : "now";
+  }
+}

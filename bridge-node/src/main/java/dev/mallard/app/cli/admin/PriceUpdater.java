@@ -1,0 +1,172 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.app.cli.ChainEnds;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.evm.admin.AdminChange;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.PriceChange;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.price.Price;
+import dev.mallard.evm.price.PriceSchedule;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sends the transactions that one account can contribute to the next price change in each
+ * direction, and reports which party must act next.
+ */
+final class PriceUpdater {
+  private final TransactionOptions options;
+  private final ChainEnds ends;
+  private final boolean isDerived;
+  private final PrintWriter out;
+  private final List<TokenChanges.Step> calls = new ArrayList<>();
+
+  /** A price step that the Outbox accepts now, with the administrator call that makes it. */
+  private record DueStep(
+      PriceChange change, PriceSchedule.Step step, WritableChain end, AdminChange call) {}
+
+  /**
+   * Creates an updater for one run of the command.
+   *
+   * @param isDerived whether the target prices are derived from the current gas prices
+   */
+  PriceUpdater(TransactionOptions options, ChainEnds ends, boolean isDerived) {
+    this.options = options;
+    this.ends = ends;
+    this.isDerived = isDerived;
+    this.out = options.progressWriter();
+  }
+
+  /** Returns the state of each call after {@link #execute}. */
+  List<TokenChanges.Step> calls() {
+    return List.copyOf(calls);
+  }
+
+  /** Shows the plan, asks for confirmation, sends the transactions, and returns the exit code. */
+  int execute(List<PriceChange> changes) throws IOException {
+    List<DueStep> due = new ArrayList<>();
+    for (PriceChange change : changes) {
+      Optional<PriceSchedule.Step> step = change.dueStep();
+      if (step.isPresent()) {
+        WritableChain end = ends.open(change.stream().source().file());
+        due.add(new DueStep(change, step.get(), end, change.call(end, step.get())));
+      }
+    }
+    if (due.isEmpty()) {
+      boolean isDone =
+          changes.stream().allMatch(one -> one.stream().price().equals(one.schedule().wanted()));
+      out.println(isDone ? "Nothing to change." : "Nothing was sent: no step is possible now.");
+      return isDone ? ExitCode.OK : ExitCode.FAILED;
+    }
+    for (DueStep one : due) {
+      refuseCompetingProposal(one);
+    }
+    TransactionOptions.Result end = options.execute(blocksOnIdleChains(due));
+    if (!end.isDone()) {
+      out.println("After that block, the price can be changed.");
+      return end.exitCode();
+    }
+    List<TransactionPlan> plans = new ArrayList<>();
+    boolean canParticipate = false;
+    for (DueStep one : due) {
+      plans.add(isSimulable(one) ? one.call().plan() : one.end().plan(List.of()));
+      canParticipate |= !plans.getLast().steps().isEmpty() || one.call().hasRole();
+    }
+    end = options.execute(plans);
+    for (int i = 0; i < due.size(); i++) {
+      report(due.get(i), !end.isDone() && !plans.get(i).steps().isEmpty());
+    }
+    if (!canParticipate) {
+      out.println("This account is neither an administrator nor a validator on a council there.");
+    }
+    return canParticipate ? end.exitCode() : ExitCode.FAILED;
+  }
+
+  /**
+   * Refuses to propose a derived price while another price proposal is open. Otherwise each
+   * validator would derive a different price, and no proposal would reach a majority.
+   */
+  private void refuseCompetingProposal(DueStep due) throws IOException {
+    if (!isDerived || !due.call().hasRole() || due.call().status().proposal().isPresent()) {
+      return;
+    }
+    List<CouncilClient.Proposal> open = due.change().openProposals();
+    if (!open.isEmpty()) {
+      throw new IOException(
+          ("proposal " + open.getFirst().id() + " on chain " + due.end().id() + " is open: ")
+              + (open.getFirst().text() + ". To approve it, give its last two values with --from ")
+              + (due.end().id() + " --wei-per-gas N --message-gas N; other values make a new one"));
+    }
+  }
+
+  /**
+   * Returns plans that produce a block on each idle chain. A call is simulated at the newest block,
+   * whose timestamp may precede the time from which the step is allowed.
+   */
+  private static List<TransactionPlan> blocksOnIdleChains(List<DueStep> due) throws IOException {
+    List<TransactionPlan> plans = new ArrayList<>();
+    for (DueStep one : due) {
+      if (one.call().hasRole()) {
+        plans.add(
+            one.end()
+                .plan(List.of(ChainTime.planBlockAt(one.end().wallet(), notBeforeSeconds(one)))));
+      }
+    }
+    return plans;
+  }
+
+  private static boolean isSimulable(DueStep due) throws IOException {
+    return ChainTime.newest(due.end().chain()).compareTo(notBeforeSeconds(due)) >= 0;
+  }
+
+  private static BigInteger notBeforeSeconds(DueStep due) {
+    return BigInteger.valueOf(due.step().notBefore().getEpochSecond());
+  }
+
+  private void report(DueStep due, boolean isOnlyPlanned) throws IOException {
+    AdminChange call = due.call();
+    AdminChange.Status status = call.status();
+    String chain = ChainText.label(call.chain());
+    String next = "";
+    if (status.state() != AdminChange.State.DONE) {
+      next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
+    } else if (due.change().schedule().steps().size() > 1) {
+      next =
+          "when step 2 is due, repeat this command with "
+              + optionsFor(due, due.change().schedule().wanted());
+    }
+    calls.add(
+        new TokenChanges.Step(
+            call.chain().id(),
+            call.description(),
+            call.chain().outbox(),
+            call.data(),
+            status.state(),
+            status.proposal(),
+            next));
+    if (isOnlyPlanned) {
+      return;
+    }
+    out.println(
+        status.state() == AdminChange.State.DONE
+            ? "The price on " + chain + " is now " + due.step().price().text() + "."
+            : "Still to do on " + chain + ": " + call.description());
+    if (!next.isEmpty()) {
+      out.println("  Next: " + next);
+    }
+  }
+
+  private static String optionsFor(DueStep due, Price price) {
+    return ("--set --from " + due.end().id())
+        + (" --wei-per-gas " + price.weiPerGas() + " --message-gas " + price.messageGas());
+  }
+}

@@ -1,0 +1,119 @@
+package dev.mallard.app.cli.admin;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.evm.admin.AdminChange;
+import dev.mallard.evm.admin.LimitSetup;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import picocli.CommandLine.Mixin;
+
+/**
+ * Sends the transactions that one account can contribute to a token's changes, and reports which
+ * party must act next.
+ */
+final class TokenChanges {
+  @Mixin private JsonOption output = new JsonOption();
+  @Mixin private TransactionOptions options = new TransactionOptions();
+
+  /**
+   * The {@code --json} report.
+   *
+   * @param isComplete whether all changes are done, not counting a token's initial rate limits
+   * @param hasAllSteps whether all changes are done, including the initial rate limits
+   */
+  record Report(
+      boolean isComplete,
+      boolean hasAllSteps,
+      List<Step> steps,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {}
+
+  record Step(
+      RsmId chain,
+      String description,
+      BridgeAddress to,
+      String data,
+      AdminChange.State state,
+      OptionalLong proposal,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String next) {}
+
+  BridgeKey key() throws IOException {
+    return options.open();
+  }
+
+  /**
+   * Executes this account's part of the changes.
+   *
+   * @param done the message to print once all changes are done
+   * @return the exit code
+   */
+  int execute(List<AdminChange> changes, String done) throws IOException {
+    return execute(changes, new LimitSetup(), done);
+  }
+
+  /**
+   * Executes this account's part of the required changes and then of the token's initial rate
+   * limits, and returns the exit code. A limit that another party has yet to set is reported, but
+   * does not fail the command once the token is registered.
+   */
+  int execute(List<AdminChange> required, LimitSetup limits, String done) throws IOException {
+    PrintWriter out = options.progressWriter();
+    limits.notes().forEach(out::println);
+    List<AdminChange> changes = new ArrayList<>(required);
+    changes.addAll(limits.changes());
+    List<TransactionPlan> plans = new ArrayList<>();
+    boolean canParticipate = false;
+    for (AdminChange change : changes) {
+      plans.add(change.plan());
+      canParticipate |= !plans.getLast().steps().isEmpty() || change.hasRole();
+    }
+    TransactionOptions.Result result = options.execute(plans);
+    List<Step> steps = new ArrayList<>();
+    boolean isComplete = true;
+    boolean hasRequired = true;
+    for (int i = 0; i < changes.size(); i++) {
+      AdminChange change = changes.get(i);
+      AdminChange.Status status = change.status();
+      steps.add(
+          new Step(
+              change.chain().id(),
+              change.description(),
+              change.chain().bridge(),
+              change.data(),
+              status.state(),
+              status.proposal(),
+              status.next()));
+      boolean isOnlyPlanned = !result.isDone() && !plans.get(i).steps().isEmpty();
+      if (status.state() != AdminChange.State.DONE) {
+        isComplete = false;
+        hasRequired &= i >= required.size();
+        if (!isOnlyPlanned) {
+          out.println(
+              "Still to do on " + ChainText.label(change.chain()) + ": " + change.description());
+          out.println("  Next: " + status.next() + ".");
+        }
+      }
+    }
+    if (isComplete) {
+      out.println(done);
+    } else if (hasRequired) {
+      out.println(done + " Its rate limits are not all set yet.");
+    } else if (!canParticipate) {
+      out.println("This account is neither an administrator nor a validator on a council there.");
+    }
+    output.print(new Report(hasRequired, isComplete, steps, limits.notes()));
+    return result != TransactionOptions.Result.REFUSED && (hasRequired || canParticipate)
+        ? ExitCode.OK
+        : ExitCode.FAILED;
+  }
+}

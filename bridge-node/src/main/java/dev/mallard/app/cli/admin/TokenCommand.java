@@ -1,0 +1,21 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.app.cli.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** {@code mallard token}: manages the tokens that a bridge carries. */
+@Command(
+    name = "token",
+    description = "Add tokens to a bridge, list them, and set their rate limits.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {TokenAddCommand.class, TokenListCommand.class, TokenLimitCommand.class})
+public final class TokenCommand extends CommandGroup {
+  /**
+   * The help footer of the subcommands that make changes; it explains which accounts must run them.
+   */
+  static final String SIGNERS_HELP =
+      "Before the hand-over, run it with each chain's administrator key. Afterwards each validator"
+          + " runs it with its bridge key: the first proposes, the others approve, and after the"
+          + " council's delay any account repeats it. Exits with 1 if the account can perform none"
+          + " of the steps.";
+}

@@ -1,0 +1,174 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainEnds;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.admin.LimitChoice;
+import dev.mallard.evm.admin.TokenSetup;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.transfer.TokenCatalog;
+import dev.mallard.evm.transfer.TokenCatalog.Entry;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code mallard token limit}: sets or removes a token's rate limit in one direction. */
+@Command(
+    name = "limit",
+    description = {
+      "Set or remove a token's rate limit in one direction.",
+      "The destination delays payouts that exceed it, by at most a week."
+    },
+    footer = {"", TokenCommand.SIGNERS_HELP})
+final class TokenLimitCommand extends BaseCommand {
+  @Parameters(
+      paramLabel = "TOKEN",
+      description =
+          "The token's symbol, its address on any chain, or native for the native token of --from.")
+  private String token = "";
+
+  @Option(
+      names = "--capacity",
+      paramLabel = "N",
+      converter = Converters.Decimal.class,
+      description = "Whole tokens that may arrive at once.")
+  private @Nullable BigDecimal capacity;
+
+  @Option(
+      names = "--per-day",
+      paramLabel = "N",
+      converter = Converters.Decimal.class,
+      description =
+          "Whole tokens by which the capacity refills in a day (default: the full capacity).")
+  private @Nullable BigDecimal perDay;
+
+  @Option(names = "--none", description = "Remove the limit.")
+  private boolean isRemoved;
+
+  @Option(
+      names = "--from",
+      paramLabel = "CHAIN",
+      description = "The ID of the source chain (default: the origin chain).")
+  private @Nullable Long from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "CHAIN",
+      description = "The ID of the chain that enforces the limit (default: the only other one).")
+  private @Nullable Long to;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private TokenChanges changes = new TokenChanges();
+
+  private record Direction(ChainFile source, ChainFile destination) {}
+
+  @Override
+  public Integer call() throws IOException {
+    require(
+        isRemoved ? capacity == null && perDay == null : capacity != null,
+        "give either --capacity, with or without --per-day, or --none");
+    List<ChainFile> files = bridge.chains();
+    Entry entry = entry(files);
+    Direction direction = direction(entry);
+    BigInteger atOnce = BigInteger.ZERO;
+    BigInteger perSecond = BigInteger.ZERO;
+    BigDecimal wanted = capacity;
+    if (wanted != null) {
+      TokenMetadata metadata = entry.metadata();
+      atOnce = units("--capacity", wanted, metadata);
+      perSecond =
+          (perDay == null ? atOnce : units("--per-day", perDay, metadata))
+              .divide(TokenSetup.DAY_SECONDS);
+      require(
+          perSecond.signum() > 0,
+          "--per-day must be at least "
+              + metadata.format(TokenSetup.DAY_SECONDS)
+              + ", one smallest unit a second");
+    }
+    try (ChainEnds chains = new ChainEnds(changes.key())) {
+      WritableChain end = chains.open(direction.destination());
+      return changes.execute(
+          List.of(TokenSetup.setLimit(entry, direction.source(), end, atOnce, perSecond)),
+          isRemoved ? "There is no limit." : "The limit is set.");
+    }
+  }
+
+  private Entry entry(List<ChainFile> files) throws IOException {
+    TokenChoice choice = new TokenChoice(this);
+    Optional<BridgeAddress> address = choice.address("TOKEN", token);
+    Optional<ChainFile> source =
+        Optional.ofNullable(from).map(id -> choice.chain("--from", id, files));
+    if (to != null) {
+      ChainFile _ = choice.chain("--to", to, files);
+    }
+    require(
+        source.isPresent() || !address.equals(Optional.of(BridgeAddress.ZERO)),
+        "each chain has a native token: name its chain with --from");
+    try (TokenCatalog catalog = TokenCatalog.open(files)) {
+      List<Entry> found =
+          address.isPresent()
+              ? catalog.withAddress(address.get())
+              : catalog.withSymbol(token.strip());
+      if (found.size() > 1 && address.isPresent() && source.isPresent()) {
+        found = found.stream().filter(one -> one.at(source.get().id()).equals(address)).toList();
+      }
+      return choice.only("TOKEN", token, found);
+    }
+  }
+
+  /**
+   * Returns the direction that {@code --from} and {@code --to} select. One end is always the
+   * token's origin chain, because a token moves only between that chain and another.
+   */
+  private Direction direction(Entry entry) {
+    boolean isReturn =
+        isNamed(entry.origin(), to) || (from != null && !isNamed(entry.origin(), from));
+    List<Direction> found = new ArrayList<>();
+    for (TokenCatalog.Wrapped wrapped : entry.wrapped()) {
+      Direction one =
+          isReturn
+              ? new Direction(wrapped.chain(), entry.origin())
+              : new Direction(entry.origin(), wrapped.chain());
+      if ((from == null || isNamed(one.source(), from))
+          && (to == null || isNamed(one.destination(), to))) {
+        found.add(one);
+      }
+    }
+    String name = ChainText.token(entry.origin(), entry.address());
+    require(!found.isEmpty(), name + " is not bridged in that direction: see `mallard token list`");
+    require(found.size() == 1, name + " is wrapped on several chains: give both --from and --to");
+    return found.getFirst();
+  }
+
+  private static boolean isNamed(ChainFile chain, @Nullable Long id) {
+    return id != null && chain.id().value() == id;
+  }
+
+  private BigInteger units(String option, BigDecimal amount, TokenMetadata metadata) {
+    String subject = option + " " + amount.toPlainString();
+    try {
+      BigInteger units = Amounts.units(amount, metadata.decimals().orElse(0));
+      require(units.signum() > 0, subject + " is not above 0; --none removes a limit");
+      require(
+          units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
+      return units;
+    } catch (IllegalArgumentException invalid) {
+      throw usageError(subject + ": " + invalid.getMessage());
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package dev.mallard.app.cli.audit;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainPairParameters;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.HaltReports;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.app.cli.NodeUrlOptions;
+import dev.mallard.evm.audit.Audit;
+import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * The {@code mallard audit} command, which checks that the bridge between two chains is solvent and
+ * shows which accounts govern it.
+ */
+@Command(
+    name = "audit",
+    description = "Check that each token's escrow backs its wrapped supply, and show governance.",
+    footer = {
+      "",
+      "Needs no key and no bridge node; it trusts the RPC in each file.",
+      "A stream that a node of --node or --config reports as halted for a reorg is a mismatch.",
+      "A missing rate limit, and escrow above the slashable stake, are warnings.",
+      "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read."
+    })
+public final class AuditCommand extends BaseCommand {
+  @Mixin private ChainPairParameters files = new ChainPairParameters();
+
+  @Option(
+      names = "--coin-value",
+      converter = Converters.Decimal.class,
+      paramLabel = "N",
+      description =
+          "The value of one native token of the first chain in native tokens of the second, used to"
+              + " compare escrow and stake (default: the ratio of the two chains' message prices).")
+  private @Nullable BigDecimal coinValue;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
+  @Mixin private JsonOption json = new JsonOption();
+
+  @Override
+  public Integer call() {
+    require(
+        coinValue == null || coinValue.signum() > 0,
+        "--coin-value " + coinValue + " is not above 0");
+    AuditReport report;
+    List<RsmId> chainsWithoutStatus;
+    try {
+      List<ChainFile> chains = files.chains(bridge);
+      ChainFile first = chains.getFirst();
+      ChainFile second = chains.getLast();
+      StreamId stream = new StreamId(first.id(), second.id());
+      Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
+      HaltReports halts = HaltReports.read(nodes, folder, first, second);
+      report =
+          Audit.run(first, second, Optional.ofNullable(coinValue))
+              .with(halts.reorgs(), halts.warnings());
+      chainsWithoutStatus =
+          Stream.of(stream, stream.reverse())
+              .filter(direction -> !halts.sources().contains(direction))
+              .map(StreamId::source)
+              .toList();
+    } catch (IOException unreadable) {
+      err().println("mallard: nothing was audited: " + unreadable.getMessage());
+      return ExitCode.UNAVAILABLE;
+    }
+    AuditText.lines(report, chainsWithoutStatus).forEach(json::printText);
+    json.print(AuditJson.of(report, chainsWithoutStatus));
+    return report.mismatches().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+}

@@ -1,0 +1,90 @@
+package dev.mallard.app.cli.audit;
+
+import dev.mallard.api.json.GovernanceJson;
+import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.evm.audit.Exposure;
+import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.guide.EscrowCover;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The {@code --json} output of {@code mallard audit}. */
+public record AuditJson(
+    boolean ok,
+    List<String> mismatches,
+    List<String> warnings,
+    List<Chain> chains,
+    List<StreamProgress> streams,
+    List<Token> tokens,
+    List<RsmId> chainsWithoutNodeStatus,
+    List<Exposure.MissingLimit> missingLimits,
+    List<EscrowCover> connections) {
+
+  record Chain(
+      RsmId chain,
+      long block,
+      Instant blockAt,
+      String contractsVersion,
+      long epoch,
+      int validators,
+      BigInteger stake,
+      Optional<BigInteger> stakeFloor,
+      Optional<Instant> remoteSetExpiresAt,
+      List<AuditReport.Roles> roles,
+      List<GovernanceJson.Notice> notices) {}
+
+  record Token(
+      String symbol,
+      int decimals,
+      AuditReport.Origin origin,
+      AuditReport.Wrapped wrapped,
+      Map<AuditReport.InFlight, BigInteger> inFlight,
+      BigInteger difference) {}
+
+  public static AuditJson of(AuditReport report, List<RsmId> chainsWithoutStatus) {
+    return new AuditJson(
+        report.mismatches().isEmpty(),
+        report.mismatches(),
+        report.warnings(),
+        report.chains().stream().map(AuditJson::chain).toList(),
+        report.streams(),
+        report.tokens().stream().map(AuditJson::token).toList(),
+        chainsWithoutStatus,
+        Exposure.missingLimits(report.tokens()),
+        report.covers());
+  }
+
+  private static Chain chain(AuditReport.Chain chain) {
+    return new Chain(
+        chain.id(),
+        chain.block(),
+        chain.time(),
+        chain.governance().version(),
+        chain.epoch(),
+        chain.validators(),
+        chain.stake(),
+        chain.stakeFloor(),
+        chain.remoteSetExpiry(),
+        chain.roles(),
+        GovernanceJson.notices(chain.governance().notices()));
+  }
+
+  private static Token token(AuditReport.Token token) {
+    Map<AuditReport.InFlight, BigInteger> inFlight = new EnumMap<>(AuditReport.InFlight.class);
+    for (AuditReport.InFlight kind : AuditReport.InFlight.values()) {
+      inFlight.put(kind, token.inFlight(kind));
+    }
+    return new Token(
+        token.symbol(),
+        token.decimals(),
+        token.origin(),
+        token.wrapped(),
+        inFlight,
+        token.difference());
+  }
+}

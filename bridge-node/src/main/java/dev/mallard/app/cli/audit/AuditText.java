@@ -1,0 +1,168 @@
+package dev.mallard.app.cli.audit;
+
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.evm.audit.AuditReport.InFlight;
+import dev.mallard.evm.audit.AuditReport.Token;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.guide.Governance;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.text.TextTable;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Formats an audit report for a terminal, with the verdict last. */
+final class AuditText {
+  private final List<String> lines = new ArrayList<>();
+
+  private AuditText() {}
+
+  /**
+   * Returns the lines of the report.
+   *
+   * @param chainsWithoutStatus the chains for which no bridge node returned its status
+   */
+  static List<String> lines(AuditReport report, List<RsmId> chainsWithoutStatus) {
+    AuditText text = new AuditText();
+    report.chains().forEach(text::chain);
+    text.streams(report.streams());
+    report.tokens().forEach(text::token);
+    report.covers().forEach(cover -> text.lines.addAll(EscrowCoverText.lines(cover)));
+    chainsWithoutStatus.forEach(text::chainWithoutStatus);
+    text.verdict(report);
+    return text.lines;
+  }
+
+  private void chain(AuditReport.Chain chain) {
+    lines.add(
+        "Chain "
+            + chain.id()
+            + " at block "
+            + chain.block()
+            + " ("
+            + chain.time()
+            + "), contracts version "
+            + chain.governance().version());
+    lines.add(
+        "  bonded stake "
+            + Amounts.rounded(chain.stake())
+            + chain.stakeFloor().map(f -> ", floor " + Amounts.rounded(f)).orElse(", no floor")
+            + "; validators in epoch "
+            + chain.epoch()
+            + ": "
+            + chain.validators());
+    lines.add(
+        chain
+            .remoteSetExpiry()
+            .map(end -> "  trusts the other chain's validator set until " + end)
+            .orElse("  has no validator set of the other chain"));
+    TextTable table = new TextTable(List.of("contract", "administrator", "guardian"));
+    for (AuditReport.Roles roles : chain.roles()) {
+      String admin = account(roles.admin()) + (roles.isCouncil() ? " (council)" : "");
+      table.row(roles.contract(), admin, account(roles.guardian()));
+    }
+    table.lines().forEach(line -> lines.add("  " + line));
+    List<String> pending =
+        chain.governance().notices().stream()
+            // Weaknesses are printed with the warnings.
+            .filter(notice -> notice.kind() != Governance.Kind.WEAKNESS)
+            .map(notice ->
+                (notice.kind().isAboutPrice() ? "  PRICE: " : "  PENDING: ") + notice.text())
+            .toList();
+    lines.addAll(pending.isEmpty() ? List.of("  no pending governance") : pending);
+    lines.add("");
+  }
+
+  private static String account(BridgeAddress address) {
+    return address.equals(BridgeAddress.ZERO) ? "none" : address.toHex();
+  }
+
+  private void streams(List<StreamProgress> streams) {
+    TextTable table = new TextTable(List.of("stream", "sent", "executed", "accumulator"));
+    for (StreamProgress stream : streams) {
+      table.row(
+          stream.source() + " to " + stream.destination(),
+          stream.sent(),
+          stream.executed(),
+          stream.isGenuine() ? "matches" : "DIFFERS");
+    }
+    lines.addAll(table.lines());
+    lines.add("");
+  }
+
+  private void token(Token token) {
+    AuditReport.Origin origin = token.origin();
+    String address =
+        origin.address().equals(BridgeAddress.ZERO) ? "native token" : origin.address().toHex();
+    TextTable table =
+        new TextTable(
+            List.of(token.symbol() + " of chain " + origin.chain() + " (" + address + ")", ""));
+    table.row("  escrow", token.format(origin.escrow()));
+    rowUnlessZero(table, token, "void payouts, which return to it", origin.voidPayouts());
+    table.row(
+        "  wrapped supply on chain " + token.wrapped().chain(),
+        token.format(token.wrapped().supply()));
+    for (InFlight kind : InFlight.values()) {
+      rowUnlessZero(table, token, name(kind), token.inFlight(kind));
+    }
+    table.row("  difference", token.format(token.difference()));
+    table.row("  held by the TokenBridge", token.format(origin.balance()));
+    rowUnlessZero(table, token, "of that for delayed payouts", origin.delayed());
+    rowUnlessZero(table, token, "of that in escrow for other chains", origin.otherEscrow());
+    lines.addAll(table.lines());
+    limit(token, origin.chain(), origin.limit());
+    limit(token, token.wrapped().chain(), token.wrapped().limit());
+    lines.add("");
+  }
+
+  private static void rowUnlessZero(TextTable table, Token token, String name, BigInteger amount) {
+    if (amount.signum() != 0) {
+      table.row("  " + name, token.format(amount));
+    }
+  }
+
+  private static String name(InFlight kind) {
+    return switch (kind) {
+      case TRANSFERS -> "undelivered transfers";
+      case REFUNDS -> "undelivered refunds";
+      case RETRIES -> "failed refunds, kept for a retry";
+      case DELAYED -> "delayed payouts, not minted yet";
+      case CLAIMS -> "cancelled, and claimable";
+    };
+  }
+
+  private void limit(Token token, RsmId chain, Optional<RateLimit> limit) {
+    lines.add(
+        "  rate limit on chain "
+            + chain
+            + ": "
+            + limit
+                .map(set ->
+                    token.format(set.capacity())
+                        + " at once, then "
+                        + token.format(set.perSecond())
+                        + " a second; "
+                        + token.format(set.room())
+                        + " available")
+                .orElse("none"));
+  }
+
+  private void chainWithoutStatus(RsmId chain) {
+    lines.add(
+        ("Not checked: whether the bridge nodes of chain " + chain + " have halted its stream.")
+            + " Name one with --node; a public node reports only a halt, not its absence.");
+  }
+
+  private void verdict(AuditReport report) {
+    report.warnings().forEach(warning -> lines.add("Warning: " + warning + "."));
+    report.mismatches().forEach(mismatch -> lines.add("MISMATCH: " + mismatch + "."));
+    lines.add(
+        report.mismatches().isEmpty()
+            ? "Verdict: every token is fully backed, and both streams are genuine."
+            : "Verdict: the audit failed. Send nothing over this bridge until that is explained.");
+  }
+}

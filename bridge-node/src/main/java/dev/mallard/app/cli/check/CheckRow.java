@@ -1,0 +1,42 @@
+package dev.mallard.app.cli.check;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.io.IOException;
+
+/**
+ * The result of one check, which is also an element of the {@code check --json} output.
+ *
+ * @param name the subject of the check
+ * @param detail a description of the finding
+ * @param remedy the advice on how to fix it, or an empty string if the result is OK
+ */
+record CheckRow(
+    String name,
+    Result result,
+    String detail,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy) {
+
+  /** The verdict of a check. A warning does not make the command fail. */
+  enum Result {
+    OK,
+    WARNING,
+    FAILURE
+  }
+
+  static CheckRow ok(String name, String detail) {
+    return new CheckRow(name, Result.OK, detail, "");
+  }
+
+  /** Returns a warning, or an OK result if the remedy is empty. */
+  static CheckRow warning(String name, String detail, String remedy) {
+    return new CheckRow(name, remedy.isEmpty() ? Result.OK : Result.WARNING, detail, remedy);
+  }
+
+  static CheckRow fail(String name, String detail, String remedy) {
+    return new CheckRow(name, Result.FAILURE, detail, remedy);
+  }
+
+  static CheckRow fail(String name, IOException cause, String remedy) {
+    return fail(name, String.valueOf(cause.getMessage()), remedy);
+  }
+}

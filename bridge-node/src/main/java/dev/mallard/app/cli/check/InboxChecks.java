@@ -1,0 +1,78 @@
+package dev.mallard.app.cli.check;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.Funds;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.Mistake;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.provider.EvmChain;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The live checks of the local contracts: that they match the configuration and know each remote
+ * chain, and that the account that pays for deliveries has enough funds.
+ */
+record InboxChecks(NodeConfig config, NodeDependencies parts) {
+
+  List<CheckRow> run(Optional<BridgeAddress> key) {
+    List<CheckRow> rows = new ArrayList<>();
+    try (ChainConnector chain = parts.connect(config)) {
+      if (key.isPresent()) {
+        int chains = Math.max(1, config.remotes().size());
+        chain.funds(key.get(), chains).ifPresent(funds -> rows.add(checkBalance(funds)));
+      }
+      for (NodeConfig.Remote remote : config.remotes()) {
+        rows.addAll(run(chain, remote.id()));
+      }
+    } catch (IOException unreachable) {
+      rows.add(CheckRow.fail("contracts", unreachable, "see the rpc checks above"));
+    }
+    return rows;
+  }
+
+  private List<CheckRow> run(ChainConnector chain, RsmId source) {
+    String part = "chain " + source;
+    StreamId incoming = new StreamId(source, config.chain().id());
+    List<CheckRow> rows = new ArrayList<>();
+    try {
+      for (Mistake error : chain.mistakes(incoming.reverse())) {
+        rows.add(CheckRow.fail("chain." + error.key(), error.value(), error.remedy()));
+      }
+      InboxState state = chain.inbox(incoming, chain.heads().finalized().ref());
+      rows.add(
+          CheckRow.ok(
+              part,
+              String.format(
+                  Locale.ROOT,
+                  "the Inbox knows its %d validators of epoch %d, and has accepted %d messages",
+                  chain.remoteStakeTable(source, state.epoch()).size(),
+                  state.epoch().number(),
+                  state.count())));
+    } catch (IOException unknown) {
+      rows.add(
+          CheckRow.fail(
+              part,
+              unknown,
+              EvmChain.of(config.chain()).isEmpty()
+                  ? "fix the reported error, or the id of its [[remote]]"
+                  : "see the rpc checks above; if they are ok, the Inbox does not know chain "
+                      + source
+                      + ": correct chain.inbox or the id of its [[remote]], or wait until the"
+                      + " administrators have run `mallard connect`"));
+    }
+    return rows;
+  }
+
+  private static CheckRow checkBalance(Funds funds) {
+    return funds.isEnoughFor(Funds.DELIVERIES_MIN)
+        ? CheckRow.ok("coins", funds.describe())
+        : CheckRow.fail("coins", funds.describe(), funds.remedy());
+  }
+}

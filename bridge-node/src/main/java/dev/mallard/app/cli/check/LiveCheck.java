@@ -1,0 +1,202 @@
+package dev.mallard.app.cli.check;
+
+import dev.mallard.chain.evm.NoEpochException;
+import dev.mallard.chain.spi.HealthCheck;
+import dev.mallard.client.NodeApi;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.net.PeerProbe;
+import dev.mallard.provider.EvmChain;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Registry;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs the checks of {@code mallard check --live}: tests everything that a node depends on, in
+ * dependency order.
+ */
+final class LiveCheck {
+  private final NodeConfig config;
+  private final NodeDependencies dependencies;
+
+  private final List<CheckRow> rows = new ArrayList<>();
+
+  LiveCheck(NodeConfig config, NodeDependencies dependencies) {
+    this.config = config;
+    this.dependencies = dependencies;
+  }
+
+  List<CheckRow> run() throws InterruptedException {
+    EvmChain.of(config.chain())
+        .ifPresent(contracts -> rows.addAll(new RpcChecks(config.chain(), contracts).run()));
+    for (HealthCheck check : config.chain().familyConfig().liveChecks()) {
+      rows.add(
+          check.ok()
+              ? CheckRow.warning(check.component(), check.detail(), check.remedy())
+              : CheckRow.fail(check.component(), check.detail(), check.remedy()));
+    }
+    Optional<Registry> local = localRegistry();
+    Optional<BridgeSigner> key = bridgeKey();
+    if (local.isPresent() && key.isPresent()) {
+      rows.add(membership(local.get(), key.get().address()));
+    }
+    rows.addAll(new InboxChecks(config, dependencies).run(key.map(BridgeSigner::address)));
+    rows.addAll(new RemoteChecks(config).run());
+    if (local.isPresent()
+        && key.isPresent()
+        && config.net().protection().isEncrypted()) { // The peer probe supports only TLS.
+
+      rows.addAll(peers(local.get(), key.get()));
+    }
+    rows.addAll(runningNode());
+    return rows;
+  }
+
+  private Optional<BridgeSigner> bridgeKey() {
+    try {
+      BridgeSigner opened = dependencies.bridgeKey(config);
+      rows.add(CheckRow.ok("bridge key", "signs, address " + opened.address()));
+      return Optional.of(opened);
+    } catch (IOException locked) {
+      rows.add(
+          CheckRow.fail(
+              "bridge key",
+              locked,
+              "correct identity.keystore and identity.password-file, or identity.signer and"
+                  + " identity.signer-key"));
+      return Optional.empty();
+    }
+  }
+
+  private static CheckRow membership(Registry registry, BridgeAddress own) {
+    OptionalInt index = registry.table().indexOf(own);
+    return index.isPresent()
+        ? CheckRow.ok(
+            "registry",
+            String.format(
+                Locale.ROOT,
+                "this node is validator %d with stake %s, endpoint %s",
+                index.getAsInt(),
+                registry.table().stakeOf(index.getAsInt()),
+                registry.entry(index.getAsInt()).endpoint()))
+        : CheckRow.fail(
+            "registry",
+            own + " is not in the StakeRegistry's validator set",
+            "`mallard validator join` and wait for the next epoch, or correct identity.keystore or"
+                + " chain.registry");
+  }
+
+  /**
+   * Returns the failing health checks of the node, if it is running. A running node learns facts
+   * from its peers that no local file or chain reveals, above all whether {@code remote.inbox} is
+   * correct.
+   */
+  private List<CheckRow> runningNode() {
+    Optional<JsonNode> status;
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      status = NodeApi.of(config.api(), http).status();
+    } catch (IOException noToken) {
+      status = Optional.empty();
+    }
+    if (status.isEmpty()) {
+      return List.of(
+          CheckRow.ok(
+              "node",
+              "is not running here yet. Check again once it is: it learns from its peers whether"
+                  + " remote.inbox is correct"));
+    }
+    List<CheckRow> failed =
+        status
+            .get()
+            .path("health")
+            .valueStream()
+            .filter(row -> !row.path("ok").asBoolean(true))
+            .map(row ->
+                CheckRow.fail(
+                    "node, " + row.path("component").asString(""),
+                    row.path("detail").asString(""),
+                    row.path("remedy").asString("")))
+            .toList();
+    return failed.isEmpty() ? List.of(CheckRow.ok("node", "is running and healthy")) : failed;
+  }
+
+  private List<CheckRow> peers(Registry local, BridgeSigner key) throws InterruptedException {
+    BridgeAddress self = key.address();
+    List<PeerChecks.Target> targets = new ArrayList<>(PeerChecks.Target.of(local, self));
+    for (NodeConfig.Remote remote : config.remotes()) {
+      remote
+          .contacts()
+          .forEach(contact ->
+              targets.add(
+                  new PeerChecks.Target(
+                      "a node of chain " + remote.id(),
+                      remote.id(),
+                      Optional.empty(),
+                      Optional.of(contact))));
+      remote
+          .registry()
+          .flatMap(registry -> remoteRegistry(remote, registry))
+          .ifPresent(
+              remoteValidators -> targets.addAll(PeerChecks.Target.of(remoteValidators, self)));
+    }
+    return new PeerChecks(new PeerProbe(key, config.chain().id(), config.signsFor())).run(targets);
+  }
+
+  private Optional<Registry> localRegistry() {
+    try {
+      Registry registry = dependencies.localRegistry(config);
+      rows.add(
+          CheckRow.ok(
+              "registry",
+              String.format(
+                  Locale.ROOT,
+                  "%d validators, total stake %s",
+                  registry.entries().size(),
+                  registry.table().total())));
+      return Optional.of(registry);
+    } catch (IOException unreadable) {
+      rows.add(
+          CheckRow.fail(
+              "registry",
+              unreadable,
+              remedy(
+                  unreadable,
+                  EvmChain.of(config.chain()).isEmpty()
+                      ? "fix the reported error, or the address below [chain]"
+                      : "see the rpc checks above; if they are ok, correct chain.registry")));
+      return Optional.empty();
+    }
+  }
+
+  private static String remedy(IOException unreadable, String defaultRemedy) {
+    return unreadable instanceof NoEpochException ? NoEpochException.REMEDY : defaultRemedy;
+  }
+
+  /**
+   * Reads a remote chain's registry, or records a failed check. The registry serves only to find
+   * peers; without it, a node learns of them from other peers.
+   */
+  private Optional<Registry> remoteRegistry(
+      NodeConfig.Remote remote, NodeConfig.RemoteRegistry registry) {
+    try {
+      return Optional.of(dependencies.remoteRegistry(remote.id(), registry));
+    } catch (IOException unreadable) {
+      rows.add(
+          CheckRow.fail(
+              "registry of chain " + remote.id(),
+              unreadable,
+              remedy(
+                  unreadable,
+                  "correct registry or rpc-urls of its [[remote]], or write contacts ="
+                      + " [\"host:port\"] of one of its nodes")));
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package dev.mallard.app.cli.check;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
+import java.io.IOException;
+
+/**
+ * Opens a node's external dependencies, so that a live check opens them exactly as the node does.
+ */
+public interface NodeDependencies {
+  /** Opens the bridge key and verifies that it can sign. */
+  BridgeSigner bridgeKey(NodeConfig config) throws IOException;
+
+  /** Opens a connector to the local chain. The caller must close it. */
+  ChainConnector connect(NodeConfig config) throws IOException;
+
+  /** Reads the local chain's validators at its newest finalized block. */
+  Registry localRegistry(NodeConfig config) throws IOException;
+
+  /** Reads the validators in a remote chain's registry. Callers use only their addresses. */
+  Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
+}

@@ -1,0 +1,92 @@
+package dev.mallard.app.cli.check;
+
+import dev.mallard.net.PeerProbe;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.stake.registry.Registry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Probes peers to check that each is at its registered endpoint and accepts this node. */
+record PeerChecks(PeerProbe probe) {
+  private static final int CONCURRENT_PROBES_MAX = 8;
+
+  /**
+   * A peer to probe.
+   *
+   * @param key the expected bridge key; empty to accept any validator of the chain
+   * @param endpoint empty if the registry entry has no valid host and port
+   */
+  record Target(String name, RsmId rsm, Optional<BridgeAddress> key, Optional<Endpoint> endpoint) {
+    /** Returns a target for each validator in the registry except this node. */
+    static List<Target> of(Registry registry, BridgeAddress self) {
+      return registry.entries().stream()
+          .filter(entry -> !entry.validator().key().equals(self))
+          .map(entry ->
+              new Target(
+                  "peer " + registry.table().nameOf(entry.validator().index()),
+                  registry.table().rsm(),
+                  Optional.of(entry.validator().key()),
+                  entry.address()))
+          .toList();
+    }
+  }
+
+  List<CheckRow> run(List<Target> targets) throws InterruptedException {
+    List<Future<CheckRow>> futures = new ArrayList<>();
+    List<CheckRow> rows = new ArrayList<>();
+    try (ExecutorService executor = Executors.newFixedThreadPool(CONCURRENT_PROBES_MAX)) {
+      targets.forEach(target -> futures.add(executor.submit(() -> check(target))));
+      for (Future<CheckRow> future : futures) {
+        rows.add(future.get());
+      }
+    } catch (ExecutionException bug) {
+      throw new IllegalStateException(bug);
+    }
+    return rows;
+  }
+
+  private CheckRow check(Target target) {
+    if (target.endpoint().isEmpty()) {
+      return CheckRow.fail(
+          target.name(),
+          "its registry entry names no host and port",
+          "ask its operator to run `mallard validator join` again");
+    }
+    Endpoint endpoint = target.endpoint().get();
+    try {
+      PeerProbe.ProbeResult response = probe.probe(endpoint, target.rsm());
+      if (!response.replica().rsm().equals(target.rsm())
+          || !target.key().map(response.replica().key()::equals).orElse(true)) {
+        return CheckRow.fail(
+            target.name(),
+            endpoint
+                + ": validator "
+                + response.replica().key()
+                + " of chain "
+                + response.replica().rsm()
+                + " responded instead",
+            "its endpoint belongs to another node: ask its operator");
+      }
+      return response.isCompatible()
+          ? CheckRow.ok(target.name(), endpoint + " accepts this node")
+          : CheckRow.fail(
+              target.name(),
+              endpoint + " signs for " + response.signsFor(),
+              "correct chain.inbox or the inbox of its [[remote]], or ask its operator to");
+    } catch (IOException unreachable) {
+      return CheckRow.fail(
+          target.name(),
+          endpoint + ": " + unreachable.getMessage(),
+          "ask its operator whether it is running, and check the firewalls in between; the bridge"
+              + " works without it as long as enough stake is connected");
+    }
+  }
+}

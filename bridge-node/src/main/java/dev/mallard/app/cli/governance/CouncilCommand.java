@@ -1,0 +1,279 @@
+package dev.mallard.app.cli.governance;
+
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.CommandGroup;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.evm.admin.AdminCalls;
+import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.CouncilClient.Proposal;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.text.TextTable;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code mallard council} command, with which a chain's validators govern its bridge contracts
+ * by vote.
+ */
+@Command(
+    name = "council",
+    description = {
+      "Govern the bridge contracts by a vote of the chain's validators.",
+      "The council becomes the administrator through `mallard connect --hand-over`."
+    },
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "A validator creates a proposal. Once 2/3 of the stake has approved it, it is delayed by the",
+      "minimum epoch duration, and the next `approve` then executes it. Withdrawing approvals",
+      "during the delay can stop it."
+    })
+public final class CouncilCommand extends CommandGroup {
+
+  /** The options that select the chain whose council a subcommand addresses. */
+  static final class ChainSelection {
+    @Option(
+        names = "--at",
+        paramLabel = "CHAIN",
+        description = "The ID of the council's chain (default: the first one found).")
+    private @Nullable Long at;
+
+    @Mixin private BridgeOptions bridge = new BridgeOptions();
+
+    ChainFile chain() throws IOException {
+      return bridge.at(at).getFirst();
+    }
+
+    /** Returns the file of another chain of the bridge, given its ID. */
+    ChainFile other(String id) throws IOException {
+      return bridge.findChains().stream()
+          .filter(chain -> chain.id().toString().equals(id))
+          .findFirst()
+          .orElseThrow(() ->
+              new IOException("the check needs chain " + id + ": name its file with --chain, too"));
+    }
+  }
+
+  @Command(
+      name = "show",
+      description = "List proposals and the calls that can be proposed.",
+      mixinStandardHelpOptions = true)
+  int show(
+      @Parameters(
+              paramLabel = "NO",
+              arity = "0..1",
+              description = "Show only this proposal, with the validators that approved it.")
+          @Nullable Long id,
+      @Mixin ChainSelection at,
+      @Mixin JsonOption json)
+      throws IOException {
+    ChainFile file = at.chain();
+    try (DeployedChain chain = DeployedChain.connect(file)) {
+      CouncilClient council = CouncilClient.open(chain);
+      if (id != null) {
+        Proposal proposal = council.proposal(id);
+        Map<String, BigDecimal> approvers = council.approvers(id);
+        show(proposal, approvers, json);
+        json.print(CouncilJson.of(file, proposal, approvers));
+        return ExitCode.OK;
+      }
+      List<Proposal> proposals = council.proposals();
+      if (proposals.isEmpty()) {
+        json.printText("There are no proposals in the council of chain " + file.id() + ".");
+      } else {
+        TextTable table = new TextTable(List.of("no", "call", "approved", "needed", "state"));
+        for (Proposal proposal : proposals) {
+          table.row(
+              List.of(
+                  Long.toString(proposal.id()),
+                  proposal.text(),
+                  proposal.agreed() + " %",
+                  proposal.needed() + " %",
+                  state(proposal)));
+        }
+        table.lines().forEach(json::printText);
+      }
+      json.printText("");
+      json.printText("Calls that can be proposed:");
+      ContractsVersion version = chain.version();
+      List<CouncilCall> calls =
+          CouncilCall.all().stream().filter(call -> call.refusal(version, true).isEmpty()).toList();
+      calls.forEach(call -> json.printText("  " + call.usage() + "\n      " + call.meaning()));
+      json.print(CouncilJson.of(file, proposals, calls));
+    }
+    return ExitCode.OK;
+  }
+
+  private static void show(Proposal proposal, Map<String, BigDecimal> approvers, JsonOption json) {
+    json.printText("Proposal " + proposal.id() + ": " + proposal.text());
+    json.printText("  " + state(proposal));
+    json.printText(
+        "  " + proposal.agreed() + " % approve, " + proposal.needed() + " % are needed:");
+    approvers.forEach((key, percent) -> json.printText("    " + key + "  " + percent + " %"));
+  }
+
+  private static String state(Proposal proposal) {
+    if (proposal.isMade()) {
+      return "done";
+    }
+    if (proposal.isOver()) {
+      return "expired";
+    }
+    return proposal.isReady()
+        ? "ready: `mallard council approve " + proposal.id() + "`"
+        : proposal.readyAt().map(ready -> "waits until " + ready).orElse("too few approvals");
+  }
+
+  @Command(
+      name = "propose",
+      description = "Create a proposal and approve it.",
+      mixinStandardHelpOptions = true,
+      footer = {"", "`mallard council show` lists the calls that can be proposed."})
+  int propose(
+      @Parameters(
+              paramLabel = "WHAT",
+              arity = "1..*",
+              description =
+                  "The call and its arguments, for example TokenBridge.cancel 7, or"
+                      + " Inbox.renewTable 1002")
+          List<String> what,
+      @Mixin ChainSelection at,
+      @Mixin TransactionOptions options)
+      throws IOException {
+    CouncilCall call = named(what);
+    return runAction(
+        at,
+        options,
+        (chain, council, wallet) -> {
+          AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
+          return council.planProposal(wallet, call, calls.encode(call, arguments(what), true));
+        });
+  }
+
+  @Command(
+      name = "call",
+      description = "Make a call without a vote: as guardian, or as an administrator with a key.",
+      mixinStandardHelpOptions = true,
+      footer = {
+        "",
+        "It takes the same calls as `mallard council propose`, with the same checks.",
+        "Any account may call Outbox.withdrawReplacement once an announcement has lapsed."
+      })
+  int call(
+      @Parameters(
+              paramLabel = "WHAT",
+              arity = "1..*",
+              description =
+                  "The call and its arguments, for example TokenBridge.setPaused 1002 true, or"
+                      + " Inbox.reanchor 1002")
+          List<String> what,
+      @Mixin ChainSelection at,
+      @Mixin TransactionOptions options)
+      throws IOException {
+    CouncilCall call = named(what);
+
+    try (DeployedChain chain = DeployedChain.connect(at.chain())) {
+      AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
+      String data = calls.encode(call, arguments(what), false);
+      TransactionPlan plan = calls.planCall(Wallet.open(chain.chain(), options.open()), call, data);
+      return options.execute(plan).exitCode();
+    }
+  }
+
+  private CouncilCall named(List<String> what) {
+    CouncilCall call =
+        CouncilCall.named(what.getFirst())
+            .orElseThrow(() ->
+                usageError(
+                    "unknown call '"
+                        + what.getFirst()
+                        + "'; the calls are: "
+                        + CouncilCall.all().stream()
+                            .map(CouncilCall::name)
+                            .collect(Collectors.joining(", "))));
+    try {
+      call.check(arguments(what));
+    } catch (IllegalArgumentException invalid) {
+      throw usageError(String.valueOf(invalid.getMessage()));
+    }
+    return call;
+  }
+
+  private static List<String> arguments(List<String> what) {
+    return what.subList(1, what.size());
+  }
+
+  @Command(
+      name = "approve",
+      description = {
+        "Approve a proposal.",
+        "If it has enough approvals and its delay has passed, execute it instead; any account may"
+            + " do that."
+      },
+      mixinStandardHelpOptions = true)
+  int approve(
+      @Parameters(
+              paramLabel = "NO",
+              description = "The proposal's number, as listed by `mallard council show`.")
+          long id,
+      @Option(names = "--not", description = "Withdraw an earlier approval of the proposal.")
+          boolean isRefused,
+      @Mixin ChainSelection at,
+      @Mixin TransactionOptions options)
+      throws IOException {
+    return runAction(
+        at,
+        options,
+        (chain, council, wallet) -> {
+          Proposal proposal = council.proposal(id);
+          if (proposal.isMade()) {
+            throw new IOException(proposal.text() + " was already executed");
+          }
+          if (proposal.isReady() && !isRefused) {
+            council.verifyTokenProposal(id, at::other, this::warn);
+            return council.planExecution(wallet, id);
+          }
+          if (!isRefused) {
+            council.verifyProposal(id, at::other, this::warn);
+          }
+          return council.planApproval(wallet, id, !isRefused);
+        });
+  }
+
+  /** Plans the transactions of one validator's action in the council. */
+  @FunctionalInterface
+  private interface CouncilAction {
+    TransactionPlan plan(DeployedChain chain, CouncilClient council, Wallet wallet)
+        throws IOException;
+  }
+
+  private int runAction(ChainSelection at, TransactionOptions options, CouncilAction action)
+      throws IOException {
+
+    try (DeployedChain chain = DeployedChain.connect(at.chain())) {
+      CouncilClient council = CouncilClient.open(chain);
+      Wallet wallet = Wallet.open(chain.chain(), options.open());
+      TransactionPlan plan = action.plan(chain, council, wallet);
+      TransactionOptions.Result end = options.execute(plan);
+      if (end.isDone()) {
+        println("Follow the proposal with `mallard council show`.");
+      }
+      return end.exitCode();
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package dev.mallard.app.cli.governance;
+
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainEnds;
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.config.input.PastedText;
+import dev.mallard.evm.admin.PauseSwitch;
+import dev.mallard.evm.admin.PauseSwitch.Part;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.keys.BridgeKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * The options and logic shared by {@code mallard pause} and {@code mallard resume}: selects the
+ * pause switches and sets them.
+ */
+final class PauseOptions extends CommandSupport {
+
+  @Option(
+      names = "--at",
+      paramLabel = "CHAIN",
+      description =
+          "The ID of the chain with the contracts (default: every known chain on which --key is the"
+              + " guardian).")
+  private @Nullable Long at;
+
+  @Option(
+      names = "--with",
+      paramLabel = "CHAIN",
+      description = "Only the traffic with this chain (default: with all connected chains).")
+  private @Nullable Long with;
+
+  @Option(
+      names = "--contract",
+      paramLabel = "NAME",
+      split = ",",
+      converter = PartConverter.class,
+      description =
+          "TokenBridge, Inbox or Outbox (default: pause the TokenBridge, resume all three).")
+  private List<Part> parts = List.of();
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
+
+  private boolean isAnyGuarded;
+  private boolean hasOtherGuardian;
+  private boolean hasFailed;
+
+  /** Parses a contract's name, ignoring case and hyphens. */
+  static final class PartConverter implements ITypeConverter<Part> {
+    @Override
+    public Part convert(String text) {
+      return Stream.of(Part.values())
+          .filter(part -> part.toString().equalsIgnoreCase(PastedText.trim(text).replace("-", "")))
+          .findFirst()
+          .orElseThrow(() ->
+              new TypeConversionException("'" + text + "': write TokenBridge, Inbox or Outbox"));
+    }
+  }
+
+  /**
+   * Pauses or resumes the selected contracts, and returns the exit code. A failure on one chain
+   * does not stop the others, which matters in an emergency.
+   */
+  int apply(boolean pauses) throws IOException {
+    require(at == null || !at.equals(with), "--at and --with name the same chain");
+    List<ChainFile> files =
+        bridge.at(at).stream().filter(file -> with == null || file.id().value() != with).toList();
+    if (files.isEmpty()) {
+      throw new IOException(
+          "--with names the remote chain, and only its file is here: give the other's with"
+              + " --chain");
+    }
+    BridgeKey key = options.open();
+    for (ChainFile file : files) {
+      try (ChainEnds chains = new ChainEnds(key)) {
+        apply(pauses, chains.open(file));
+      } catch (IOException failure) {
+        fail("chain " + file.id() + ": " + failure.getMessage());
+      }
+    }
+    boolean lacksRole = hasOtherGuardian && (at != null || !isAnyGuarded);
+    return hasFailed || lacksRole ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  private void apply(boolean pauses, WritableChain end) throws IOException {
+    List<PauseSwitch> changed = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
+    boolean isAnySelected = false;
+    for (PauseSwitch pauseSwitch : switches(pauses, end)) {
+      if (!pauses && !pauseSwitch.isPaused()) {
+        continue;
+      }
+      isAnySelected = true;
+      Optional<String> other = pauseSwitch.otherGuardian(pauses);
+      if (other.isPresent()) {
+        hasOtherGuardian = true;
+        println(
+            "Not "
+                + (pauses ? "paused" : "resumed")
+                + " for chain "
+                + pauseSwitch.remote()
+                + ": "
+                + other.get());
+        continue;
+      }
+      isAnyGuarded = true;
+      try {
+        steps.addAll(pauses ? pauseSwitch.planPause() : pauseSwitch.planResume());
+        changed.add(pauseSwitch);
+      } catch (IOException refused) {
+        fail(String.valueOf(refused.getMessage()));
+      }
+    }
+    if (!isAnySelected) {
+      println("There is no pause to end on chain " + end.file().id() + ".");
+    }
+    if (pauses && !steps.isEmpty()) {
+      println(
+          "A pause ends within 7 days. The next must wait nine times its length, and at least 9"
+              + " hours.");
+    }
+    TransactionPlan plan = end.plan(steps);
+    TransactionOptions.Result result = options.execute(plan);
+    hasFailed |= result == TransactionOptions.Result.REFUSED;
+    if (result.isDone()) {
+      for (PauseSwitch element : changed) {
+        println(element.state());
+      }
+    }
+  }
+
+  private List<PauseSwitch> switches(boolean pauses, WritableChain end) throws IOException {
+    List<Part> defaults = pauses ? List.of(Part.TOKEN_BRIDGE) : List.of(Part.values());
+    List<PauseSwitch> switches =
+        PauseSwitch.of(end, parts.isEmpty() ? defaults : parts.stream().distinct().toList())
+            .stream()
+            .filter(pauseSwitch -> with == null || pauseSwitch.remote() == with)
+            .toList();
+    if (switches.isEmpty()) {
+      throw new IOException(
+          "it is not connected to " + (with == null ? "any chain" : "chain " + with));
+    }
+    return switches;
+  }
+
+  private void fail(String reason) {
+    hasFailed = true;
+    err().println("mallard: " + reason);
+  }
+}

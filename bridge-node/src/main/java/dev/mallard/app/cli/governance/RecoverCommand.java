@@ -1,0 +1,162 @@
+package dev.mallard.app.cli.governance;
+
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.CommandGroup;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.evm.admin.RecoveryStatus;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.recovery.Divergence;
+import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.evm.recovery.Rewind;
+import dev.mallard.keys.BridgeKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code mallard recover}: the recovery steps after a forgery that need no administrator. */
+@Command(
+    name = "recover",
+    description = "Find a forgery, slash its signers, and finish the rewind of an Inbox.",
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "Each command needs both chain files, and up-to-date RPCs that have all logs since the",
+      "deployment. Start with `mallard recover status`; docs/SECURITY.md has the runbook."
+    })
+public final class RecoverCommand extends CommandGroup {
+
+  /**
+   * A subcommand's action on one stream. It returns false to make the command exit with a failure.
+   */
+  @FunctionalInterface
+  private interface StreamAction {
+    boolean run(DeployedChain source, DeployedChain destination) throws IOException;
+  }
+
+  /** The options that select the streams to process. */
+  static final class Streams {
+    @Option(
+        names = "--from",
+        paramLabel = "CHAIN",
+        description = "Only the streams from this chain (default: all).")
+    private @Nullable Long from;
+
+    @Mixin private BridgeOptions bridge = new BridgeOptions();
+
+    private int forEach(StreamAction action) throws IOException {
+      List<DeployedChain> chains = new ArrayList<>();
+      try {
+        for (ChainFile file : bridge.chains()) {
+          chains.add(new DeployedChain(file, ChainClient.connect(file)));
+        }
+        return forEach(chains, action);
+      } finally {
+        chains.forEach(chain -> chain.chain().close());
+      }
+    }
+
+    private int forEach(List<DeployedChain> chains, StreamAction action) throws IOException {
+      Long only = from;
+      boolean hasStream = false;
+      boolean isSuccess = true;
+      for (DeployedChain source : chains) {
+        for (DeployedChain destination : chains) {
+          if ((only == null || source.file().id().value() == only)
+              && destination.receivesFrom(source)) {
+            hasStream = true;
+            isSuccess &= action.run(source, destination);
+          }
+        }
+      }
+      if (!hasStream) {
+        throw new IOException(
+            only == null
+                ? "these chains are not connected"
+                : "none of these chains receives from chain " + only);
+      }
+      return isSuccess ? ExitCode.OK : ExitCode.FAILED;
+    }
+  }
+
+  record Report(boolean ok, List<RecoveryStatus.Report> streams) {}
+
+  @Command(
+      name = "status",
+      description = {
+        "Compare each Inbox with the Outbox that sends to it, and name the next step.",
+        "Exits with 1 while a recovery is unfinished."
+      },
+      mixinStandardHelpOptions = true)
+  int status(@Mixin Streams streams, @Mixin JsonOption json) throws IOException {
+    List<RecoveryStatus.Report> rows = new ArrayList<>();
+    int code =
+        streams.forEach((source, destination) -> {
+          RecoveryStatus status = new RecoveryStatus(Divergence.read(source, destination));
+          if (json.isChosen()) {
+            rows.add(status.report());
+          } else {
+            status.lines().forEach(json::printText);
+          }
+          return status.isHealthy();
+        });
+    json.print(new Report(code == ExitCode.OK, rows));
+    return code;
+  }
+
+  @Command(
+      name = "report",
+      description = {
+        "Slash the signers of the false certificates that an Inbox accepted.",
+        "Any account on the signers' chain may do this; it earns 5 percent of their bonds."
+      },
+      mixinStandardHelpOptions = true)
+  int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
+    BridgeKey key = options.open();
+    return streams.forEach((source, destination) -> {
+      TransactionPlan plan =
+          FalseCertificates.read(Divergence.read(source, destination))
+              .planReport(Wallet.open(source.chain(), key));
+      return execute(plan, options, name(source, destination) + ": no signer to slash");
+    });
+  }
+
+  @Command(
+      name = "unwind",
+      description = {
+        "Finish the rewind that Inbox.reanchor began, and cancel the forged payouts that are void.",
+        "Any account on the Inbox's chain may do this. If interrupted, run it again."
+      },
+      mixinStandardHelpOptions = true)
+  int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
+    BridgeKey key = options.open();
+    return streams.forEach((source, destination) -> {
+      TransactionPlan plan =
+          Rewind.planCompletion(
+              Divergence.read(source, destination), Wallet.open(destination.chain(), key));
+      return execute(plan, options, name(source, destination) + ": nothing to unwind");
+    });
+  }
+
+  private static String name(DeployedChain source, DeployedChain destination) {
+    return "Chain " + source.file().id() + " to chain " + destination.file().id();
+  }
+
+  private boolean execute(TransactionPlan plan, TransactionOptions options, String ifEmpty)
+      throws IOException {
+    if (plan.steps().isEmpty()) {
+      println(ifEmpty);
+      return true;
+    }
+    return options.execute(plan) != TransactionOptions.Result.REFUSED;
+  }
+}

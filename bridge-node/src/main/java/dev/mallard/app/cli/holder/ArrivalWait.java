@@ -1,0 +1,140 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TimedWait;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.evm.message.MessageTracker.Arrival;
+import dev.mallard.evm.transfer.TransferPayout;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Waits for transfers to be executed on the destination, with one timeout for all of them, and
+ * prints their outcomes.
+ */
+final class ArrivalWait {
+  private final int timeoutSeconds;
+  private final PrintWriter out;
+  private final TimedWait waiting;
+
+  /** The state of a transfer when the wait ends. */
+  enum State {
+    /** The transfer is still in flight. */
+    SENT,
+    /** The recipient has the tokens. */
+    ARRIVED,
+    /** The payout is delayed by a pause or a rate limit. */
+    DELAYED,
+    /** The administrator cancelled the delayed payout. */
+    CANCELLED,
+    /** The transfer failed or expired, and will be refunded. */
+    FAILED
+  }
+
+  /**
+   * The outcome of waiting for one transfer.
+   *
+   * @param transaction the hash of the delivery transaction on the destination, or an empty string
+   *     while the transfer is in flight
+   */
+  record Result(State state, String transaction) {
+    static final Result IN_FLIGHT = new Result(State.SENT, "");
+
+    boolean hasArrived() {
+      return state == State.ARRIVED;
+    }
+  }
+
+  ArrivalWait(int timeoutSeconds, PrintWriter out) {
+    this.timeoutSeconds = timeoutSeconds;
+    this.out = out;
+    this.waiting =
+        new TimedWait(
+            Duration.ofSeconds(timeoutSeconds),
+            TransactionOptions.progress(out),
+            InstantSource.system());
+  }
+
+  /**
+   * Waits until the transfer is delivered or the timeout expires. A delayed payout ends the wait,
+   * because it is never released automatically. If a chain is unreachable, this method keeps
+   * retrying; the transfer itself does not depend on it.
+   *
+   * @param chains the source and the destination, in that order
+   */
+  Result await(List<ChainFile> chains, MessageId id) {
+    String inFlight = "waiting for " + ChainText.label(chains.getLast()) + " to execute it";
+    String status;
+    boolean isErrorPrinted = false;
+    do {
+      status = inFlight;
+      try (MessageTracker tracker = MessageTracker.open(chains.getFirst(), chains.getLast())) {
+        Optional<Arrival> arrival = tracker.arrival(id);
+        while (arrival.isEmpty() && waiting.pause(inFlight)) {
+          arrival = tracker.arrival(id);
+        }
+        if (arrival.isPresent()) {
+          return reportArrival(chains.getLast(), id, arrival.get());
+        }
+      } catch (IOException unreachable) {
+        if (!isErrorPrinted) {
+          isErrorPrinted = true;
+          out.println("  " + unreachable.getMessage());
+          out.println(
+              "  It is sent and not lost: don't send it again. Waiting until the chain responds …");
+        }
+        status = String.valueOf(unreachable.getMessage());
+      }
+    } while (waiting.pause(status));
+    out.println("not delivered after " + timeoutSeconds + " s; it is not lost");
+    out.println("To track it:  mallard message " + id);
+    return Result.IN_FLIGHT;
+  }
+
+  private Result reportArrival(ChainFile destination, MessageId id, Arrival arrival)
+      throws IOException {
+    String transaction = arrival.mark().transaction();
+    State state = State.FAILED;
+    if (arrival.outcome() == Outcome.EXECUTED) {
+      state = printPayout(TransferPayout.read(destination, id, transaction), destination, id);
+    } else {
+      out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
+      out.println(
+          "  it will be refunded automatically"
+              + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
+    }
+    ChainText.transactionUrl(destination, transaction).ifPresent(url -> out.println("  " + url));
+    return new Result(state, transaction);
+  }
+
+  private State printPayout(TransferPayout payout, ChainFile destination, MessageId id) {
+    String chain = ChainText.label(destination);
+    return switch (payout.state()) {
+      case PAID -> {
+        out.println("  executed");
+        yield State.ARRIVED;
+      }
+      case DELAYED -> {
+        out.println(
+            "  delayed: the recipient does not have the tokens yet; the payout waits on "
+                + (chain + " " + payout.why()));
+        out.println("Don't send it again. To release it:  mallard release " + id);
+        yield State.DELAYED;
+      }
+      case CANCELLED -> {
+        out.println("  cancelled: the administrator of " + chain + " cancelled the payout");
+        out.println("To get a refund:  mallard claim " + id);
+        yield State.CANCELLED;
+      }
+    };
+  }
+}

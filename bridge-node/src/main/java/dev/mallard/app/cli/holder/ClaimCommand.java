@@ -1,0 +1,95 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainEnds;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.transfer.Claimable;
+import dev.mallard.evm.transfer.Claimables;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code mallard claim} command, which claims refunds for cancelled payouts and releases
+ * delayed payouts.
+ */
+@Command(
+    name = "claim",
+    description = {
+      "Claim refunds for cancelled payouts, and release delayed payouts that are ready.",
+      "Any account may pay the gas; tokens go only to the transfer's own accounts."
+    })
+public final class ClaimCommand extends BaseCommand {
+
+  @Parameters(
+      paramLabel = "ID",
+      arity = "0..1",
+      description =
+          "One transfer, as in 31337-31338-7 (default: all open claims, and the account's delayed"
+              + " payouts).")
+  private @Nullable String text;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    Optional<MessageId> id = Optional.ofNullable(text).map(this::messageId);
+    List<ChainFile> files = id.isPresent() ? bridge.of(id.get()) : bridge.chains();
+    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+      List<WritableChain> ends = chains.open(files);
+      List<Claimable> found =
+          id.isPresent()
+              ? Claimables.of(id.get(), ends.getFirst(), ends.getLast())
+              : Claimables.all(ends);
+      if (found.isEmpty()) {
+        println("There is no open claim and no delayed payout.");
+        for (MessageId last : Claimables.inFlight(ends)) {
+          println("Entries in flight may still create one:  mallard deliver " + last);
+        }
+      }
+      return collect(found);
+    }
+  }
+
+  /**
+   * Settles each claim or payout and returns the exit code. One failure does not stop the others,
+   * unless it leaves a transaction unconfirmed.
+   */
+  private int collect(List<Claimable> found) throws IOException {
+    int code = ExitCode.OK;
+    for (Claimable owed : found) {
+      switch (owed) {
+        case Claimable.Blocked left -> println(left.why());
+        case Claimable.Unknown unknown -> {
+          err().println("mallard: " + unknown.why());
+          code = ExitCode.FAILED;
+        }
+        case Claimable.Due due -> {
+          try {
+            if (options.execute(due.plan()) == TransactionOptions.Result.REFUSED) {
+              code = ExitCode.FAILED;
+            }
+            due.nextSteps().get().forEach(this::println);
+          } catch (UnconfirmedException pending) {
+            throw pending;
+          } catch (IOException failure) {
+            err().println("mallard: " + failure.getMessage());
+            code = ExitCode.FAILED;
+          }
+        }
+      }
+    }
+    return code;
+  }
+}

@@ -1,0 +1,107 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.NodeUrlOptions;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.MessageId;
+import dev.mallard.client.NodeApi;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.evm.message.SelfDelivery;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code mallard deliver} command, with which any account delivers a message without the
+ * destination's validators.
+ */
+@Command(
+    name = "deliver",
+    description = {
+      "Deliver a message and all earlier ones from your own account, without the destination's"
+          + " validators.",
+      "Any node of either chain supplies the certified bundles; the Inbox verifies them."
+    })
+public final class DeliverCommand extends BaseCommand {
+
+  @Parameters(paramLabel = "ID", description = "SOURCE-DESTINATION-INDEX, as in 31337-31338-7.")
+  private String text = "";
+
+  @Mixin private NodeUrlOptions nodeOptions = new NodeUrlOptions();
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    MessageId id = messageId(text);
+    List<ChainFile> chains = bridge.findChains();
+    ChainFile destination = BridgeOptions.named(chains, id.stream().destination());
+    Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
+    try (HttpClient http = NodeApi.newHttpClient();
+        ChainClient chain = ChainClient.connect(destination)) {
+      List<NodeApi> nodes = nodeOptions.nodes(bridge.folder(), http);
+      Wallet payer = Wallet.open(chain, options.open(bridge.testUserKeystore()));
+      SelfDelivery delivery =
+          new SelfDelivery(new WritableChain(destination, chain, payer), id, nodes);
+      boolean wasDone = delivery.isDone();
+      if (!wasDone) {
+        if (source.isPresent() && isUnsent(id, source.get(), destination)) {
+          throw new IOException("message " + id + " has not been sent: check the ID");
+        }
+        if (nodes.isEmpty()) {
+          throw new IOException("name a node of either chain with --node URL");
+        }
+        TransactionOptions.Result end = options.execute(delivery.plan());
+        if (!end.isDone()) {
+          return end.exitCode();
+        }
+      }
+      String outcome = source.map(file -> outcome(id, file, destination)).orElse("");
+      println("message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
+      delivery
+          .reply()
+          .ifPresent(reply ->
+              println(
+                  "Receipts and refunds return automatically, or with:  mallard deliver " + reply));
+      return ExitCode.OK;
+    }
+  }
+
+  /**
+   * Returns whether the source chain shows that the message has not been sent. Returns false if a
+   * chain is unreachable, because a delivery needs only the nodes' bundles and not the source
+   * chain.
+   */
+  private static boolean isUnsent(MessageId id, ChainFile source, ChainFile destination) {
+    try (MessageTracker tracker = MessageTracker.open(source, destination)) {
+      return tracker.count().sent() < id.index();
+    } catch (IOException unreachable) {
+      return false;
+    }
+  }
+
+  private static String outcome(MessageId id, ChainFile source, ChainFile destination) {
+    try (MessageTracker tracker = MessageTracker.open(source, destination)) {
+      return tracker
+          .arrival(id)
+          .map(arrival ->
+              ": "
+                  + arrival.outcome().name().toLowerCase(Locale.ROOT)
+                  + (arrival.reason().isEmpty() ? "" : " (" + arrival.reason() + ")"))
+          .orElse("");
+    } catch (IOException unreachable) {
+      return "; its outcome is unknown, because " + unreachable.getMessage();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Printable;
+import dev.mallard.client.NodeApi;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.gateway.GatewayContract;
+import dev.mallard.evm.gateway.GatewayMessages;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The outcome in the ERC-7786 gateway of a message that the Inbox has executed. The gateway catches
+ * and stores its application's failure, so the Inbox records a success.
+ *
+ * @param failure the reason why the application failed, present while the gateway stores the
+ *     message
+ * @param error the reason why the gateway could not be read
+ */
+record GatewayOutcome(Optional<String> failure, Optional<String> error) {
+  /** The outcome of a message for which the gateway stores no failure. */
+  static final GatewayOutcome NONE = new GatewayOutcome(Optional.empty(), Optional.empty());
+
+  /**
+   * Returns the outcome that the first node with the delivery's receipt reports, or empty if no
+   * node has read that receipt.
+   */
+  static Optional<GatewayOutcome> ofNodes(MessageId id, Collection<NodeApi> nodes) {
+    return nodes.stream()
+        .flatMap(node -> node.details(id.toString()).stream())
+        .filter(details -> details.has("delivery"))
+        .findFirst()
+        .map(
+            details -> details.optional("gatewayFailure").map(one -> one.path("text").asString("")))
+        .map(failure -> new GatewayOutcome(failure, Optional.empty()));
+  }
+
+  /**
+   * Reads the outcome from the destination chain if the message's recipient is that chain's
+   * gateway, and returns {@link #NONE} otherwise.
+   */
+  static GatewayOutcome ofRecipient(MessageId id, ChainFile destination, String recipient) {
+    return destination.gateway().filter(one -> one.toHex().equalsIgnoreCase(recipient)).isPresent()
+        ? ofChain(id, destination, destination.deploymentBlock())
+        : NONE;
+  }
+
+  /**
+   * Reads the outcome from the gateway that the destination's chain file names.
+   *
+   * @param fromBlock the first block to search, which must not be after the delivery
+   */
+  static GatewayOutcome ofChain(MessageId id, ChainFile destination, long fromBlock) {
+    if (destination.gateway().isEmpty()) {
+      return NONE;
+    }
+    try (ChainClient chain = ChainClient.connect(destination)) {
+      GatewayContract gateway = GatewayContract.open(new DeployedChain(destination, chain));
+      return new GatewayOutcome(
+          new GatewayMessages(gateway).failure(id, fromBlock), Optional.empty());
+    } catch (IOException unreadable) {
+      return new GatewayOutcome(
+          Optional.empty(), Optional.of(String.valueOf(unreadable.getMessage())));
+    }
+  }
+
+  /**
+   * Returns a copy of a text report with this outcome added. A failure replaces the first line,
+   * which must be the message's state.
+   */
+  List<String> addTo(MessageId id, List<String> report) {
+    List<String> lines = new ArrayList<>(report);
+    failure.ifPresent(reason -> {
+      lines.set(0, "message " + id + ": failed in the gateway");
+      lines.add("  the Inbox executed it, but its application failed: " + Printable.of(reason));
+      lines.add("  the ERC-7786 gateway stores it: remove the cause, and run `" + retry(id) + "`");
+    });
+    error.ifPresent(cause ->
+        lines.add("  could not check whether it failed in the ERC-7786 gateway: " + cause));
+    return lines;
+  }
+
+  /**
+   * The fields that this outcome adds to the {@code --json} output, beside the Inbox's {@code
+   * state} and {@code outcome}.
+   */
+  record Fields(Optional<Failure> gatewayFailure, Optional<String> gatewayError) {}
+
+  record Failure(String text, String retry) {}
+
+  Fields toJson(MessageId id) {
+    return new Fields(failure.map(reason -> new Failure(reason, retry(id))), error);
+  }
+
+  private static String retry(MessageId id) {
+    return "mallard gateway retry " + id;
+  }
+}

@@ -1,0 +1,197 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.ChainEnds;
+import dev.mallard.app.cli.CommandGroup;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.app.cli.Terminal;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.TextFile;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.config.input.PrivateKeys;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureSchemes;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code mallard key} command, which manages the keystores of the accounts that pay for
+ * transactions.
+ */
+@Command(
+    name = "key",
+    description = "Create, import, inspect or fund an account for use with --key.",
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "Keystores are encrypted (Web3 Secret Storage, version 3) and readable only by you.",
+      "No command takes a private key as an argument, or prints one."
+    })
+public final class KeyCommand extends CommandGroup {
+  private final Terminal terminal;
+  private final int scryptCost;
+
+  /** Creates the command with this process's terminal and the default scrypt cost. */
+  public KeyCommand() {
+    this(Terminal.ofProcess(), BridgeKeystore.WORK);
+  }
+
+  /**
+   * Creates the command with the given terminal.
+   *
+   * @param scryptCost the scrypt cost parameter N for new keystores
+   */
+  KeyCommand(Terminal terminal, int scryptCost) {
+    this.terminal = terminal;
+    this.scryptCost = scryptCost;
+  }
+
+  @Override
+  public CommandLine withSubcommands() {
+    return new CommandLine(this).addSubcommand(new KeySendCommand());
+  }
+
+  record Created(String address, String keystore, Optional<String> passwordFile) {}
+
+  record Shown(String address, String keystore, List<Balance> balances) {}
+
+  record Balance(long chain, BigInteger balance) {}
+
+  @Command(
+      name = "new",
+      description = "Generate a key, and write its keystore.",
+      mixinStandardHelpOptions = true)
+  int create(@Mixin NewKeystore keystore, @Mixin JsonOption json) throws IOException {
+    keystore.requireAvailable();
+    return save(BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom()), keystore, json);
+  }
+
+  /** The options that name the source of a key to import. */
+  static final class Source {
+    @Option(
+        names = "--private-key-file",
+        paramLabel = "FILE",
+        converter = Converters.SecretPath.class,
+        description =
+            "A file with the key as 64 hex digits; /dev/stdin for a pipe (default: prompt).")
+    private @Nullable Path hex;
+
+    @Option(
+        names = "--keystore",
+        paramLabel = "FILE",
+        converter = Converters.SecretPath.class,
+        description =
+            "An existing keystore to re-encrypt with a new password. The old password is read from"
+                + " FILE with the extension .password, or prompted for.")
+    private @Nullable Path keystore;
+
+    private BridgeKey read(Terminal terminal) throws IOException {
+      if (keystore != null) {
+        return TransactionOptions.open(terminal, keystore, null);
+      }
+      String text =
+          hex != null
+              ? TextFile.read(hex)
+              : terminal
+                  .askSecret("Private key (64 hex digits, not shown): ")
+                  .orElseThrow(() ->
+                      new IOException(
+                          "there is no terminal to type the key on: give --private-key-file"));
+      try {
+        return PrivateKeys.parse(text, SignatureSchemes.fastest());
+      } catch (IllegalArgumentException invalid) {
+        throw new IOException(
+            (hex == null ? "that is" : hex + " has") + " no private key: " + invalid.getMessage(),
+            invalid);
+      }
+    }
+  }
+
+  @Command(
+      name = "import",
+      description = "Write a keystore for an existing key.",
+      mixinStandardHelpOptions = true)
+  int importKey(@Mixin NewKeystore keystore, @Mixin Source source, @Mixin JsonOption json)
+      throws IOException {
+    require(
+        source.hex == null || source.keystore == null,
+        "give --private-key-file or --keystore, not both");
+    keystore.requireAvailable();
+    return save(source.read(terminal), keystore, json);
+  }
+
+  private int save(BridgeKey key, NewKeystore keystore, JsonOption json) throws IOException {
+    Optional<Path> password = keystore.write(key, terminal, scryptCost);
+    String address = printIdentity(key, keystore.file(), json);
+    password.ifPresent(file -> json.printText("Password  in " + file));
+    json.printText(
+        "Back up the keystore and its password. For gas, fund the account with `mallard key"
+            + " send`.");
+    json.print(new Created(address, keystore.file().toString(), password.map(Path::toString)));
+    return ExitCode.OK;
+  }
+
+  /** Prints a key's address and keystore path, and returns the checksummed address. */
+  private static String printIdentity(BridgeKey key, Path keystore, JsonOption json) {
+    String address = Eip55.checksummed(key.address());
+    json.printText("Address   " + address);
+    json.printText("Keystore  " + keystore);
+    return address;
+  }
+
+  @Command(
+      name = "show",
+      description = "Check that a keystore opens, and show its address and balances.",
+      mixinStandardHelpOptions = true)
+  int show(
+      @Parameters(
+              paramLabel = "FILE",
+              converter = Converters.SecretPath.class,
+              description = "The keystore.")
+          Path keystore,
+      @Option(
+              names = "--password-file",
+              paramLabel = "FILE",
+              description =
+                  "A one-line file with the keystore's password (default: the keystore's name with"
+                      + " the extension .password, or else prompt).")
+          @Nullable Path passwordFile,
+      @Option(
+              names = "--chain",
+              paramLabel = "FILE",
+              description = "Also show the native balance on this chain. Repeatable.")
+          @Nullable List<Path> chains,
+      @Mixin JsonOption json)
+      throws IOException {
+    BridgeKey key = TransactionOptions.open(terminal, keystore, passwordFile);
+    String address = printIdentity(key, keystore, json);
+    List<Balance> balances = new ArrayList<>();
+    for (Path file : Objects.requireNonNullElse(chains, List.<Path>of())) {
+      try (ChainClient chain = ChainEnds.connect(ChainFile.read(file))) {
+        BigInteger wei = chain.balance(key.address().toHex());
+        String amount = Amounts.ofWei(wei);
+        json.printText("Balance   " + amount + " native tokens on chain " + chain.chainId());
+        balances.add(new Balance(chain.chainId(), wei));
+      }
+    }
+    json.print(new Shown(address, keystore.toString(), balances));
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,270 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainEnds;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.HaltReports;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.MessageId;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.transfer.BridgeSuccession;
+import dev.mallard.evm.transfer.Migration;
+import dev.mallard.evm.transfer.MigratorContract;
+import dev.mallard.guide.Quote;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code mallard migrate}: moves a holder's wrapped tokens from a bridge to its successor. */
+@Command(
+    name = "migrate",
+    description = {
+      "Exchange a bridge's wrapped tokens for those of its successor between the same two chains.",
+      "--chain or --dir names the old bridge. With --wait, exit with 0 only if the new tokens"
+          + " arrived."
+    })
+public final class MigrateCommand extends BaseCommand {
+  private static final String NATIVE = "native";
+
+  @Option(
+      names = "--successor",
+      paramLabel = "FILE",
+      required = true,
+      description = "A chain file of the new bridge. Give it twice, once for each chain.")
+  private List<Path> successors = List.of();
+
+  @Option(
+      names = "--token",
+      paramLabel = NATIVE + "|ADDRESS",
+      description =
+          "The wrapped token or its original; native is the other chain's native token (default:"
+              + " ${DEFAULT-VALUE}).")
+  private String token = NATIVE;
+
+  @Option(
+      names = "--amount",
+      paramLabel = "N",
+      description = "In whole tokens, as in 1.5 (default: the account's balance).")
+  private @Nullable String amount;
+
+  @Option(
+      names = "--from",
+      paramLabel = "CHAIN",
+      description =
+          "Chain id of the wrapped token (default: the first where the account holds it).")
+  private @Nullable Long from;
+
+  @Option(
+      names = "--recipient",
+      converter = Converters.Address.class,
+      paramLabel = "ADDRESS",
+      description =
+          "The account that receives the new tokens, or the originals if the successor refunds"
+              + " (default: the sender).")
+  private @Nullable BridgeAddress recipient;
+
+  @Option(
+      names = "--migrator",
+      converter = Converters.Address.class,
+      paramLabel = "ADDRESS",
+      description = "A Migrator on the origin chain; its code is verified (default: deploy one).")
+  private @Nullable BridgeAddress migrator;
+
+  @Option(
+      names = "--withdraw",
+      description = "Only withdraw unused prepaid fees; needs --migrator and --from.")
+  private boolean withdraw;
+
+  @Option(names = "--wait", description = "Wait until the new tokens have arrived.")
+  private boolean wait;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "How long --wait waits (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 3_600;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
+    require(
+        !withdraw || (migrator != null && from != null), "--withdraw needs --migrator and --from");
+    List<ChainFile> next = successorFiles();
+    List<ChainFile> old = oldFiles(next);
+    BridgeKey key = options.open(bridge.testUserKeystore());
+    try (ChainEnds chains = new ChainEnds(key)) {
+      List<WritableChain> ends = chains.open(old);
+      BridgeSuccession bridges =
+          new BridgeSuccession(ends.getFirst(), ends.getLast(), next.getFirst(), next.getLast());
+      bridges.verify();
+      if (withdraw) {
+        return withdrawFees(migrator(bridges));
+      }
+      BridgeAddress named = NATIVE.equals(token) ? BridgeAddress.ZERO : address("--token", token);
+      for (BridgeSuccession direction :
+          from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
+        Optional<BridgeAddress> wrapped = direction.wrapped(named);
+        if (wrapped.isPresent() && direction.balance(wrapped.get()).signum() > 0) {
+          BridgeAddress to = recipient == null ? key.address() : recipient;
+          return migrate(direction, wrapped.get(), to);
+        }
+      }
+      throw new IOException(
+          "account "
+              + key.address().toHex()
+              + " holds none of the old bridge's wrapped tokens for --token "
+              + token
+              + (from == null ? "" : " on chain " + from));
+    }
+  }
+
+  /** Reads the successor's two chain files. If {@code --from} is given, its chain comes first. */
+  private List<ChainFile> successorFiles() throws IOException {
+    require(successors.size() == 2, "give --successor twice: once for each chain");
+    ChainFile one = ChainFile.read(successors.getFirst());
+    ChainFile other = ChainFile.read(successors.getLast());
+    require(!one.id().equals(other.id()), "both --successor files describe chain " + one.id());
+    if (from == null || from == one.id().value()) {
+      return List.of(one, other);
+    }
+    require(from == other.id().value(), "--from " + from + " is not one of the successor's chains");
+    return List.of(other, one);
+  }
+
+  private List<ChainFile> oldFiles(List<ChainFile> next) throws IOException {
+    List<ChainFile> all = bridge.chains();
+    List<ChainFile> old = new ArrayList<>();
+    for (ChainFile file : next) {
+      List<ChainFile> same = all.stream().filter(one -> one.id().equals(file.id())).toList();
+      if (same.size() != 1) {
+        throw new IOException(
+            "the old bridge needs one file of chain "
+                + file.id()
+                + ", and has "
+                + same.size()
+                + ": name it with --chain");
+      }
+      old.add(same.getFirst());
+    }
+    return old;
+  }
+
+  private MigratorContract migrator(BridgeSuccession bridges) throws IOException {
+    return new MigratorContract(
+        bridges.origin(), bridges.newOrigin(), Optional.ofNullable(migrator));
+  }
+
+  private int withdrawFees(MigratorContract contract) throws IOException {
+    if (contract.prepaid().signum() == 0) {
+      println("The account has no prepaid fees in this Migrator.");
+    }
+    return options.execute(contract.planWithdrawal()).exitCode();
+  }
+
+  private int migrate(BridgeSuccession bridges, BridgeAddress wrapped, BridgeAddress to)
+      throws IOException {
+    int decimals = bridges.holder().decimals(wrapped);
+    BigInteger balance = bridges.balance(wrapped);
+    BigInteger units = amount == null ? balance : units(amount, decimals);
+    if (units.compareTo(balance) > 0) {
+      throw new IOException(
+          "the account holds only "
+              + Amounts.format(balance, decimals)
+              + " of token "
+              + wrapped.toHex());
+    }
+    MigratorContract contract = migrator(bridges);
+    Migration migration = new Migration(bridges, contract, wrapped, units, to);
+    RsmId holderChain = bridges.newHolder().id();
+    println(
+        "On chain "
+            + holderChain
+            + ", "
+            + Amounts.format(units, decimals)
+            + " of token "
+            + wrapped.toHex()
+            + " become token "
+            + migration.newToken().toHex()
+            + " for "
+            + to.toHex()
+            + ".");
+    List<Quote.Warning> warnings = new ArrayList<>(migration.warnings());
+    warnings.addAll(streamWarnings(bridges));
+    if (!TransferCommand.printWarnings(warnings, out())) {
+      return ExitCode.FAILED;
+    }
+    println(
+        "The fees are "
+            + Amounts.rounded(migration.firstFee())
+            + (" " + ChainText.nativeUnit(bridges.newHolder()))
+            + (" on " + ChainText.label(bridges.newHolder()) + " and ")
+            + Amounts.rounded(migration.secondFee())
+            + (" " + ChainText.nativeUnit(bridges.newOrigin()))
+            + (" on " + ChainText.label(bridges.newOrigin()))
+            + (migration.isNative()
+                ? "; the second comes out of the amount."
+                : "; twice the second fee is prepaid."));
+    TransactionOptions.Result result = options.execute(migration.plans());
+    if (!result.isDone()) {
+      return result.exitCode();
+    }
+    println("sent " + migration.firstLeg() + " through the old bridge");
+    if (!migration.isNative()) {
+      println(
+          "Once it has arrived, withdraw the unused fee: repeat with  --withdraw --from "
+              + holderChain
+              + " --migrator "
+              + contract.address().toHex());
+    }
+    return !wait || hasArrived(migration, bridges) ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  /**
+   * Returns the stream warnings for both legs of a migration: the tokens return through the old
+   * bridge, and are then deposited into its successor.
+   */
+  private static List<Quote.Warning> streamWarnings(BridgeSuccession bridges) throws IOException {
+    List<Quote.Warning> warnings = new ArrayList<>();
+    warnings.addAll(
+        StreamWarnings.read(
+            bridges.holder().file(),
+            bridges.origin().file(),
+            /* isDeposit= */ false,
+            HaltReports.NONE));
+    warnings.addAll(
+        StreamWarnings.read(
+            bridges.newOrigin(), bridges.newHolder(), /* isDeposit= */ true, HaltReports.NONE));
+    return warnings;
+  }
+
+  private boolean hasArrived(Migration migration, BridgeSuccession bridges) throws IOException {
+    ArrivalWait waiting = new ArrivalWait(timeoutSeconds, out());
+    ArrivalWait.Result first =
+        waiting.await(
+            List.of(bridges.holder().file(), bridges.origin().file()), migration.firstLeg());
+    if (!first.hasArrived()) {
+      return false;
+    }
+    MessageId id = migration.secondLeg(first.transaction());
+    println("sent " + id + " through the successor; use the successor's chain files to track it");
+    return waiting.await(List.of(bridges.newOrigin(), bridges.newHolder()), id).hasArrived();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.Terminal;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.config.SecretFile;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments that name a new keystore's file and the source of its password. */
+final class NewKeystore {
+  @Parameters(
+      paramLabel = "FILE",
+      converter = Converters.SecretPath.class,
+      description = "The keystore to create, as in admin.json. An existing file is never replaced.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "A one-line file with the keystore's password (default: the keystore's name with the"
+              + " extension .password; if that does not exist, prompt, or without a terminal"
+              + " generate it).")
+  private @Nullable Path passwordFile;
+
+  Path file() {
+    return file;
+  }
+
+  /**
+   * Fails if the file exists or would be its own password file. Call this before prompting for any
+   * secret.
+   */
+  void requireAvailable() throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new IOException(file + " exists already, and is never replaced: name another file");
+    }
+    if (file.equals(TransactionOptions.defaultPasswordFile(file))) {
+      throw new IOException(file + " would be its own password file: end its name with .json");
+    }
+  }
+
+  /**
+   * Encrypts a key and writes it to the keystore file.
+   *
+   * @param work the scrypt cost parameter N
+   * @return the password file; empty if the user typed the password
+   */
+  Optional<Path> write(BridgeKey key, Terminal terminal, int work) throws IOException {
+    SecureRandom random = new SecureRandom();
+    Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    Path source =
+        Objects.requireNonNullElse(passwordFile, TransactionOptions.defaultPasswordFile(file));
+    if (passwordFile == null && Files.notExists(source)) {
+      Optional<String> typed = askPassword(terminal, source);
+      if (typed.isPresent()) {
+        SecretFile.write(file, BridgeKeystore.encrypt(key, typed.get(), work, random));
+        return Optional.empty();
+      }
+      SecretFile.writePassword(source, random);
+    }
+    SecretFile.write(file, BridgeKeystore.encrypt(key, source, work, random));
+    return Optional.of(source);
+  }
+
+  private static Optional<String> askPassword(Terminal terminal, Path defaultPasswordFile)
+      throws IOException {
+    Optional<String> typed =
+        terminal
+            .askSecret("New password (empty: generate one into " + defaultPasswordFile + "): ")
+            .filter(password -> !password.isBlank());
+    if (typed.isPresent() && !typed.equals(terminal.askSecret("Repeat it: "))) {
+      throw new IOException("the two passwords differ, and nothing was written");
+    }
+    return typed;
+  }
+}

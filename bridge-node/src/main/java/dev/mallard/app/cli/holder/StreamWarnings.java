@@ -1,0 +1,153 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.HaltReports;
+import dev.mallard.chain.Printable;
+import dev.mallard.evm.audit.StreamCheck;
+import dev.mallard.evm.audit.StreamFault;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.transfer.OverdueCheck;
+import dev.mallard.guide.Quote.Warning;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Checks both streams of a connection before a command sends tokens over it. An instance is for a
+ * single use.
+ */
+final class StreamWarnings {
+  /**
+   * The timeout for all checks together. It is long because finding the last delivery of an idle
+   * stream may take many log queries.
+   */
+  private static final Duration CHAINS_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final String UNCHECKED = "stream-unchecked";
+  private static final String DIVERGENCE = "a reorg or a forgery";
+
+  private final StreamId outgoing;
+  private final boolean isDeposit;
+  private final Duration timeout;
+  private final List<Warning> warnings = new ArrayList<>();
+
+  /** The checks that read the chains. Each may block. */
+  record Checks(
+      Callable<Optional<Warning>> overdue,
+      Callable<Optional<StreamFault>> forward,
+      Callable<Optional<StreamFault>> reverse) {}
+
+  StreamWarnings(StreamId outgoing, boolean isDeposit, Duration timeout) {
+    this.outgoing = outgoing;
+    this.isDeposit = isDeposit;
+    this.timeout = timeout;
+  }
+
+  /**
+   * Returns a warning for an overdue message, and for each fault that the chains show or the nodes
+   * report.
+   *
+   * <p>A reorg in the outgoing stream is always fatal. For a deposit, a reorg in the reverse stream
+   * and entries that differ between the chains are fatal too. Differing entries may indicate a
+   * forgery; they do not stop a return to the origin chain, because it arrives after the recovery.
+   * A node's halt for any cause but a reorg is not fatal, because it may affect only that node.
+   *
+   * @param isDeposit false if the tokens return to their origin chain
+   */
+  static List<Warning> read(
+      ChainFile source, ChainFile destination, boolean isDeposit, HaltReports halts)
+      throws InterruptedIOException {
+    Checks checks =
+        new Checks(
+            () -> OverdueCheck.run(source, destination),
+            () -> StreamCheck.run(source, destination),
+            () -> StreamCheck.run(destination, source));
+    StreamId outgoing = new StreamId(source.id(), destination.id());
+    return new StreamWarnings(outgoing, isDeposit, CHAINS_TIMEOUT).collect(checks, halts);
+  }
+
+  /** Runs the checks concurrently. A check that fails or times out yields a non-fatal warning. */
+  List<Warning> collect(Checks checks, HaltReports halts) throws InterruptedIOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    FutureTask<Optional<Warning>> overdue = start(checks.overdue());
+    FutureTask<Optional<StreamFault>> forward = start(checks.forward());
+    FutureTask<Optional<StreamFault>> reverse = start(checks.reverse());
+    await(outgoing, "overdue messages", overdue, deadline).ifPresent(warnings::add);
+    await(outgoing, DIVERGENCE, forward, deadline).ifPresent(this::addDivergence);
+    await(outgoing.reverse(), DIVERGENCE, reverse, deadline).ifPresent(this::addDivergence);
+    halts.faults().forEach(this::addHalt);
+    for (String failure : halts.failures()) {
+      warnings.add(new Warning(UNCHECKED, sentence(failure), "Check --node or --config.", false));
+    }
+    return warnings;
+  }
+
+  private static <T> FutureTask<T> start(Callable<T> check) {
+    FutureTask<T> task = new FutureTask<>(check);
+    Thread.startVirtualThread(task);
+    return task;
+  }
+
+  private <T> Optional<T> await(
+      StreamId stream, String subject, FutureTask<Optional<T>> check, long deadline)
+      throws InterruptedIOException {
+    try {
+      return check.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException slow) {
+      unchecked(stream, subject, "the RPCs took over " + timeout.toSeconds() + " s");
+    } catch (ExecutionException failed) {
+      Throwable cause = failed.getCause();
+      String reason = String.valueOf(cause instanceof IOException ? cause.getMessage() : cause);
+      unchecked(stream, subject, Printable.of(reason));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    } finally {
+      check.cancel(true);
+    }
+    return Optional.empty();
+  }
+
+  private void addDivergence(StreamFault fault) {
+    boolean isFatal = isDeposit || (fault.isReorg() && fault.stream().equals(outgoing));
+    String remedy = effect(fault) + "`mallard audit` shows the details.";
+    warnings.add(new Warning("stream-diverged", sentence(fault.text()), remedy, isFatal));
+  }
+
+  private void addHalt(StreamFault halt) {
+    boolean isFatal = halt.isReorg() && (isDeposit || halt.stream().equals(outgoing));
+    String remedy =
+        halt.isReorg()
+            ? effect(halt) + "If only this node is at fault, name others with --node."
+            : "The stream waits only if other nodes have halted it too: name them with --node.";
+    warnings.add(new Warning(Warning.STREAM_HALTED, sentence(halt.text()), remedy, isFatal));
+  }
+
+  private String effect(StreamFault fault) {
+    return fault.stream().equals(outgoing)
+        ? "The tokens may never arrive. "
+        : "Tokens and refunds may never come back. ";
+  }
+
+  private void unchecked(StreamId stream, String subject, String reason) {
+    warnings.add(
+        new Warning(
+            UNCHECKED,
+            sentence("stream " + stream + " was not checked for " + subject + ": " + reason),
+            "Run `mallard audit` before you send a large amount.",
+            false));
+  }
+
+  private static String sentence(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) + ".";
+  }
+}

@@ -1,0 +1,103 @@
+package dev.mallard.app.cli.ledger;
+
+import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.chain.etcd.share.Sharing;
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.provider.Ledgers;
+import java.io.IOException;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Parameters;
+
+/** The command-line argument that selects a ledger, with helpers that open it. */
+final class LedgerOptions {
+  static final String WITH_DESCRIPTION = "The other chain's id, if several are connected.";
+
+  @Parameters(
+      index = "0",
+      paramLabel = "LEDGER",
+      converter = Converter.class,
+      description =
+          "An etcd member and the bridge's prefix, as in chain.ledger: http://host:2379/mallard/."
+              + " Or a file: file:/srv/blocks.log.")
+  URI url = URI.create("");
+
+  /** Parses a ledger URL in the syntax of {@code chain.ledger} in a node's configuration. */
+  static final class Converter implements CommandLine.ITypeConverter<URI> {
+    @Override
+    public URI convert(String text) {
+      try {
+        return Ledgers.parse(text);
+      } catch (IOException invalid) {
+        throw new CommandLine.TypeConversionException(invalid.getMessage());
+      }
+    }
+  }
+
+  /** An operation on an open ledger client that returns the command's exit code. */
+  interface Action {
+    int run(LedgerDesk client) throws IOException;
+  }
+
+  int withClient(Action action) throws IOException {
+    return withClient(url, action);
+  }
+
+  /**
+   * Opens the ledger, runs the action and closes the ledger. An {@code IllegalArgumentException},
+   * by which the ledger rejects a request, becomes an {@code IOException}, so that the user sees an
+   * ordinary error message.
+   */
+  static int withClient(URI url, Action action) throws IOException {
+    try (LedgerDesk client = open(url)) {
+      return action.run(client);
+    } catch (IllegalArgumentException rejected) {
+      throw new IOException(rejected.getMessage(), rejected);
+    }
+  }
+
+  static LedgerDesk open(URI url) throws IOException {
+    return LedgerDesk.of(Ledgers.open(url), InstantSource.system());
+  }
+
+  static EtcdLedger etcd(LedgerDesk client) throws IOException {
+    if (client.ledger() instanceof EtcdLedger etcd) {
+      return etcd;
+    }
+    throw new IOException(
+        client.ledger().name() + " has no keys to share: this command is for etcd");
+  }
+
+  /**
+   * Returns the key sharing with the chain whose id is {@code with}. If that is null, selects the
+   * only connected chain or, among several, the only one whose sharing has not been ended.
+   *
+   * @throws IOException if not exactly one chain matches
+   */
+  static Sharing sharing(LedgerDesk client, @Nullable Long with) throws IOException {
+    List<Sharing> all = Sharing.all(etcd(client), client);
+    List<Sharing> matches = new ArrayList<>();
+    for (Sharing each : all) {
+      if (with == null
+          ? all.size() == 1 || !each.rules().isEnded()
+          : each.other().value() == with) {
+        matches.add(each);
+      }
+    }
+    if (matches.size() != 1) {
+      throw new IOException(
+          "chain "
+              + client.rsm()
+              + (all.isEmpty()
+                  ? " is not connected to another chain yet: see `mallard ledger --help`"
+                  : " is connected to "
+                      + all.stream().map(Sharing::other).toList()
+                      + ": name one of them with --with"));
+    }
+    return matches.getFirst();
+  }
+}

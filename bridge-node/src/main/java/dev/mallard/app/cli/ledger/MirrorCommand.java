@@ -1,0 +1,206 @@
+package dev.mallard.app.cli.ledger;
+
+import dev.mallard.app.cli.CommandGroup;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.share.Mirror;
+import dev.mallard.chain.etcd.share.RecoveryPoint;
+import dev.mallard.chain.etcd.share.RevisionBump;
+import dev.mallard.chain.etcd.share.Rules;
+import dev.mallard.chain.etcd.share.Share;
+import dev.mallard.chain.etcd.share.Sharing;
+import dev.mallard.chain.etcd.share.SharingStatus;
+import dev.mallard.chain.ledger.LedgerDesk;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code mallard mirror}: disaster recovery for etcd. */
+@Command(
+    name = "mirror",
+    description = "Replicate an etcd cluster, and fail over to the copy after a disaster.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {LedgerStatusCommand.class, MirrorVerifyCommand.class},
+    footer = {
+      "",
+      "A node must already run beside each member of both clusters: see mallard ledger init."
+    })
+public final class MirrorCommand extends CommandGroup {
+
+  @Command(
+      name = "start",
+      description = {
+        "Make one cluster the copy of another: first all keys, then every change.",
+        "Run it again to resynchronize all keys, or with the two swapped after a promotion."
+      },
+      mixinStandardHelpOptions = true)
+  int start(
+      @Option(
+              names = "--primary",
+              paramLabel = "LEDGER",
+              required = true,
+              converter = LedgerOptions.Converter.class,
+              description =
+                  "A member of the primary and the bridge's prefix: http://host:2379/mallard/.")
+          URI primaryUrl,
+      @Option(
+              names = "--copy",
+              paramLabel = "LEDGER",
+              required = true,
+              converter = LedgerOptions.Converter.class,
+              description = "The same for the copy, as a user who may change roles.")
+          URI copyUrl,
+      @Option(
+              names = "--prefix",
+              paramLabel = "FROM[=TO]",
+              description =
+                  "Keys to mirror, and their prefix on the copy. Repeatable (default: as before, or"
+                      + " all keys).")
+          @Nullable List<String> prefixes,
+      @Option(
+              names = "--overwrite",
+              description =
+                  "Allow the copy's existing keys under these prefixes to be replaced or deleted.")
+          boolean mayOverwrite,
+      @Option(
+              names = "--unfenced",
+              description =
+                  "Accept a copy without authentication, which cannot reject client writes.")
+          boolean mayBeUnfenced)
+      throws IOException {
+    try (LedgerDesk primaryClient = LedgerOptions.open(primaryUrl);
+        LedgerDesk copyClient = LedgerOptions.open(copyUrl)) {
+      if (primaryClient.rsm().equals(copyClient.rsm())) {
+        throw new IOException(
+            "--primary and --copy are both chain "
+                + primaryClient.rsm()
+                + ": name two clusters, with an id each");
+      }
+      Sharing primary =
+          new Sharing(LedgerOptions.etcd(primaryClient), primaryClient, copyClient.rsm());
+      List<Share> shares =
+          prefixes == null && primary.rules().isPrimary()
+              ? primary.rules().shares()
+              : Objects.requireNonNullElse(prefixes, List.of("")).stream()
+                  .map(MirrorCommand::share)
+                  .toList();
+      Optional<List<String>> roles =
+          Mirror.start(
+              primary,
+              new Sharing(LedgerOptions.etcd(copyClient), copyClient, primaryClient.rsm()),
+              shares,
+              mayOverwrite,
+              mayBeUnfenced);
+      return done(
+          "Chain "
+              + copyClient.rsm()
+              + " is the copy of chain "
+              + primaryClient.rsm()
+              + " now: "
+              + shares,
+          roles
+              .map(revoked ->
+                  "Only roles root and mallard may write there"
+                      + (revoked.isEmpty()
+                          ? "."
+                          : "; " + String.join(", ", revoked) + " may no longer."))
+              .orElse("The copy cannot reject client writes; they are reported."),
+          "Next: mallard mirror status PRIMARY COPY");
+    } catch (IllegalArgumentException rejected) {
+      throw new IOException(rejected.getMessage(), rejected);
+    }
+  }
+
+  private static Share share(String prefix) {
+    String[] parts = prefix.split("=", 2);
+    return new Share(Key.of(parts[0]), Key.of(parts[parts.length - 1]), Share.Way.OUT);
+  }
+
+  @Command(
+      name = "promote",
+      description = {
+        "Promote a copy to primary: it accepts writes and stops replicating the former primary.",
+        "The former primary is not contacted: stop its clients from using it."
+      },
+      mixinStandardHelpOptions = true)
+  int promote(
+      @Mixin LedgerOptions ledgerOptions,
+      @Option(
+              names = "--force",
+              description =
+                  "Promote even while changes still arrive, or during the first snapshot.")
+          boolean isForced,
+      @Option(
+              names = "--quiet-seconds",
+              paramLabel = "N",
+              defaultValue = "" + Mirror.QUIET_SECONDS,
+              description =
+                  "If the primary still responds, no change may arrive for this long (default:"
+                      + " ${DEFAULT-VALUE}).")
+          int quietSeconds,
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
+          @Nullable Long with)
+      throws IOException {
+    require(quietSeconds >= 0, "--quiet-seconds is negative");
+    return ledgerOptions.withClient(client -> {
+      Sharing copy = LedgerOptions.sharing(client, with);
+      Rules before = copy.rules();
+      if (before.kind() != Rules.Kind.MIRROR) {
+        throw new IOException(
+            "chain "
+                + client.rsm()
+                + " is not a copy of chain "
+                + copy.other()
+                + ": there is nothing to promote");
+      }
+      if (before.isCopy() && !isForced) {
+        println("Waiting until nothing more arrives ...");
+      }
+      RecoveryPoint point = Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds));
+      long findings = SharingStatus.of(copy, 1).findingsCount();
+      if (before.isPrimary()) {
+        println("Chain " + client.rsm() + " is a primary already.");
+      } else {
+        println(
+            "Chain " + client.rsm() + " is the primary now, and accepts writes.",
+            "Replicated from chain "
+                + copy.other()
+                + ": "
+                + LedgerStatusCommand.text(point)
+                + (findings == 0
+                    ? "."
+                    : "; but " + findings + " keys may differ: `mirror status` names them."),
+            "When the former primary is back, `mirror status` with both counts the lost changes,"
+                + " and",
+            "`mirror start --overwrite` makes it the copy.");
+      }
+      RevisionBump.pending(copy).ifPresent(this::printRevisionBumpGuide);
+      return ExitCode.OK;
+    });
+  }
+
+  private void printRevisionBumpGuide(RevisionBump bump) {
+    println(
+        "",
+        bump.isKubernetes()
+            ? "Warning: start no Kubernetes API server yet. This cluster needs a revision bump"
+                + " first."
+            : "Warning: if any client resumes a watch, this cluster needs a revision bump first.",
+        "Its revisions are not the former primary's, so such a watch would miss changes silently.",
+        "  1. Stop this cluster's nodes.",
+        "  2. etcdctl snapshot save copy.db",
+        "  3. Stop all members. For each, with its own name and URL:",
+        "     etcdutl snapshot restore copy.db " + bump.options() + " \\",
+        "       --data-dir NEW --name NAME --initial-advertise-peer-urls URL --initial-cluster"
+            + " NAME=URL,...",
+        "  4. Start the members on the new folders, then the nodes, then the clients.",
+        "`mirror status` warns until then. See docs/ETCD.md#failover.");
+  }
+}

@@ -1,0 +1,78 @@
+package dev.mallard.app.cli.node;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.app.cli.NodeOptions;
+import dev.mallard.client.Diagnosis;
+import dev.mallard.client.NodeApi;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
+
+/** The {@code mallard doctor} command, which diagnoses running nodes and suggests fixes. */
+@Command(
+    name = "doctor",
+    description = {
+      "Diagnose a running node and suggest fixes.",
+      "Exits with 1 if it is not ready."
+    })
+public final class DoctorCommand extends BaseCommand {
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private NodeOptions nodes = new NodeOptions();
+  @Mixin private JsonOption json = new JsonOption();
+
+  record Report(boolean ok, List<Node> nodes) {}
+
+  record Node(
+      String name,
+      String url,
+      boolean reachable,
+      boolean ready,
+      List<JsonNode> problems,
+      List<Diagnosis.Warning> warnings,
+      List<String> diagnosis) {}
+
+  @Override
+  public Integer call() throws IOException {
+    warnOfUnused("here: doctor queries only nodes", "--chain");
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      Map<String, NodeApi> clients = nodes.nodes(bridge.folder(), http);
+      if (clients.isEmpty()) {
+        throw new IOException(
+            "there is no node.toml here: name it with --config, or start a local network with"
+                + " `mallard testnet up`");
+      }
+      List<Node> rows = new ArrayList<>();
+      clients.forEach((name, node) -> rows.add(examine(name, node)));
+      boolean isReady = rows.stream().allMatch(Node::ready);
+      json.print(new Report(isReady, rows));
+      return isReady ? ExitCode.OK : ExitCode.FAILED;
+    }
+  }
+
+  private Node examine(String name, NodeApi node) {
+    String absent = "No node responds at " + node.url() + ": start it with `mallard run`.";
+    List<String> diagnosis = node.diagnosis().orElse(List.of(absent));
+    diagnosis.forEach(json::printText);
+    json.printText("");
+    Optional<JsonNode> status = json.isChosen() ? node.status() : Optional.empty();
+    List<JsonNode> failed =
+        status.stream()
+            .flatMap(known -> known.path("health").valueStream())
+            .filter(row -> !row.path("ok").asBoolean(false))
+            .toList();
+    List<String> sentences = diagnosis.stream().filter(line -> !line.isEmpty()).toList();
+    List<Diagnosis.Warning> warnings = status.map(Diagnosis::warnings).orElse(List.of());
+    return new Node(
+        name, node.url(), status.isPresent(), node.isReady(), failed, warnings, sentences);
+  }
+}

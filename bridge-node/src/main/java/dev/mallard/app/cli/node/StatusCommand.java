@@ -1,0 +1,131 @@
+package dev.mallard.app.cli.node;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.app.cli.NodeOptions;
+import dev.mallard.client.Diagnosis;
+import dev.mallard.client.NodeApi;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.stake.RsmId;
+import dev.mallard.text.TextTable;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
+
+/** {@code mallard status}: shows a bridge's message counts and node health. */
+@Command(
+    name = "status",
+    description = {"Show message counts and node health.", "Exits with 1 if a node is not ready."})
+public final class StatusCommand extends BaseCommand {
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private NodeOptions nodes = new NodeOptions();
+  @Mixin private JsonOption json = new JsonOption();
+
+  record Report(boolean ok, List<Traffic> streams, List<Node> nodes) {}
+
+  record Traffic(
+      RsmId source,
+      RsmId destination,
+      @JsonUnwrapped Optional<Counts> counts,
+      Optional<String> error) {}
+
+  record Counts(long sent, long arrived, long inFlight) {}
+
+  record Node(
+      String name,
+      String url,
+      boolean ready,
+      Optional<String> problem,
+      Optional<JsonNode> status) {}
+
+  @Override
+  public Integer call() throws IOException {
+
+    List<ChainFile> chains = bridge.findChains();
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
+      if (chains.size() < 2 && apis.isEmpty()) {
+        throw new IOException(
+            "there is neither a node.toml here nor the files of several chains: name them with"
+                + " --config or --chain, or start a local network with `mallard testnet up`");
+      }
+      List<Traffic> streams = chains.size() > 1 ? showTraffic(chains) : List.of();
+      json.printText("");
+      if (apis.size() == 1 && !json.isChosen()) {
+        return showFullStatus(apis.values().iterator().next());
+      }
+      List<Node> rows = new ArrayList<>();
+      apis.forEach((name, node) -> rows.add(show(name, node)));
+      boolean isReady = rows.stream().allMatch(Node::ready);
+      json.print(new Report(isReady, streams, rows));
+      return isReady ? ExitCode.OK : ExitCode.FAILED;
+    }
+  }
+
+  /**
+   * Prints and returns the message counts for each direction. Counts that involve an unreachable
+   * chain are printed as question marks.
+   */
+  private List<Traffic> showTraffic(List<ChainFile> chains) {
+    List<Traffic> streams = new ArrayList<>();
+    for (ChainFile from : chains) {
+      chains.stream().filter(to -> !to.equals(from)).forEach(to -> streams.add(count(from, to)));
+    }
+    TextTable table = new TextTable(List.of("from", "to", "sent", "arrived", "in flight"));
+    for (Traffic stream : streams) {
+      String from = "chain " + stream.source();
+      String to = "chain " + stream.destination();
+      stream
+          .counts()
+          .ifPresentOrElse(
+              counts -> table.row(from, to, counts.sent(), counts.arrived(), counts.inFlight()),
+              () -> table.row(from, to, "?", "?", "?"));
+    }
+    table.lines().forEach(json::printText);
+    json.printText("(messages, including receipts)");
+    streams.stream().flatMap(stream -> stream.error().stream()).distinct().forEach(json::printText);
+    return streams;
+  }
+
+  private static Traffic count(ChainFile from, ChainFile to) {
+    try (MessageTracker tracker = MessageTracker.open(from, to)) {
+      MessageTracker.Count count = tracker.count();
+      Counts counts =
+          new Counts(count.sent(), count.arrived(), Math.max(0, count.sent() - count.arrived()));
+      return new Traffic(from.id(), to.id(), Optional.of(counts), Optional.empty());
+    } catch (IOException unreachable) {
+      String error = String.valueOf(unreachable.getMessage());
+      return new Traffic(from.id(), to.id(), Optional.empty(), Optional.of(error));
+    }
+  }
+
+  /** Prints a single node's own status text, and returns the exit code. */
+  private int showFullStatus(NodeApi node) {
+    String absent = "no node responds at " + node.url() + ": start it with `mallard run`";
+    println(node.statusText().orElse(absent));
+    return node.isReady() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private Node show(String name, NodeApi node) {
+    Optional<String> problem = Optional.of(node.notReadyReason()).filter(why -> !why.isEmpty());
+    json.printText(name + "  " + problem.map(why -> "NOT READY  " + why).orElse("ready"));
+    // A node that is not ready may not respond, and a second request would double the wait.
+    Optional<JsonNode> status =
+        json.isChosen() || problem.isEmpty() ? node.status() : Optional.empty();
+    for (Diagnosis.Warning warning : status.map(Diagnosis::warnings).orElse(List.of())) {
+      json.printText("  warning: " + warning.component() + ": " + warning.detail());
+    }
+    return new Node(name, node.url(), problem.isEmpty(), problem, status);
+  }
+}

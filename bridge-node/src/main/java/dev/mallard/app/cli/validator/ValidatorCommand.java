@@ -1,0 +1,341 @@
+package dev.mallard.app.cli.validator;
+
+import dev.mallard.app.cli.CommandGroup;
+import dev.mallard.app.cli.ConfigOptions;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.Preflight;
+import dev.mallard.app.cli.Terminal;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.BondPlan;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.KeyReuse;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.provider.EvmChain;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code mallard validator}: shows and changes the validator set of a running chain. */
+@Command(
+    name = "validator",
+    description =
+        "Join, leave or list a chain's validator set, rotate a bridge key, or claim fees.",
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "The validator set changes only between epochs; `mallard validator status` shows when.",
+      "To change a membership, give the account that owns the bond as --key; it pays the gas."
+    })
+public final class ValidatorCommand extends CommandGroup {
+  private static final String UNUSED_KEY =
+      "Confirm that the key was never used in another deployment on this chain, and skip searching"
+          + " the chain's logs for it.";
+
+  @Override
+  public CommandLine withSubcommands() {
+    return new CommandLine(this)
+        .addSubcommand(new ValidatorStatusCommand())
+        .addSubcommand(new ValidatorFeesCommand());
+  }
+
+  @Command(
+      name = "join",
+      description = {
+        "Bond stake and add this node to its chain's validator set.",
+        "Where a staking module holds the stake, --key is the validator's operator account, and"
+            + " nothing is bonded.",
+        "Run it again to top up the bond to --bond, or to update the node's endpoint in the"
+            + " registry.",
+        "A validator that has left rejoins with it."
+      },
+      mixinStandardHelpOptions = true,
+      footer = {
+        "",
+        "New stake counts from the first epoch that begins after other validators have had",
+        "time to react: hours later on most chains. The node must be running by then.",
+        "Where new stake is capped, it bonds as much as the allowance covers, and shows when",
+        "to repeat it."
+      })
+  int join(
+      @Mixin ConfigOptions config,
+      @Option(
+              names = "--bond",
+              paramLabel = "AMOUNT",
+              converter = Converters.NativeAmount.class,
+              description =
+                  "The total bond (default: the current bond, or else the registry's minimum).")
+          Optional<BigDecimal> bond,
+      @Option(
+              names = "--fund",
+              paramLabel = "AMOUNT",
+              converter = Converters.NativeAmount.class,
+              defaultValue = "0",
+              description =
+                  "Top up the bridge key's account to this many native tokens. That account pays"
+                      + " for deliveries (default: ${DEFAULT-VALUE}).")
+          BigDecimal fund,
+      @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
+      @Mixin TransactionOptions options)
+      throws IOException {
+    return change(
+        config,
+        options,
+        context -> {
+          Preflight.require(context.chain(), out());
+          Endpoint endpoint =
+              context
+                  .node()
+                  .net()
+                  .endpoint()
+                  .orElseThrow(() ->
+                      new IOException(
+                          config.file()
+                              + ": set net.endpoint, the address at which peers reach this node"));
+          BigInteger allowed = allowedBond(context, bond(bond, context.registration()));
+          requireUnused(context, context.key().address(), isUnused);
+          return List.of(
+              context.registration().planJoin(context.key(), endpoint, allowed),
+              context.registration().planFunding(Amounts.toWei(fund)));
+        });
+  }
+
+  /**
+   * Returns as much of the wanted bond as the cap on new stake allows, and prints an explanation if
+   * that is less.
+   */
+  private BigInteger allowedBond(ValidatorContext context, BigInteger wanted) throws IOException {
+    EpochOutlook outlook = context.outlook();
+    BondPlan plan = context.registration().bondPlan(outlook, wanted);
+    new StakeLimitsText(outlook)
+        .explain(plan, outlook.member(context.key().address()).orElseThrow(), wanted)
+        .forEach(this::println);
+    return plan instanceof BondPlan.Part part ? part.bond() : wanted;
+  }
+
+  /** Refuses to register a key that could be slashed because it was used in another deployment. */
+  private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isDeclaredUnused)
+      throws IOException {
+    if (!isDeclaredUnused && !context.registration(key).isRegistered()) {
+      new KeyReuse(context.chain(), context.contracts().registry(), err()::println)
+          .requireSafe(key);
+    }
+  }
+
+  private static BigInteger bond(Optional<BigDecimal> chosen, Registration registration)
+      throws IOException {
+    if (registration.hasStakingModule()) {
+      if (chosen.isPresent()) {
+        throw new IOException(
+            "--bond: this chain's staking module holds the stake; delegate to your validator there,"
+                + " and omit --bond");
+      }
+      return BigInteger.ZERO;
+    }
+    BigInteger minimum = registration.bondMin();
+    BigInteger given = chosen.map(Amounts::toWei).orElse(minimum);
+    if (given.compareTo(minimum) < 0) {
+      throw new IOException(
+          "--bond "
+              + Amounts.rounded(given)
+              + " is below the registry's minimum bond, "
+              + Amounts.rounded(minimum));
+    }
+    return given;
+  }
+
+  @Command(
+      name = "leave",
+      description = "Remove this node from its chain's validator set at the end of the epoch.",
+      mixinStandardHelpOptions = true,
+      footer = {
+        "",
+        "The node must keep running for a while: `mallard validator status` shows when it may",
+        "be stopped, and when the unbonding period ends. Then withdraw the bond."
+      })
+  int leave(@Mixin ConfigOptions config, @Mixin TransactionOptions options) throws IOException {
+    return change(
+        config,
+        options,
+        context -> {
+          TransactionPlan leaving = context.registration().planLeave();
+          EpochOutlook outlook = context.outlook();
+          new StakeLimitsText(outlook)
+              .exitWarning(outlook.member(context.key().address()).orElseThrow())
+              .ifPresent(err()::println);
+          return List.of(leaving);
+        });
+  }
+
+  @Command(
+      name = "rotate-key",
+      description = {
+        "Move this node's membership and bond to another bridge key at the next epoch.",
+        "Each key needs its own node, and both nodes run during the transition."
+      },
+      mixinStandardHelpOptions = true,
+      footer = {
+        "",
+        "First create the new node, on another port or on another machine:",
+        "  mallard init --dir new --chain ... --remote ... --endpoint ...",
+        "  mallard validator rotate-key --new-key new/bridge-key.json --fund 1 --key ...",
+        "The old key validates until the epoch ends, and can get the bond slashed",
+        "until its unbonding period ends; this command and status show the date."
+      })
+  int rotateKey(
+      @Mixin ConfigOptions config,
+      @Option(
+              names = "--new-key",
+              paramLabel = "FILE",
+              converter = Converters.SecretPath.class,
+              required = true,
+              description =
+                  "The new key's keystore. Its password is read from FILE with the extension"
+                      + " .password, or prompted for.")
+          Path keystore,
+      @Option(
+              names = "--fund",
+              paramLabel = "AMOUNT",
+              converter = Converters.NativeAmount.class,
+              defaultValue = "0",
+              description =
+                  "Top up the new key's account to this many native tokens. That account pays for"
+                      + " deliveries (default: ${DEFAULT-VALUE}).")
+          BigDecimal fund,
+      @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
+      @Mixin TransactionOptions options)
+      throws IOException {
+    BridgeKey next = TransactionOptions.open(Terminal.ofProcess(), keystore, null);
+    String account = next.address().toHex();
+    return change(
+        config,
+        options,
+        context -> {
+          if (fund.signum() == 0 && context.chain().balance(account).signum() == 0) {
+            throw new IOException(
+                "account " + account + " of the new key has no balance to pay with: add --fund 1");
+          }
+          TransactionPlan replacement = context.registration().planKeyRotation(next);
+          requireUnused(context, next.address(), isUnused);
+          return List.of(
+              context.registration(next.address()).planFunding(Amounts.toWei(fund)), replacement);
+        },
+        "From the next epoch on " + account + " validates in its place. Start that key's node now.",
+        "If it has a different endpoint: mallard validator join --config NEW/node.toml",
+        "Keep the old key: fees that it has earned are paid to its account (`mallard validator"
+            + " fees`).");
+  }
+
+  @Command(
+      name = "withdraw",
+      description =
+          "Withdraw this node's bond after it has left and the unbonding period has ended.",
+      mixinStandardHelpOptions = true)
+  int withdraw(@Mixin ConfigOptions config, @Mixin TransactionOptions options) throws IOException {
+    return change(
+        config,
+        options,
+        context -> {
+          EpochOutlook outlook = context.outlook();
+          EpochOutlook.Member own = outlook.member(context.key().address()).orElseThrow();
+          if (own.isListed()) {
+            throw new IOException(
+                "the node of "
+                    + own.key().toHex()
+                    + " has not left: `mallard validator leave` first");
+          }
+          if (own.unbondsAt().filter(free -> !free.isAfter(outlook.now())).isEmpty()) {
+            throw new IOException(
+                "the unbonding period ends at "
+                    + own.unbondsAt().orElseThrow()
+                    + ": try again then");
+          }
+          return List.of(context.registration().planWithdrawal());
+        });
+  }
+
+  /**
+   * A node's configuration and bridge key, a connection to its chain, and the account that owns its
+   * bond.
+   */
+  private record ValidatorContext(
+      NodeConfig node, EvmChain contracts, ChainClient chain, Wallet owner, BridgeSigner key) {
+    Registration registration() {
+      return registration(key.address());
+    }
+
+    Registration registration(BridgeAddress bridgeKey) {
+      return new Registration(contracts.registry(), owner, bridgeKey);
+    }
+
+    EpochOutlook outlook() throws IOException {
+      return EpochOutlook.read(contracts.registry(), chain, Optional.of(key.address()));
+    }
+  }
+
+  /** Plans the transactions of a subcommand. */
+  @FunctionalInterface
+  private interface Change {
+    List<TransactionPlan> plans(ValidatorContext context) throws IOException;
+  }
+
+  /**
+   * Executes a change, prints what it means for the node's operator, and returns the exit code.
+   *
+   * @param extraLines additional lines to print after a successful change
+   */
+  private int change(
+      ConfigOptions config, TransactionOptions options, Change change, String... extraLines)
+      throws IOException {
+    Optional<NodeConfig> read = config.load();
+    if (read.isEmpty()) {
+      return ExitCode.CONFIG;
+    }
+    NodeConfig node = read.get();
+    BridgeSigner key = node.identity().key().open(SignatureSchemes.fastest());
+    EvmChain contracts = EvmChain.require(node.chain());
+    try (ChainClient chain =
+        ChainClient.connect(
+            contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox())) {
+      ValidatorContext context =
+          new ValidatorContext(node, contracts, chain, Wallet.open(chain, options.open()), key);
+      TransactionOptions.Result result = options.execute(change.plans(context));
+      if (result.isDone()) {
+        EpochOutlook outlook = context.outlook();
+        new ValidatorText(outlook).advice(key.address(), 0).forEach(this::println);
+        if (outlook.member(key.address()).orElseThrow().isListed()) {
+          printBalance(chain, key.address());
+        }
+        List.of(extraLines).forEach(this::println);
+      }
+      return result.exitCode();
+    }
+  }
+
+  private void printBalance(ChainClient chain, BridgeAddress key) throws IOException {
+    BigInteger balance = chain.balance(key.toHex());
+    println(
+        "Its deliveries are paid by its account, which has "
+            + Amounts.rounded(balance)
+            + " native tokens"
+            + (balance.signum() == 0 ? ": send it some, or run this again with --fund 1." : "."));
+    println("Next: mallard check --live, until only peer checks fail; then mallard run");
+  }
+}

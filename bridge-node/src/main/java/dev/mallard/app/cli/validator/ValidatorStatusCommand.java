@@ -1,0 +1,119 @@
+package dev.mallard.app.cli.validator;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ConfigOptions;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.client.NodeApi;
+import dev.mallard.client.NodeFigures;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.provider.EvmChain;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/**
+ * {@code mallard validator status}: shows a chain's validator set and the changes pending for the
+ * next epoch.
+ */
+@Command(
+    name = "status",
+    description = {
+      "Show the validator set, its stakes and the changes pending for the next epoch.",
+      "With a node's configuration, also shows whether that node may be stopped."
+    },
+    footer = {
+      "",
+      "Without node.toml it shows the chains of --chain or --dir, or those of the local network."
+    })
+final class ValidatorStatusCommand extends BaseCommand {
+
+  @Mixin private ConfigOptions config = new ConfigOptions();
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private JsonOption json = new JsonOption();
+
+  private final List<ValidatorJson> sets = new ArrayList<>();
+
+  record Report(List<ValidatorJson> chains, Optional<OwnNode> node) {}
+
+  /** The status of the locally configured node, with advice for its operator. */
+  record OwnNode(BridgeAddress bridgeKey, boolean mayStop, List<String> advice) {}
+
+  @Override
+  public Integer call() throws IOException {
+    Optional<OwnNode> own = Optional.empty();
+    boolean hasNodeConfig =
+        isGiven("--config") || (!bridge.isChosen() && Files.exists(config.file()));
+    List<ChainFile> chains = hasNodeConfig ? List.of() : bridge.findChains();
+    warnOfUnused(
+        hasNodeConfig ? "with --config" : "without a node.toml",
+        hasNodeConfig ? List.of("--chain", "--dir") : List.of("--set"));
+    if (hasNodeConfig) {
+      Optional<NodeConfig> node = config.load();
+      if (node.isEmpty()) {
+        return ExitCode.CONFIG;
+      }
+      own = Optional.of(showOwn(node.get()));
+    } else if (chains.isEmpty()) {
+      throw new IOException(
+          "there is neither a node.toml here nor the file of a chain: name one with --config or"
+              + " --chain, or start a local network with `mallard testnet up`");
+    } else {
+      for (ChainFile chain : chains) {
+        if (!chain.equals(chains.getFirst())) {
+          json.printText("");
+        }
+        show(chain.rpc(), chain.registry(), Optional.empty());
+      }
+    }
+    json.print(new Report(sets, own));
+    return ExitCode.OK;
+  }
+
+  private OwnNode showOwn(NodeConfig node) throws IOException {
+    BridgeAddress key = node.identity().key().open(SignatureSchemes.fastest()).address();
+    EvmChain chain = EvmChain.require(node.chain());
+    EpochOutlook outlook = show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key));
+    json.printText("");
+    long held = unexecutedBundles(node);
+    List<String> advice = new ValidatorText(outlook).advice(key, held);
+    advice.forEach(json::printText);
+    return new OwnNode(key, outlook.member(key).orElseThrow().hasLeft() && held == 0, advice);
+  }
+
+  private EpochOutlook show(URI rpc, BridgeAddress registry, Optional<BridgeAddress> own)
+      throws IOException {
+    try (ChainClient chain = ChainClient.connect(rpc)) {
+      EpochOutlook outlook = EpochOutlook.read(registry, chain, own);
+      sets.add(ValidatorJson.of(outlook));
+      ValidatorText text = new ValidatorText(outlook);
+      text.lines().forEach(json::printText);
+      text.warnings().forEach(err()::println);
+      return outlook;
+    }
+  }
+
+  /**
+   * Returns the number of bundles that the node holds and its chain has not executed; 0 if the node
+   * is not running.
+   */
+  private static long unexecutedBundles(NodeConfig node) throws IOException {
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      List<NodeFigures.Destination> destinations =
+          NodeApi.of(node.api(), http).figures().map(NodeFigures::destinations).orElse(List.of());
+      return destinations.stream().mapToLong(d -> Math.max(0, d.held() - d.executed())).sum();
+    }
+  }
+}

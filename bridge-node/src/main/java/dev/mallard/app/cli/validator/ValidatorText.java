@@ -1,0 +1,258 @@
+package dev.mallard.app.cli.validator;
+
+import dev.mallard.app.cli.CandidateTable;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.EpochOutlook.Member;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.text.TextTable;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Formats a chain's current and next validator set, and the resulting advice for one node's
+ * operator.
+ */
+final class ValidatorText {
+  /** Amounts are shown in wei if all stakes and bonds are below this value, as on test chains. */
+  private static final BigInteger WEI_DISPLAY_THRESHOLD = BigInteger.TEN.pow(12);
+
+  private final EpochOutlook outlook;
+  private final boolean isInWei;
+
+  ValidatorText(EpochOutlook outlook) {
+    this.outlook = outlook;
+    this.isInWei = isInWei(outlook);
+  }
+
+  static boolean isInWei(EpochOutlook outlook) {
+    return outlook.members().stream()
+        .allMatch(
+            member -> member.stake().max(member.bonded()).compareTo(WEI_DISPLAY_THRESHOLD) < 0);
+  }
+
+  /** Returns a warning for each known weakness of the contracts' version. */
+  List<String> warnings() {
+    String prefix =
+        "Warning: chain " + outlook.chain() + " has contracts version " + outlook.version() + ": ";
+    return outlook.version().weaknesses().stream().map(weakness -> prefix + weakness).toList();
+  }
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    if (outlook.epoch() == 0) {
+      lines.add(
+          "Chain "
+              + outlook.chain()
+              + ": the first epoch has not begun. `mallard connect` starts it with the registered"
+              + " validators.");
+    } else {
+      lines.add(
+          "Chain "
+              + outlook.chain()
+              + ", epoch "
+              + outlook.epoch()
+              + ", "
+              + age()
+              + " old. "
+              + (outlook.isConfirmedByAllChains()
+                  ? "All connected chains know these validators."
+                  : "Not all connected chains know these validators yet."));
+      lines.add(
+          outlook
+              .obstacle()
+              .map(why -> "It can't end now: " + why + ".")
+              .orElse("It can end now."));
+    }
+    lines.addAll(new StakeLimitsText(outlook).lines());
+    if (!outlook.members().isEmpty()) {
+      lines.add("");
+      lines.addAll(table());
+    }
+    for (Member former : outlook.formerKeys()) {
+      liability(former).ifPresent(lines::add);
+    }
+    return lines;
+  }
+
+  private String age() {
+    long seconds = Duration.between(outlook.startedAt(), outlook.now()).toSeconds();
+    return Duration.ofSeconds(Math.max(0, seconds))
+        .toString()
+        .substring(2)
+        .toLowerCase(java.util.Locale.ROOT);
+  }
+
+  private List<String> table() {
+    TextTable table =
+        new TextTable(
+            List.of("bridge key", isInWei ? "wei" : "stake", "share", "node", "next epoch"));
+    for (Member member : outlook.members()) {
+      table.row(
+          List.of(
+              member.key().toHex(),
+              member.isActive() ? amount(member.stake()) : "-",
+              member.isActive() ? CandidateTable.share(member.stake(), outlook.total()) : "-",
+              heartbeatState(member),
+              nextEpochState(member)));
+    }
+    return table.lines();
+  }
+
+  /**
+   * Returns a member's heartbeat state, or a dash if it needs no heartbeat: before the first epoch,
+   * or after it has left.
+   */
+  private String heartbeatState(Member member) {
+    boolean isNeeded = outlook.epoch() > 0 && (member.isActive() || member.isListed());
+    return isNeeded ? member.hasRecentHeartbeat() ? "online" : "offline" : "-";
+  }
+
+  private String amount(BigInteger wei) {
+    return isInWei ? wei.toString() : Amounts.rounded(wei);
+  }
+
+  private String nextEpochState(Member member) {
+    if (member.isSlashed()) {
+      return outlook.hasStakingModule()
+          ? "tombstoned for misbehaviour"
+          : "tombstoned and slashed for misbehaviour";
+    }
+    if (!member.isListed()) {
+      return member.isActive() ? "leaves" : "has left, " + bond(member);
+    }
+    if (!outlook.isStaying(member) && member.stakeBehind().signum() > 0) {
+      return "is excluded: no heartbeat for 30 days";
+    }
+    if (member.isReplacement()) {
+      return "takes over " + amount(member.bonded()) + " from another key";
+    }
+    if (member.isActive() && member.bonded().equals(member.stake())) {
+      return member.hasRecentHeartbeat()
+          ? "stays"
+          : "stays; excluded if still offline after " + member.silentAfter();
+    }
+    return (member.isActive() ? "grows to " : "joins with ")
+        + amount(member.bonded())
+        + (member.countsFrom().isAfter(outlook.now()) && outlook.epoch() > 0
+            ? ", not before " + member.countsFrom()
+            : "")
+        + (member.hasRecentHeartbeat() || outlook.epoch() == 0 ? "" : ", once its node runs");
+  }
+
+  private String bond(Member member) {
+    if (outlook.hasStakingModule()) {
+      return "its stake does not count";
+    }
+    if (member.bonded().signum() == 0) {
+      return "nothing is bonded";
+    }
+    return "its bond of "
+        + amount(member.bonded())
+        + (isInWei ? " wei" : " native tokens")
+        + member
+            .unbondsAt()
+            .filter(free -> free.isAfter(outlook.now()))
+            .map(free ->
+                " can be withdrawn from "
+                    + free
+                    + (member.isTrusted() ? ", or sooner once all connected chains know it" : ""))
+            .orElse(" can be withdrawn");
+  }
+
+  /**
+   * Returns the lines that tell a node's operator its status and what to do next.
+   *
+   * @param held the number of bundles that the node holds and its chain has not executed; other
+   *     nodes may need them
+   */
+  List<String> advice(BridgeAddress key, long held) {
+    Member own = outlook.member(key).orElseThrow();
+    return Stream.concat(membershipAdvice(own, held).stream(), liability(own).stream()).toList();
+  }
+
+  /**
+   * Returns a warning that says until when a key that has left or was replaced can still be
+   * punished for a false attestation; empty if it no longer can.
+   */
+  private Optional<String> liability(Member member) {
+    return member
+        .unbondsAt()
+        .filter(free -> !member.isSlashed() && free.isAfter(outlook.now()))
+        .map(free ->
+            "Key "
+                + member.key().toHex()
+                + (outlook.hasStakingModule()
+                    ? " can get its operator tombstoned until "
+                    : " can get the whole bond slashed until ")
+                + free
+                + (member.isTrusted()
+                    ? ", or, if that is sooner, until "
+                        + StakeLimitsText.period(outlook.evidence())
+                        + " after all connected chains have confirmed an epoch without it"
+                    : "")
+                + ": keep it secret.");
+  }
+
+  private List<String> membershipAdvice(Member own, long held) {
+    String node = "The node of " + own.key().toHex();
+    if (own.isSlashed() && outlook.hasStakingModule()) {
+      return List.of(
+          node
+              + " is tombstoned (permanently excluded): the key attested to a message that the"
+              + " chain never sent.",
+          "Its operator's stake no longer counts, even with another key.");
+    }
+    if (own.isSlashed()) {
+      return List.of(
+          node + " was slashed: the key attested to a message that the chain never sent.",
+          "If that was not you, a third party has the key. Make a new one with `mallard init`.");
+    }
+    if (own.isListed()) {
+      return List.of(node + (own.isActive() ? staying(own) : joining(own)));
+    }
+    if (own.isActive()) {
+      return List.of(
+          node + " leaves at the end of this epoch. Keep it running: its peers need it.",
+          "`mallard validator status` says when it may be stopped, and when its bond can be"
+              + " withdrawn.");
+    }
+    if (own.isTrusted()) {
+      return List.of(
+          node + " has left. Keep it running until all connected chains know that:",
+          "`mallard validator status` says when.");
+    }
+    if (held > 0) {
+      return List.of(
+          node + " has left. Keep it running: it holds " + held + " bundles that others may need.");
+    }
+    if (own.bonded().signum() == 0 || outlook.hasStakingModule()) {
+      return List.of(node + " is not a validator, and may be stopped.");
+    }
+    return List.of(
+        node + " has left, and may be stopped; " + bond(own) + ".",
+        "Then withdraw it:  mallard validator withdraw --key OWNER.json");
+  }
+
+  private String staying(Member own) {
+    if (!own.hasRecentHeartbeat()) {
+      return " validates, but has sent no heartbeat for a day: run `mallard check --live`.";
+    }
+    return " validates.";
+  }
+
+  private String joining(Member own) {
+    if (own.isReplacement()) {
+      return " validates from the next epoch on, in the place of another key.";
+    }
+    return outlook.epoch() == 0
+        ? " validates from the first epoch on, which begins with `mallard connect`."
+        : " validates from the next epoch on, if that begins after "
+            + own.countsFrom()
+            + " and the node runs by then.";
+  }
+}

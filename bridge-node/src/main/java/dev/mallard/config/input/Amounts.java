@@ -1,0 +1,84 @@
+package dev.mallard.config.input;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.regex.Pattern;
+
+/**
+ * Parses and formats token amounts for users. Invalid input causes an {@code
+ * IllegalArgumentException} whose message names the cause.
+ */
+public final class Amounts {
+  /** The number of decimals of the native token. */
+  public static final int NATIVE_DECIMALS = 18;
+
+  private static final int BITS_MAX = 256;
+  private static final MathContext DISPLAY_ROUNDING = new MathContext(3, RoundingMode.UP);
+  private static final Pattern NUMBER =
+      Pattern.compile("[+-]?([0-9]{1,80}\\.?|[0-9]{0,80}\\.[0-9]{1,80})([eE][+-]?[0-9]{1,2})?");
+
+  private Amounts() {}
+
+  /** Parses a signed decimal number. Commas are rejected, because "1,500" is ambiguous. */
+  public static BigDecimal parse(String text) {
+    String trimmed = PastedText.trim(text);
+    if (trimmed.contains(",")) {
+      throw new IllegalArgumentException("it has a comma; write it as in 1500 or 1.5");
+    }
+    if (!NUMBER.matcher(trimmed).matches()) {
+      throw new IllegalArgumentException("it is not a number; write it as in 1.5");
+    }
+    return new BigDecimal(trimmed);
+  }
+
+  /**
+   * Converts an amount in whole tokens to the token's smallest unit. An amount that would need
+   * rounding is rejected.
+   */
+  public static BigInteger units(BigDecimal amount, int decimals) {
+    if (amount.signum() < 0) {
+      throw new IllegalArgumentException("it is negative");
+    }
+    if (amount.stripTrailingZeros().scale() > decimals) {
+      throw new IllegalArgumentException("the token has only " + decimals + " decimals");
+    }
+    BigInteger units = amount.movePointRight(decimals).toBigIntegerExact();
+    if (units.bitLength() > BITS_MAX) {
+      throw new IllegalArgumentException("it is larger than any balance");
+    }
+    return units;
+  }
+
+  /** Formats wei as whole native tokens, such as "1.5", without rounding. */
+  public static String ofWei(BigInteger wei) {
+    return format(wei, NATIVE_DECIMALS);
+  }
+
+  /** Formats wei as whole native tokens, with the given rounding. */
+  public static String ofWei(BigInteger wei, MathContext rounding) {
+    return new BigDecimal(wei, NATIVE_DECIMALS)
+        .round(rounding)
+        .stripTrailingZeros()
+        .toPlainString();
+  }
+
+  /**
+   * Formats wei as whole native tokens, rounded up to three significant digits. Used to display
+   * costs and balances.
+   */
+  public static String rounded(BigInteger wei) {
+    return ofWei(wei, DISPLAY_ROUNDING);
+  }
+
+  /** Converts whole native tokens to wei. */
+  public static BigInteger toWei(BigDecimal amount) {
+    return units(amount, NATIVE_DECIMALS);
+  }
+
+  /** Formats an amount in a token's smallest unit as whole tokens, without rounding. */
+  public static String format(BigInteger units, int decimals) {
+    return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
+  }
+}

@@ -1,0 +1,85 @@
+package dev.mallard.config.input;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Resolves paths that no shell has expanded. A leading {@code ~} is the home folder; {@code ~user}
+ * and {@code $VARIABLE} are rejected.
+ *
+ * <p>Earlier releases took all of these literally, and may have created a store in a folder named
+ * {@code ~}. A path that exists literally therefore keeps its meaning.
+ */
+public final class UserPaths {
+  private static final String HOME = "~";
+  private static final Pattern SHELL_SYNTAX = Pattern.compile("~|\\$[{A-Za-z_]");
+
+  private UserPaths() {}
+
+  /**
+   * Resolves a user-supplied path, expanding a leading {@code ~}.
+   *
+   * @param base the folder against which a relative path is resolved
+   * @throws IllegalArgumentException if the text is not a path or cannot be expanded; the message
+   *     gives the reason
+   */
+  public static Path resolve(Path base, String text) {
+    if (!SHELL_SYNTAX.matcher(text).lookingAt() || existsLiterally(base, text)) {
+      return base.resolve(text);
+    }
+    if (!text.equals(HOME) && !text.startsWith(HOME + "/")) {
+      throw new IllegalArgumentException(
+          "~user and $VARIABLE are not expanded: write the full path, or begin it with ~/ or ./");
+    }
+    Path home = Path.of(System.getProperty("user.home", ""));
+    if (!home.isAbsolute()) {
+      throw new IllegalArgumentException("this user has no home folder: write the full path");
+    }
+    return Path.of(home.toString(), text.substring(HOME.length()));
+  }
+
+  /**
+   * Returns a warning if a path begins with shell syntax but is taken literally because it exists.
+   */
+  public static Optional<String> warning(Path base, String text) {
+    if (!SHELL_SYNTAX.matcher(text).lookingAt() || !existsLiterally(base, text)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("is taken literally, because " + base.resolve(text).normalize() + " exists.")
+            + " Begin the value with ./ to keep that, or stop the node and move it to the intended place");
+  }
+
+  /**
+   * Returns whether the unexpanded path exists or may exist. An empty folder does not count,
+   * because its content has been moved away.
+   */
+  private static boolean existsLiterally(Path base, String text) {
+    Path literal = base.resolve(text);
+    if (!Files.isDirectory(literal, LinkOption.NOFOLLOW_LINKS)) {
+      return Files.exists(literal, LinkOption.NOFOLLOW_LINKS) || hasInaccessibleAncestor(literal);
+    }
+    try (Stream<Path> entries = Files.list(literal)) {
+      return entries.findAny().isPresent();
+    } catch (IOException unreadable) {
+      return true;
+    }
+  }
+
+  /**
+   * Returns whether this user may not search the path's nearest existing ancestor, so that the path
+   * may exist unseen.
+   */
+  private static boolean hasInaccessibleAncestor(Path path) {
+    Path parent = path.getParent();
+    return parent != null
+        && (Files.isDirectory(parent)
+            ? !Files.isExecutable(parent)
+            : hasInaccessibleAncestor(parent));
+  }
+}

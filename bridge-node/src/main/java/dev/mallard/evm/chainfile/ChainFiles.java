@@ -1,0 +1,115 @@
+package dev.mallard.evm.chainfile;
+
+import dev.mallard.chain.Mistake;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.provider.EvmChain;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Loads the chain files that a node's configuration lists, and checks that they describe the node's
+ * own bridge.
+ */
+public final class ChainFiles {
+  private static final String KEY = "api.chain-files";
+
+  private final NodeConfig config;
+  private final List<Mistake> errors = new ArrayList<>();
+  private final List<ChainFile> chains = new ArrayList<>();
+
+  private ChainFiles(NodeConfig config) {
+    this.config = config;
+    config.api().chainFiles().forEach(this::read);
+    boolean isOwnMissing = chains.stream().noneMatch(chain -> isOwn(chain));
+    if (errors.isEmpty() && !chains.isEmpty() && (isOwnMissing || chains.size() == 1)) {
+      errors.add(
+          new Mistake(
+              KEY,
+              chains.stream().map(chain -> "chain " + chain.id()).collect(Collectors.joining(", ")),
+              "list the file of chain "
+                  + config.chain().id()
+                  + " and the files of the remote chains"));
+    }
+  }
+
+  /**
+   * Reads all configured chain files.
+   *
+   * @throws IOException if any file is invalid; the message lists all errors
+   */
+  public static List<ChainFile> read(NodeConfig config) throws IOException {
+    ChainFiles files = new ChainFiles(config);
+    if (!files.errors.isEmpty()) {
+      throw new IOException(
+          files.errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+    }
+    return List.copyOf(files.chains);
+  }
+
+  /** Returns all errors in the configured chain files. */
+  public static List<Mistake> errors(NodeConfig config) {
+    return List.copyOf(new ChainFiles(config).errors);
+  }
+
+  private void read(Path file) {
+    try {
+      ChainFile chain = ChainFile.read(file);
+      Optional<String> remedy = remedy(chain);
+      if (remedy.isPresent()) {
+        addError(file, remedy.get());
+      } else {
+        chains.add(chain);
+      }
+    } catch (IOException bad) {
+      addError(file, "fix it: " + bad.getMessage());
+    }
+  }
+
+  private void addError(Path file, String remedy) {
+    errors.add(new Mistake(KEY, file.toString(), remedy));
+  }
+
+  private boolean isOwn(ChainFile chain) {
+    return chain.id().equals(config.chain().id());
+  }
+
+  /**
+   * Returns the remedy if a chain file is a duplicate or contradicts the node's configuration. A
+   * user who is given other contracts would send messages that no node relays.
+   */
+  private Optional<String> remedy(ChainFile chain) {
+    if (chains.stream().anyMatch(other -> other.id().equals(chain.id()))) {
+      return Optional.of("remove it: chain " + chain.id() + " is already listed");
+    }
+    if (isOwn(chain)) {
+      return EvmChain.of(config.chain())
+          .flatMap(own -> remedy("outbox", chain.outbox(), "chain.outbox", own.outbox()))
+          .or(() -> remedy("inbox", chain.inbox(), "chain.inbox", config.chain().inbox()));
+    }
+    return config.remotes().stream()
+        .filter(remote -> remote.id().equals(chain.id()))
+        .findFirst()
+        .map(remote -> remedy("inbox", chain.inbox(), "remote.inbox", remote.inbox()))
+        .orElse(Optional.of("remove it: this node does not serve chain " + chain.id()));
+  }
+
+  private static Optional<String> remedy(
+      String name, BridgeAddress inFile, String key, BridgeAddress configured) {
+    return inFile.equals(configured)
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "correct the mismatch: its %s is %s, but %s in this configuration is %s",
+                name,
+                inFile.toHex(),
+                key,
+                configured.toHex()));
+  }
+}

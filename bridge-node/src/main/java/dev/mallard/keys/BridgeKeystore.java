@@ -1,0 +1,240 @@
+package dev.mallard.keys;
+
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.TextFile;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.crypto.WalletFile;
+import org.web3j.protocol.ObjectMapperFactory;
+
+/**
+ * Reads and writes the bridge key as a Web3 keystore (version 3), whose password is typed or kept
+ * in a separate file. It does not use web3j for decryption, because web3j's scrypt needs 256 MiB of
+ * heap for a keystore with geth's parameters.
+ */
+public final class BridgeKeystore {
+  /** The scrypt cost parameter n for new keystores, the same as geth's. */
+  public static final int WORK = 1 << 18;
+
+  private static final int SCRYPT_R = 8;
+  private static final int SALT_BYTES = 32;
+  private static final int IV_BYTES = 16;
+
+  private static final int FILE_BYTES_MAX = 64 * 1024;
+  private static final int DERIVED_BYTES = 32;
+  private static final int CIPHER_KEY_BYTES = 16;
+
+  /** The maximum accepted value of scrypt's r · p, which measures memory in units of 128 bytes. */
+  private static final int SCRYPT_BLOCKS_MAX = 1024;
+
+  /**
+   * The maximum accepted value of scrypt's n · r · p. It is twice geth's value, and takes several
+   * seconds.
+   */
+  private static final int SCRYPT_WORK_MAX = 1 << 22;
+
+  private static final int PBKDF2_ROUNDS_MAX = 10_000_000;
+
+  private BridgeKeystore() {}
+
+  /**
+   * Decrypts a keystore with the password in a file.
+   *
+   * @throws IOException if a file is missing or damaged, the password is wrong, or key derivation
+   *     would be too expensive; the message names the file and the remedy
+   */
+  public static BridgeKey load(Path keystore, Path passwordFile, SignatureScheme scheme)
+      throws IOException {
+    return open(keystore, passwords(passwordFile), "the password in " + passwordFile, scheme);
+  }
+
+  /**
+   * Decrypts a keystore with a password that the user typed.
+   *
+   * @throws IOException in the same cases as {@link #load}
+   */
+  public static BridgeKey open(Path keystore, String password, SignatureScheme scheme)
+      throws IOException {
+    return open(keystore, Passwords.typed(password), "this password", scheme);
+  }
+
+  private static BridgeKey open(
+      Path keystore, List<Bytes> passwords, String passwordName, SignatureScheme scheme)
+      throws IOException {
+    if (!Files.isReadable(keystore)) {
+      throw new IOException(
+          "keystore "
+              + keystore
+              + " cannot be read; give the path of an encrypted Web3 keystore file");
+    }
+    try {
+      String json = TextFile.decode(TextFile.bytes(keystore, FILE_BYTES_MAX)).orElseThrow();
+      WalletFile file = ObjectMapperFactory.getObjectMapper().readValue(json, WalletFile.class);
+      WalletFile.Crypto crypto = file.getCrypto();
+      if (file.getVersion() != 3 || !"aes-128-ctr".equals(crypto.getCipher())) {
+        throw new IllegalArgumentException("unsupported version or cipher");
+      }
+      byte[] secret = HexFormat.of().parseHex(crypto.getCiphertext());
+      for (Bytes password : passwords) {
+        byte[] derived = derive(keystore, crypto.getKdfparams(), password.toArray());
+        if (mac(derived, secret).equals(Hash32.fromHex("0x" + crypto.getMac()))) {
+          return verifyAddress(
+              keystore, file, BridgeKey.of(scheme, decrypt(crypto, derived, secret)));
+        }
+      }
+      throw new IOException(
+          "keystore "
+              + keystore
+              + " does not open with "
+              + passwordName
+              + "; give the password file that belongs to it, or type it again");
+    } catch (RuntimeException | GeneralSecurityException e) {
+      throw new IOException(
+          "keystore " + keystore + " is not a Web3 keystore file (version 3 JSON)", e);
+    }
+  }
+
+  /**
+   * Returns the key after checking it against the address in the keystore, if there is one. The MAC
+   * does not cover the IV, and a corrupt IV decrypts to a different but valid key.
+   */
+  private static BridgeKey verifyAddress(Path keystore, WalletFile file, BridgeKey key)
+      throws IOException {
+    String named = Objects.requireNonNullElse(file.getAddress(), "").replaceFirst("^0[xX]", "");
+    if (!named.isEmpty() && !key.address().toHex().equalsIgnoreCase("0x" + named)) {
+      throw new IOException(
+          "keystore "
+              + keystore
+              + " is damaged: its key does not belong to its address; restore it from a backup");
+    }
+    return key;
+  }
+
+  /**
+   * Encrypts a key with the password in a file, and returns the keystore's JSON.
+   *
+   * @param work scrypt's n: {@link #WORK}, or less for a key that protects nothing of value
+   */
+  public static String encrypt(BridgeKey key, Path passwordFile, int work, SecureRandom random)
+      throws IOException {
+    byte[] password = passwords(passwordFile).getFirst().toArray();
+    if (new String(password, StandardCharsets.UTF_8).isBlank()) {
+      throw new IOException(
+          "password file " + passwordFile + " is empty; write the password on its first line");
+    }
+    return encrypt(key, password, work, random);
+  }
+
+  /** Encrypts a key with a password that the user typed, and returns the keystore's JSON. */
+  public static String encrypt(BridgeKey key, String password, int work, SecureRandom random) {
+    return encrypt(key, password.getBytes(StandardCharsets.UTF_8), work, random);
+  }
+
+  private static String encrypt(BridgeKey key, byte[] password, int work, SecureRandom random) {
+    byte[] salt = new byte[SALT_BYTES];
+    byte[] iv = new byte[IV_BYTES];
+    random.nextBytes(salt);
+    random.nextBytes(iv);
+    byte[] plain = key.exportPrivateKey();
+    try {
+      byte[] derived = new Scrypt(work, SCRYPT_R, 1).derive(password, salt, DERIVED_BYTES);
+      byte[] secret = cipher(Cipher.ENCRYPT_MODE, derived, iv).doFinal(plain);
+      HexFormat hex = HexFormat.of();
+      return String.format(
+          Locale.ROOT,
+          """
+          {"version": 3, "id": "%s", "address": "%s",
+           "crypto": {"cipher": "aes-128-ctr", "cipherparams": {"iv": "%s"}, "ciphertext": "%s",
+            "kdf": "scrypt", "kdfparams": {"dklen": %d, "n": %d, "r": %d, "p": 1, "salt": "%s"}, "mac": "%s"}}
+          """,
+          UUID.randomUUID(),
+          key.address().toHex().substring(2),
+          hex.formatHex(iv),
+          hex.formatHex(secret),
+          DERIVED_BYTES,
+          work,
+          SCRYPT_R,
+          hex.formatHex(salt),
+          mac(derived, secret).toHex().substring(2));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java runtime does not support AES", e);
+    } finally {
+      Arrays.fill(plain, (byte) 0);
+    }
+  }
+
+  private static Cipher cipher(int mode, byte[] derived, byte[] iv)
+      throws GeneralSecurityException {
+    Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
+    cipher.init(
+        mode, new SecretKeySpec(derived, 0, CIPHER_KEY_BYTES, "AES"), new IvParameterSpec(iv));
+    return cipher;
+  }
+
+  private static byte[] derive(Path keystore, Object kdfParams, byte[] password)
+      throws IOException {
+    if (kdfParams instanceof WalletFile.ScryptKdfParams scrypt) {
+      double blocks = (double) scrypt.getR() * scrypt.getP();
+      checkWork(keystore, blocks, SCRYPT_BLOCKS_MAX, "scrypt with r · p");
+      checkWork(keystore, blocks * scrypt.getN(), SCRYPT_WORK_MAX, "scrypt with n · r · p");
+      return new Scrypt(scrypt.getN(), scrypt.getR(), scrypt.getP())
+          .derive(password, HexFormat.of().parseHex(scrypt.getSalt()), DERIVED_BYTES);
+    }
+    WalletFile.Aes128CtrKdfParams pbkdf2 = (WalletFile.Aes128CtrKdfParams) kdfParams;
+    checkWork(keystore, pbkdf2.getC(), PBKDF2_ROUNDS_MAX, "pbkdf2 with c");
+    return Scrypt.pbkdf2(
+        password, HexFormat.of().parseHex(pbkdf2.getSalt()), pbkdf2.getC(), DERIVED_BYTES);
+  }
+
+  private static void checkWork(Path keystore, double requested, int max, String name)
+      throws IOException {
+    if (requested > max) {
+      throw new IOException(
+          String.format(
+              Locale.ROOT,
+              "keystore %s would take too long to open (%s = %.0f, at most %d); encrypt the key"
+                  + " again as geth does, with scrypt n = 262144, r = 8, p = 1",
+              keystore,
+              name,
+              requested,
+              max));
+    }
+  }
+
+  private static Hash32 mac(byte[] derived, byte[] secret) {
+    byte[] bytes = Arrays.copyOfRange(derived, CIPHER_KEY_BYTES, DERIVED_BYTES + secret.length);
+    System.arraycopy(secret, 0, bytes, DERIVED_BYTES - CIPHER_KEY_BYTES, secret.length);
+    return KeccakAccumulator.keccak(bytes);
+  }
+
+  private static byte[] decrypt(WalletFile.Crypto crypto, byte[] derived, byte[] secret)
+      throws GeneralSecurityException {
+    byte[] iv = HexFormat.of().parseHex(crypto.getCipherparams().getIv());
+    byte[] plain = cipher(Cipher.DECRYPT_MODE, derived, iv).doFinal(secret);
+    byte[] key = new byte[BridgeKey.BYTES];
+    System.arraycopy(plain, 0, key, key.length - plain.length, plain.length);
+    return key;
+  }
+
+  private static List<Bytes> passwords(Path file) throws IOException {
+    if (!Files.isReadable(file)) {
+      throw new IOException("password file " + file + " cannot be read; create it with mode 600");
+    }
+    return Passwords.inFile(TextFile.bytes(file, FILE_BYTES_MAX));
+  }
+}

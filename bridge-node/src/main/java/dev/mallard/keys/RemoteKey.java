@@ -1,0 +1,174 @@
+package dev.mallard.keys;
+
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.internal.Backoff;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * A bridge key held by a remote HTTP signer with the Web3Signer API. Every returned signature is
+ * verified before use. After a failure, calls wait with exponential back-off before they contact
+ * the signer again.
+ */
+public final class RemoteKey implements BridgeSigner {
+  /** The default timeout for one signing request. */
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+
+  /**
+   * The message signed to check that the signer works. No chain or peer would accept it as a
+   * protocol statement.
+   */
+  private static final byte[] PROBE_MESSAGE =
+      "Mallard asks whether its signer is there".getBytes(StandardCharsets.US_ASCII);
+
+  private static final int RESPONSE_BYTES_MAX = 1024;
+  private static final long PAUSE_NANOS_MIN = Duration.ofMillis(100).toNanos();
+  private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
+  /** Matches a 65-byte signature in hex: r, s and v. */
+  private static final Pattern SIGNATURE = Pattern.compile("0x[0-9a-fA-F]{130}");
+
+  private static final int S_OFFSET = 32;
+  private static final int PARITY_BIT = 0x80;
+
+  private final URI signer;
+  private final HttpRequest.Builder request;
+  private final BridgeAddress address;
+  private final SignatureScheme scheme;
+  private final Transport http;
+  private volatile SignerState state = new SignerState(Optional.empty(), 0, System.nanoTime());
+
+  /** Sends requests to the signer. */
+  public interface Transport {
+    /**
+     * Sends a request and returns the response, whatever its status. An interrupt fails the call,
+     * and the thread's interrupt flag stays set.
+     */
+    HttpResponse<byte[]> send(HttpRequest request, HttpResponse.BodyHandler<byte[]> body)
+        throws IOException;
+  }
+
+  /**
+   * The outcome of the most recent call to the signer.
+   *
+   * @param pauseNanos the back-off, counted from {@code sinceNanos}, before the next call
+   */
+  private record SignerState(Optional<String> failureReason, long pauseNanos, long sinceNanos) {}
+
+  /**
+   * Creates a remote key without contacting the signer.
+   *
+   * @param signer the signer's base URL, such as {@code http://127.0.0.1:9000}
+   * @param publicKey the 64-byte public key by which the signer identifies the key
+   * @param timeout the timeout for one signing request
+   */
+  public RemoteKey(
+      URI signer, Bytes publicKey, SignatureScheme scheme, Duration timeout, Transport http) {
+    this.signer = signer;
+    this.scheme = scheme;
+    this.address = BridgeAddress.of(KeccakAccumulator.keccak(publicKey.toArray()).toBytes(), 12);
+    this.http = http;
+    String base = signer.toString().replaceFirst("/+$", "");
+    this.request =
+        HttpRequest.newBuilder(URI.create(base + "/api/v1/eth1/sign/" + publicKey.toHexString()))
+            .header("Content-Type", "application/json")
+            .timeout(timeout);
+  }
+
+  @Override
+  public BridgeAddress address() {
+    return address;
+  }
+
+  @Override
+  public Signature sign(byte[] text) {
+    SignerState before = state;
+    if (before.failureReason().isPresent()) {
+      LockSupport.parkNanos(before.sinceNanos() + before.pauseNanos() - System.nanoTime());
+    }
+    try {
+      HttpResponse<byte[]> response = http.send(signRequest(text), bodyHandler());
+      Signature signature = parseSignature(response, KeccakAccumulator.keccak(text));
+      state = new SignerState(Optional.empty(), 0, System.nanoTime());
+      return signature;
+    } catch (IOException failed) {
+      throw Thread.currentThread().isInterrupted()
+          ? new SignerUnavailableException("signing was interrupted", failed)
+          : onFailed(failed);
+    }
+  }
+
+  private HttpRequest signRequest(byte[] text) {
+    String body = "{\"data\":\"0x" + HexFormat.of().formatHex(text) + "\"}";
+    return request.copy().POST(HttpRequest.BodyPublishers.ofString(body)).build();
+  }
+
+  private static HttpResponse.BodyHandler<byte[]> bodyHandler() {
+    return HttpResponse.BodyHandlers.limiting(
+        HttpResponse.BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX);
+  }
+
+  /**
+   * Parses and verifies the signature in a response. Both parities are tried, because signers
+   * encode v in different ways.
+   */
+  private Signature parseSignature(HttpResponse<byte[]> response, Hash32 digest)
+      throws IOException {
+    if (response.statusCode() == 404) {
+      throw new IOException(
+          "unknown key; set identity.signer-key to one of the keys listed at the signer's"
+              + " /api/v1/eth1/publicKeys");
+    }
+    String hex = new String(response.body(), StandardCharsets.US_ASCII).strip();
+    if (response.statusCode() != 200 || !SIGNATURE.matcher(hex).matches()) {
+      throw new IOException(
+          "responded with status "
+              + response.statusCode()
+              + " and no signature; check the signer's log");
+    }
+    byte[] compact = HexFormat.of().parseHex(hex, 2, 2 + 2 * Signature.BYTES);
+    for (int parity : new int[] {0, PARITY_BIT}) {
+      byte[] tried = compact.clone();
+      tried[S_OFFSET] |= (byte) parity;
+      Signature signature = new Signature(Bytes.wrap(tried));
+      if (scheme.recover(digest, signature).equals(Optional.of(address))) {
+        return signature;
+      }
+    }
+    throw new IOException(
+        "the returned signature is not by the key of "
+            + address
+            + ", or is for a different message");
+  }
+
+  private SignerUnavailableException onFailed(IOException failed) {
+    String reason = failed.getMessage() == null ? "no response" : failed.getMessage();
+    String port = signer.getPort() < 0 ? "" : ":" + signer.getPort();
+    String message = "the signer at " + signer.getHost() + port + ": " + reason;
+    long pause = Backoff.next(state.pauseNanos(), PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
+    state = new SignerState(Optional.of(message), pause, System.nanoTime());
+    return new SignerUnavailableException(message, failed);
+  }
+
+  @Override
+  public void probe() {
+    Signature _ = sign(PROBE_MESSAGE);
+  }
+
+  @Override
+  public Optional<String> failureReason() {
+    return state.failureReason();
+  }
+}

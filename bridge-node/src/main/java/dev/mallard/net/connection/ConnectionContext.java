@@ -1,0 +1,26 @@
+package dev.mallard.net.connection;
+
+import dev.mallard.net.discovery.AddressBook;
+import dev.mallard.net.discovery.ContactGossip;
+import dev.mallard.net.flow.GlobalRateLimit;
+import dev.mallard.net.flow.NetLimits;
+import dev.mallard.net.flow.ReceiveBudget;
+import dev.mallard.net.flow.SendBudget;
+import java.util.function.Consumer;
+
+/** The services, limits and memory budgets that all peers and connections of a node share. */
+public record ConnectionContext(
+    Handshake handshake,
+    PeerTable peers,
+    AddressBook contacts,
+    ContactGossip gossip,
+    Consumer<Runnable> blocking,
+    Consumer<KnownPeer> onDiscoveryConnection,
+    NetLimits limits,
+    PeerListener listener,
+    TrafficCounter traffic,
+    GlobalRateLimit currentValidatorRate,
+    GlobalRateLimit formerValidatorRate,
+    SendBudget sendBudget,
+    ReceiveBudget receiveBudget,
+    PartialFrameBudget partialFrames) {}

@@ -1,0 +1,138 @@
+package dev.mallard.net.connection;
+
+import dev.mallard.net.flow.NetLimits;
+import dev.mallard.net.flow.OutboundQueue;
+import dev.mallard.net.vertx.VertxInternals;
+import dev.mallard.wire.EncodedFrame;
+import dev.mallard.wire.FrameCodec;
+import dev.mallard.wire.PeerMessage;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
+import io.vertx.core.net.NetSocket;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Batches the messages of a peer's queue into frames and writes them to the socket ([SEND-1]).
+ * Messages that are queued before the event loop runs the write share frames. While the socket is
+ * full, messages stay in the bounded queue.
+ */
+final class FrameWriter {
+  /**
+   * The maximum number of writes before the writer yields to the event loop's other connections.
+   */
+  private static final int FRAMES_PER_TURN_MAX = 16;
+
+  private final NetSocket socket;
+  private final EventLoop loop;
+  private final FrameCodec codec;
+  private final NetLimits.Outbound limits;
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+  private final IntSupplier inFlightShare;
+  private int inFlightBytes;
+
+  /** The unwritten remainder of the current frame. */
+  private ByteBuf remainder = Unpooled.EMPTY_BUFFER;
+
+  private @Nullable OutboundQueue queue;
+  private boolean closed;
+  private long lastWriteNanos = System.nanoTime();
+
+  /**
+   * Creates a writer for a socket.
+   *
+   * @param inFlightShare supplies the size limit of the socket's write queue in bytes, which
+   *     changes with the number of peers
+   */
+  FrameWriter(
+      NetSocket socket, FrameCodec codec, NetLimits.Outbound limits, IntSupplier inFlightShare) {
+    this.socket = socket;
+    this.loop = VertxInternals.netty(socket).channel().eventLoop();
+    this.codec = codec;
+    this.limits = limits;
+    this.inFlightShare = inFlightShare;
+    // Defer the write: Vert.x does not flush writes made inside the drain handler, so they would
+    // never fill the write queue.
+    socket.drainHandler(ignored -> sendSoon());
+  }
+
+  /** Schedules a write of the queued messages. May be called on any thread. */
+  void sendSoon() {
+    if (scheduled.compareAndSet(false, true)) {
+      loop.execute(this::drain);
+    }
+  }
+
+  /** Attaches the queue from which messages are sent. */
+  void open(OutboundQueue opened) {
+    queue = opened;
+  }
+
+  /**
+   * Writes the messages as one frame, bypassing the queue. Used for the messages that precede
+   * regular traffic.
+   */
+  void sendDirectly(List<PeerMessage> messages) {
+    write(encode(messages));
+  }
+
+  void close() {
+    closed = true;
+    remainder = Unpooled.EMPTY_BUFFER;
+  }
+
+  long idleNanos(long nowNanos) {
+    return nowNanos - lastWriteNanos;
+  }
+
+  /**
+   * Writes queued messages until the queue is empty or the socket is full. Frames are written in
+   * slices, because TLS copies all of its input and a broadcast goes to every socket.
+   */
+  private void drain() {
+    scheduled.set(false);
+    int share = inFlightShare.getAsInt();
+    if (share != inFlightBytes) {
+      inFlightBytes = share;
+      socket.setWriteQueueMaxSize(share);
+    }
+    for (int frames = 0; queue != null && !closed && !socket.writeQueueFull(); frames++) {
+      if (frames == FRAMES_PER_TURN_MAX) {
+        sendSoon();
+        return;
+      }
+      if (!remainder.isReadable()) {
+        List<PeerMessage> messages =
+            queue.takeFrame(limits.frameBytes(), codec.limits().frameMessagesMax());
+        if (messages.isEmpty()) {
+          return;
+        }
+        remainder = encode(messages);
+      }
+      write(nextSlice());
+    }
+  }
+
+  private ByteBuf nextSlice() {
+    if (remainder.readableBytes() > inFlightBytes) {
+      return remainder.readRetainedSlice(inFlightBytes);
+    }
+    ByteBuf last = remainder;
+    remainder = Unpooled.EMPTY_BUFFER;
+    return last;
+  }
+
+  private ByteBuf encode(List<PeerMessage> messages) {
+    EncodedFrame frame = codec.encode(messages);
+    return Unpooled.wrappedBuffer(frame.parts().toArray(byte[][]::new));
+  }
+
+  private void write(ByteBuf bytes) {
+    // A failed write surfaces as a closed connection.
+    VertxInternals.write(socket, bytes);
+    lastWriteNanos = System.nanoTime();
+  }
+}

@@ -1,0 +1,114 @@
+package dev.mallard.net.connection;
+
+import dev.mallard.net.discovery.GrowthDetector;
+import dev.mallard.net.discovery.JitteredBackoff;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.wire.PeerMessage;
+import io.vertx.core.Context;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Discovers peers through visits: short connections on which two nodes exchange the signed
+ * validator addresses that they know ([EPOCH-6]). It visits a chain's bootstrap addresses until
+ * that chain's validators are found. It also visits peers that should dial this node and do not,
+ * because they may not know its current address. Confined to one event loop.
+ */
+public final class PeerDiscovery {
+  private static final int PAUSE_MILLIS_MIN = 500;
+  private static final int PAUSE_MILLIS_MAX = 60_000;
+
+  /**
+   * How long a peer must be disconnected before this node connects to it to exchange addresses. A
+   * peer that merely restarted dials by itself within this time.
+   */
+  private static final long RECONNECT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final ReplicaId self;
+  private final PeerTable peers;
+  private final EndpointDialer dialer;
+  private final Context context;
+
+  /** The bootstrap addresses of each chain, with the Hello to send to them. */
+  private final Map<RsmId, Bootstrap> bootstraps = new ConcurrentHashMap<>();
+
+  private final Map<Endpoint, VisitBackoff> pauses = new HashMap<>();
+
+  private final GrowthDetector connected =
+      new GrowthDetector(RECONNECT_GRACE_NANOS, System.nanoTime());
+
+  private record Bootstrap(List<Endpoint> endpoints, PeerMessage.Hello hello) {}
+
+  /** The back-off between discovery connections to one address. */
+  private static final class VisitBackoff {
+    private final JitteredBackoff backoff =
+        new JitteredBackoff(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, new SplittableRandom());
+    private boolean isVisiting;
+    private long untilNanos = System.nanoTime();
+  }
+
+  public PeerDiscovery(ReplicaId self, PeerTable peers, EndpointDialer dialer, Context context) {
+    this.self = self;
+    this.peers = peers;
+    this.dialer = dialer;
+    this.context = context;
+  }
+
+  /** Sets the bootstrap addresses of a chain. May be called on any thread. */
+  public void bootstrap(RsmId rsm, List<Endpoint> endpoints, PeerMessage.Hello hello) {
+    bootstraps.put(rsm, new Bootstrap(List.copyOf(endpoints), hello));
+  }
+
+  /** Opens the discovery connections that are due. May be called on any thread. */
+  public void onSweep() {
+    context.runOnContext(ignored -> startDueVisits());
+  }
+
+  private void startDueVisits() {
+    Map<Endpoint, PeerMessage.Hello> due = new HashMap<>();
+    bootstraps.forEach((rsm, bootstrap) -> {
+      if (peers.needsDiscovery(rsm)) {
+        bootstrap.endpoints().forEach(endpoint -> due.put(endpoint, bootstrap.hello()));
+      }
+    });
+    long now = System.nanoTime();
+    // While the number of connected peers keeps growing, the network evidently knows this node's
+    // address.
+    boolean isFound =
+        connected.isGrowing(peers.all().stream().filter(KnownPeer::isConnected).count(), now);
+    for (KnownPeer peer : peers.all()) {
+      if (!isFound
+          && peer.id().compareTo(self) < 0
+          && peer.disconnectedNanos(now) > RECONNECT_GRACE_NANOS) {
+        // A bootstrap address keeps its Hello to any validator, even if this peer claims the same
+        // address.
+        peer.endpoint().ifPresent(endpoint -> due.putIfAbsent(endpoint, peer.hello()));
+      }
+    }
+    pauses
+        .entrySet()
+        .removeIf(pause -> !due.containsKey(pause.getKey()) && !pause.getValue().isVisiting);
+    due.forEach(this::visitIfDue);
+  }
+
+  private void visitIfDue(Endpoint endpoint, PeerMessage.Hello hello) {
+    VisitBackoff pause = pauses.computeIfAbsent(endpoint, ignored -> new VisitBackoff());
+    if (!pause.isVisiting && System.nanoTime() - pause.untilNanos >= 0) {
+      pause.isVisiting = true;
+      dialer.dial(
+          new EndpointDialer.DialRequest(endpoint, Optional.empty(), hello),
+          (error, ageNanos, isWrongPeer) -> {
+            pause.isVisiting = false;
+            pause.untilNanos =
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause.backoff.nextMillis());
+          });
+    }
+  }
+}

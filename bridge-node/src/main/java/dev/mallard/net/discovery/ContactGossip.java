@@ -1,0 +1,101 @@
+package dev.mallard.net.discovery;
+
+import dev.mallard.limit.TokenBucket;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.wire.PeerMessage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Decides which peers receive which contacts, the validators' signed network addresses ([EPOCH-6]).
+ * Sending every contact to every peer would cost a starting network n³ contacts. Updates therefore
+ * go to a few random peers, and the whole address book goes to a limited number of new connections.
+ * The remaining peers receive the address book later, one at a time. Thread-safe.
+ */
+public final class ContactGossip {
+  /**
+   * The number of peers that receive an update immediately. It also limits the burst of new
+   * connections that receive the whole address book.
+   */
+  static final int FAN_OUT = 8;
+
+  static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final int BOOKS_PER_SECOND = 1;
+
+  private final ReplicaId self;
+  private final AddressBook book;
+  private final BiConsumer<ReplicaId, PeerMessage> send;
+  private final RandomGenerator random;
+  private final TokenBucket fullBookRate;
+
+  /** The connected peers that have not been sent every contact. */
+  private final Set<ReplicaId> behind = new HashSet<>();
+
+  private long caughtUpNanos;
+
+  public ContactGossip(
+      ReplicaId self,
+      AddressBook book,
+      BiConsumer<ReplicaId, PeerMessage> send,
+      RandomGenerator random,
+      long nowNanos) {
+    this.self = self;
+    this.book = book;
+    this.send = send;
+    this.random = random;
+    this.fullBookRate = new TokenBucket(BOOKS_PER_SECOND, FAN_OUT, nowNanos);
+    this.caughtUpNanos = nowNanos;
+  }
+
+  /**
+   * Sends a newly connected peer the whole address book if the rate limit allows, and otherwise
+   * only this node's contact.
+   */
+  public synchronized void onConnected(ReplicaId peer, long nowNanos) {
+    if (fullBookRate.tryAcquire(1, nowNanos)) {
+      behind.remove(peer);
+      sendAll(peer, book.allMessages());
+    } else {
+      behind.add(peer);
+      sendAll(peer, book.messages(List.of(self)));
+    }
+  }
+
+  /**
+   * Gossips the contacts of validators whose address changed; this node's own contact goes to all
+   * peers. At intervals, also sends the whole address book to one peer that has not been sent every
+   * contact.
+   */
+  public synchronized void onSweep(
+      List<ReplicaId> moved, List<ReplicaId> connected, long nowNanos) {
+    if (!moved.isEmpty()) {
+      List<PeerMessage> updates = book.messages(moved);
+      List<PeerMessage> own = moved.contains(self) ? book.messages(List.of(self)) : List.of();
+      List<ReplicaId> peers = new ArrayList<>(connected);
+      Collections.shuffle(peers, random);
+      for (int i = 0; i < peers.size(); i++) {
+        sendAll(peers.get(i), i < FAN_OUT ? updates : own);
+      }
+      behind.addAll(peers.subList(Math.min(FAN_OUT, peers.size()), peers.size()));
+    }
+    if (nowNanos - caughtUpNanos >= CATCH_UP_NANOS) {
+      caughtUpNanos = nowNanos;
+      behind.retainAll(new HashSet<>(connected));
+      if (!behind.isEmpty()) {
+        ReplicaId peer = List.copyOf(behind).get(random.nextInt(behind.size()));
+        behind.remove(peer);
+        sendAll(peer, book.allMessages());
+      }
+    }
+  }
+
+  private void sendAll(ReplicaId peer, List<PeerMessage> messages) {
+    messages.forEach(message -> send.accept(peer, message));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.mallard.net.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+
+/**
+ * Counts the TLS records that arrive on a socket. Decrypted data no longer shows record boundaries,
+ * so the count is derived from the fixed overhead of each record. Installed before the TLS handler,
+ * and confined to the event loop.
+ */
+public final class RecordMeter extends ChannelInboundHandlerAdapter {
+  /** The overhead of a TLS 1.3 record: header, content type and authentication tag. */
+  private static final int RECORD_OVERHEAD_BYTES = 5 + 1 + 16;
+
+  private long overheadBytes;
+  private long counted;
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    if (message instanceof ByteBuf encrypted) {
+      overheadBytes += encrypted.readableBytes();
+    }
+    context.fireChannelRead(message);
+  }
+
+  /**
+   * Accounts for decrypted bytes, and returns the number of records that arrived since the last
+   * call. An incomplete record may be counted early as many records; later calls then return
+   * correspondingly fewer.
+   */
+  public int countNewRecords(int contentBytes) {
+    overheadBytes -= contentBytes;
+    long newRecords = Math.max(0, overheadBytes / RECORD_OVERHEAD_BYTES - counted);
+    counted += newRecords;
+    return (int) newRecords;
+  }
+}

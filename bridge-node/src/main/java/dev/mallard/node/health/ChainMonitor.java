@@ -1,0 +1,224 @@
+package dev.mallard.node.health;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.follow.ChainFollower;
+import dev.mallard.follow.ChainListener;
+import dev.mallard.follow.LinkFollower;
+import dev.mallard.follow.OutboxRecovery;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.CheckpointSync;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.NodeView;
+import dev.mallard.status.Overdue;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.kv.StoreException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * Connects a node's streams to its own chain, and derives the health checks and warnings that
+ * depend on that chain. It has no thread, socket or clock of its own, so the simulated
+ * fault-injection tests can run it unchanged.
+ */
+public final class ChainMonitor implements ChainListener {
+
+  /**
+   * The interval at which chain state is read again even without a new block, in case a response
+   * was wrong.
+   */
+  private static final long REFRESH_MILLIS = 15_000;
+
+  private final ChainConnector chain;
+  private final ChainStatus status;
+  private final Settings settings;
+  private final MessageIndex index;
+  private final NodeClock clock;
+  private final Consumer<ChainHeads> onHeads;
+  private final AccountWatch accounts;
+  private final ChainFollower follower;
+  private final List<LinkMonitor> links = new CopyOnWriteArrayList<>();
+  private final List<Consumer<BlockRef>> finalizedListeners = new CopyOnWriteArrayList<>();
+  private long refreshAtMillis;
+
+  /**
+   * The monitor's settings, taken from the node's settings of the same names.
+   *
+   * @param account the account that pays for deliveries
+   */
+  public record Settings(
+      BridgeAddress account, int pollMillis, int headAgeSecondsMax, int waitSecondsMax) {}
+
+  /**
+   * The parameters for following the pair of streams with one remote chain.
+   *
+   * @param checkpoints the registry against which checkpoints are verified; empty if the chain has
+   *     none
+   * @param rewoundAt the block before which the Inbox's events are void
+   * @param isBetweenLedgers whether both chains are crash-fault ledgers
+   * @param onTrusted stores the remote validator set that the Inbox trusts
+   */
+  public record Link(
+      BridgeReplica replica,
+      Optional<ValidatorList> checkpoints,
+      long rewoundAt,
+      boolean isBetweenLedgers,
+      Consumer<BelievedTable> onTrusted) {}
+
+  /** Creates a monitor for a chain that is not a ledger. */
+  public ChainMonitor(
+      ChainConnector chain, Settings settings, MessageIndex index, NodeClock clock) {
+    this(
+        chain,
+        new ChainStatus(settings, chain::hasEmptyBlocks, chain::endpoints, RestoreDiagnosis.NONE),
+        settings,
+        index,
+        clock,
+        heads -> {});
+  }
+
+  public ChainMonitor(
+      ChainConnector chain,
+      ChainStatus status,
+      Settings settings,
+      MessageIndex index,
+      NodeClock clock,
+      Consumer<ChainHeads> onHeads) {
+    this.chain = chain;
+    this.status = status;
+    this.settings = settings;
+    this.index = index;
+    this.clock = clock;
+    this.onHeads = onHeads;
+    this.accounts = new AccountWatch(chain, settings.account(), status);
+    this.follower = new ChainFollower(chain, settings.pollMillis(), this);
+    this.refreshAtMillis = clock.nowMillis() + REFRESH_MILLIS;
+  }
+
+  /**
+   * Passes the stored finalized blocks to the connector, so that no RPC endpoint can start this
+   * node on another chain. Call it before the connector's first request.
+   */
+  public static void expectStored(ChainConnector chain, Journal journal, List<StreamId> outgoing)
+      throws StoreException {
+    for (StreamId stream : outgoing) {
+      journal
+          .loadSource(stream)
+          .cursor()
+          .ifPresent(cursor -> chain.expectFinalized(cursor.block()));
+    }
+  }
+
+  /** Returns the chain follower, which the owner of this monitor must drive. */
+  public ChainFollower follower() {
+    return follower;
+  }
+
+  /**
+   * Starts a link's replica, and follows its streams from the next poll on.
+   *
+   * @throws StoreException if the message index cannot be read
+   */
+  public void add(Link link) throws StoreException {
+    BridgeReplica replica = link.replica();
+    StreamId outgoing = replica.source().stream();
+    Optional<CheckpointSync> checkpoints =
+        link.checkpoints().map(registry -> new CheckpointSync(replica, chain, registry));
+    LinkMonitor monitor =
+        new LinkMonitor(
+            replica,
+            status,
+            new PruningHealth(outgoing, checkpoints),
+            settings.waitSecondsMax(),
+            link.isBetweenLedgers());
+    LinkEvents events = new LinkEvents(monitor, index, link.onTrusted(), status, clock);
+    replica.start();
+    links.add(monitor);
+    accounts.add(replica.source());
+
+    // Blocks from the stored cursor on may hold events that this node missed while it was offline.
+    Optional<OutboxCursor> cursor = replica.recovered().cursor();
+    long eventsFrom =
+        cursor.map(read -> Math.max(read.block().number(), link.rewoundAt())).orElse(0L);
+    OutboxRecovery recovery = checkpoints.isPresent() ? checkpoints.get() : OutboxRecovery.NONE;
+    follower.add(new LinkFollower(chain, outgoing, cursor, eventsFrom, events, recovery));
+  }
+
+  /** Registers a listener that receives the finalized block after each successful poll. */
+  public void onEachPoll(Consumer<BlockRef> listener) {
+    finalizedListeners.add(listener);
+  }
+
+  // --- Callbacks on the follower's thread ---
+
+  @Override
+  public void onHeads(ChainHeads heads) {
+    status.onHeads(heads, clock.nowMillis(), clock.wallMillis());
+    onHeads.accept(heads);
+  }
+
+  @Override
+  public void onPollSucceeded() {
+    status.onPollSucceeded();
+    ChainHeads heads = status.heads().orElseThrow();
+    accounts.onChainPolled(heads.latest().ref().number(), clock.nowMillis());
+    finalizedListeners.forEach(listener -> listener.accept(heads.finalized().ref()));
+    afterPoll();
+  }
+
+  @Override
+  public void onUnavailable(String reason) {
+    status.onUnavailable(reason, clock.nowMillis());
+    afterPoll();
+  }
+
+  private void afterPoll() {
+    long now = clock.nowMillis();
+    links.forEach(link -> link.onPoll(now));
+    if (now >= refreshAtMillis) {
+      refreshAtMillis = now + REFRESH_MILLIS;
+      follower.refresh();
+    }
+  }
+
+  // --- Queries from any thread ---
+
+  /**
+   * Returns all health checks of the chain and its streams. Call it every few seconds, because it
+   * also measures how long messages wait.
+   */
+  public List<Health> health() {
+    List<Health> checks = new ArrayList<>();
+    checks.add(status.health(clock.nowMillis()));
+    status.endpointNotice().ifPresent(checks::add);
+    status.fundsHealth().ifPresent(checks::add);
+    chain
+        .sendingProblem()
+        .ifPresent(problem ->
+            checks.add(Health.failing("transactions", problem.detail(), problem.remedy())));
+    links.forEach(link -> checks.addAll(link.healthChecks(clock)));
+    overdue().forEach(overdue -> checks.add(overdue.notice()));
+    return checks;
+  }
+
+  /** Returns a warning for each stream in which a message is overdue. */
+  public List<Overdue> overdue() {
+    Optional<SendingProblem> sending = chain.sendingProblem();
+    return links.stream().flatMap(link -> link.overdue(sending, clock).stream()).toList();
+  }
+
+  public List<NodeView.StreamWait> waits() {
+    return links.stream().flatMap(link -> link.waits(clock.nowMillis()).stream()).toList();
+  }
+}

@@ -1,0 +1,446 @@
+package dev.mallard.node.health;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.Funds;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.Overdue.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the chain follower's latest observations of the local chain, and derives the chain's health
+ * checks from them. Written by the follower's thread and read by any thread. Times are on the clock
+ * of {@link NodeClock#nowMillis} unless their names say otherwise.
+ */
+public final class ChainStatus {
+
+  /**
+   * The number of blocks by which a reader may trail the finalized head and still count as current.
+   * The cursor of an idle stream always trails by a few blocks.
+   */
+  private static final int CURRENT_BLOCKS_MAX = 16;
+
+  /**
+   * The age of the newest block may exceed {@code chain.head-age-seconds-max} by that limit divided
+   * by this number, so that a chain whose block interval equals the limit stays healthy.
+   */
+  private static final int HEAD_AGE_GRACE_DIVISOR = 6;
+
+  private static final int FINALITY_LAGS_MAX = 9;
+
+  /**
+   * The remaining trusting period below which the health check fails. Each new epoch extends the
+   * period.
+   */
+  static final Duration TRUST_LEFT_MIN = Duration.ofDays(7);
+
+  /**
+   * The wall clock is suspected to be wrong if newly arriving blocks have timestamps this far
+   * behind it.
+   */
+  private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
+
+  private final int headAgeSecondsMax;
+  private final int waitSecondsMax;
+  private final BooleanSupplier hasEmptyBlocks;
+  private final Supplier<List<EndpointStatus>> endpoints;
+  private final RestoreDiagnosis restores;
+  private volatile @Nullable ChainHeads heads;
+  private volatile long seenMillis;
+  private volatile long seenWallMillis;
+  private volatile boolean hasSeenBlockArrive;
+  private volatile long finalizedMillis;
+
+  /**
+   * Recent samples of the finality lag: the seconds between the newest and the finalized block,
+   * taken whenever finality advanced.
+   */
+  private final Deque<Long> finalityLags = new ArrayDeque<>();
+
+  private volatile long usualLagSeconds;
+  private final LastingFault unavailable = new LastingFault();
+
+  /** The inconsistent Outbox reads of each outgoing stream. */
+  private final Map<StreamId, LastingFault> suspects = new ConcurrentHashMap<>();
+
+  private volatile @Nullable BlockRef readTo;
+  private volatile @Nullable Funds funds;
+  private volatile boolean isLowOnFunds;
+  private final Map<StreamId, Long> reported = new ConcurrentHashMap<>();
+  private final Map<StreamId, Long> receipted = new ConcurrentHashMap<>();
+  private final Map<RsmId, Instant> trustedUntil = new ConcurrentHashMap<>();
+
+  /** A reason why the node cannot keep up with its chain, with a remedy for the operator. */
+  record Fault(Cause cause, String detail, String remedy) {}
+
+  /**
+   * Creates the status of a chain that has not been polled yet.
+   *
+   * @param hasEmptyBlocks whether the chain produces empty blocks; if not, the age of its newest
+   *     block says nothing about its health
+   * @param restores is notified whenever the chain appears to have lost blocks
+   */
+  public ChainStatus(
+      ChainMonitor.Settings settings,
+      BooleanSupplier hasEmptyBlocks,
+      Supplier<List<EndpointStatus>> endpoints,
+      RestoreDiagnosis restores) {
+    this.headAgeSecondsMax = settings.headAgeSecondsMax();
+    this.waitSecondsMax = settings.waitSecondsMax();
+    this.hasEmptyBlocks = hasEmptyBlocks;
+    this.endpoints = endpoints;
+    this.restores = restores;
+  }
+
+  /**
+   * Returns whether the chain is idle: every block is finalized, and no new block is expected
+   * without a transaction.
+   */
+  private boolean isIdle(ChainHeads at) {
+    return !hasEmptyBlocks.getAsBoolean() && at.finalized().equals(at.latest());
+  }
+
+  void onHeads(ChainHeads now, long nowMillis, long wallMillis) {
+    ChainHeads before = heads;
+    if (before == null || !before.latest().equals(now.latest())) {
+      seenMillis = nowMillis;
+      seenWallMillis = wallMillis;
+      hasSeenBlockArrive = before != null;
+    }
+    if (before == null || !before.finalized().equals(now.finalized()) || isIdle(before)) {
+      finalizedMillis = nowMillis;
+    }
+    if (before == null || !before.finalized().equals(now.finalized())) {
+      finalityLags.addLast(now.latest().timestampSeconds() - now.finalized().timestampSeconds());
+      if (finalityLags.size() > FINALITY_LAGS_MAX) {
+        finalityLags.removeFirst();
+      }
+      usualLagSeconds = finalityLags.stream().sorted().toList().get((finalityLags.size() - 1) / 2);
+    }
+
+    heads = now;
+  }
+
+  /**
+   * Returns the longest time that finality normally takes, estimated as twice the median sampled
+   * lag. Where finality advances in epochs, the samples show the smallest lag, and the largest lag
+   * is less than twice that.
+   */
+  long finalityMillisMax() {
+    return 2_000 * (long) Math.clamp(usualLagSeconds, 0, waitSecondsMax);
+  }
+
+  /**
+   * Records the submitter account's funds. After a shortage, a higher threshold must be reached to
+   * recover, so that the health check does not flap.
+   */
+  void onFunds(Funds now) {
+    isLowOnFunds = !now.isEnoughFor(isLowOnFunds ? Funds.DELIVERIES_ENOUGH : Funds.DELIVERIES_MIN);
+    funds = now;
+  }
+
+  /** Records that no message of the stream up to the given index still awaits a receipt. */
+  void onReported(StreamId outgoing, long index) {
+    reported.merge(outgoing, index, Math::max);
+  }
+
+  /**
+   * Records a receipt which shows that the stream's messages up to the given index were executed.
+   */
+  void onReceipt(StreamId outgoing, long index) {
+    receipted.merge(outgoing, index, Math::max);
+    onReported(outgoing, index);
+  }
+
+  long reported(StreamId outgoing) {
+    return reported.getOrDefault(outgoing, 0L);
+  }
+
+  long receipted(StreamId outgoing) {
+    return receipted.getOrDefault(outgoing, 0L);
+  }
+
+  /** Records when the trusting period of a remote validator set ends at the local Inbox. */
+  void onTrustedUntil(RsmId remote, Instant end) {
+    trustedUntil.put(remote, end);
+  }
+
+  /**
+   * Returns a failing check if the remote validator set's trusting period is ending. That is the
+   * {@link #clockHealth} check if the wall clock appears to be wrong, and otherwise the {@link
+   * #trustingPeriodHealth} check.
+   */
+  Optional<Health> trustHealth(RsmId remote, NodeClock clock) {
+    return clockHealth(remote, clock)
+        .or(() -> trustingPeriodHealth(remote, Instant.ofEpochMilli(clock.wallMillis())));
+  }
+
+  /**
+   * Returns a failing check if the trusting period is ending by the wall clock but not by the
+   * chain's time, which suggests that the wall clock is wrong.
+   */
+  Optional<Health> clockHealth(RsmId remote, NodeClock clock) {
+    ChainHeads now = heads;
+    Instant wall = Instant.ofEpochMilli(clock.wallMillis());
+    // An idle chain's last block says nothing about the time, unless this node saw it arrive.
+    boolean isTimeKnown = hasSeenBlockArrive || hasEmptyBlocks.getAsBoolean();
+    if (now == null || !isTimeKnown || trustingPeriodHealth(remote, wall).isEmpty()) {
+      return Optional.empty();
+    }
+    long seconds = Math.min(now.latest().timestampSeconds(), wall.getEpochSecond());
+    Instant chainTime = Instant.ofEpochSecond(seconds).plusMillis(clock.nowMillis() - seenMillis);
+    if (chainTime.plus(CLOCK_SKEW_MAX).isAfter(wall)
+        || trustingPeriodHealth(remote, chainTime).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Health.failing(
+            "clock",
+            "this machine's clock says "
+                + wall.truncatedTo(ChronoUnit.SECONDS)
+                + " and the newest block "
+                + Instant.ofEpochSecond(seconds)
+                + "; the node stops trusting the validators of chain "
+                + remote
+                + " when its clock passes "
+                + trustedUntil.get(remote),
+            "correct the clock, or wait if the chain node is syncing; the bridge node recovers"
+                + " automatically"));
+  }
+
+  /**
+   * Returns a failing check if the trusting period ends soon or has ended, and no newer validator
+   * set has arrived ([EPOCH-5]). Returns empty while enough time is left.
+   */
+  Optional<Health> trustingPeriodHealth(RsmId remote, Instant now) {
+    return Optional.ofNullable(trustedUntil.get(remote))
+        .filter(end -> end.isBefore(now.plus(TRUST_LEFT_MIN)))
+        .map(end ->
+            Health.failing(
+                "validators " + remote,
+                "the Inbox trusts the validators of chain "
+                    + remote
+                    + " until "
+                    + end
+                    + ", and has no newer validator set; this machine's clock says "
+                    + now.truncatedTo(ChronoUnit.SECONDS),
+                end.isAfter(now)
+                    ? "ask operators of that chain why its epoch does not end, and check whether"
+                        + " messages arrive"
+                    : "this chain's council must register the current validator set: `mallard"
+                        + " council propose Inbox.renewTable "
+                        + remote
+                        + "`"));
+  }
+
+  /**
+   * Returns the check of whether this node can pay for its share of the delivery transactions.
+   * Returns empty while the funds are unknown, or if deliveries cost nothing.
+   */
+  Optional<Health> fundsHealth() {
+    boolean isBad = isLowOnFunds;
+    return Optional.ofNullable(funds)
+        .map(now -> new Health("coins", !isBad, now.describe(), isBad ? now.remedy() : ""));
+  }
+
+  Optional<Health> endpointNotice() {
+    return new EndpointHealth(endpoints.get()).notice();
+  }
+
+  /** Records that a whole poll succeeded, whether or not the chain has advanced. */
+  void onPollSucceeded() {
+    unavailable.onSuccess();
+  }
+
+  void onUnavailable(String reason, long nowMillis) {
+    unavailable.onFailure(reason, nowMillis);
+    restores.onUnavailable(reason);
+  }
+
+  public RestoreDiagnosis restores() {
+    return restores;
+  }
+
+  /** Returns the chain heads from the last poll, or empty if none were read yet. */
+  Optional<ChainHeads> heads() {
+    return Optional.ofNullable(heads);
+  }
+
+  void onSuspect(StreamId outgoing, String reason, long nowMillis) {
+    suspects.computeIfAbsent(outgoing, _ -> new LastingFault()).onFailure(reason, nowMillis);
+  }
+
+  /**
+   * Records that an earlier run read a stream up to the given block, which is beyond the finalized
+   * block that the chain now reports.
+   */
+  void onBehind(BlockRef block) {
+    restores.onLocalSymptom("it ends before block " + block + ", which this node has read");
+    BlockRef before = readTo;
+    if (before == null || before.number() < block.number()) {
+      readTo = block;
+    }
+  }
+
+  /**
+   * Records a consistent read of a stream's Outbox, which clears the earlier inconsistent reads.
+   */
+  void onProgress(StreamId outgoing) {
+    suspects.remove(outgoing);
+  }
+
+  /**
+   * Returns whether the chain is healthy and a reader at the given block is close to the finalized
+   * head.
+   */
+  boolean isCurrent(long readBlock, long nowMillis) {
+    ChainHeads now = heads;
+    return now != null
+        && now.finalized().ref().number() - readBlock <= CURRENT_BLOCKS_MAX
+        && readFault(nowMillis).isEmpty();
+  }
+
+  /**
+   * Returns whether entries that a reader at the given block lacks may already be finalized: either
+   * the newest block is finalized, or the reader is far behind the finalized head.
+   */
+  boolean isCatchingUp(long readBlock) {
+    ChainHeads now = heads;
+    return now != null
+        && (now.finalized().equals(now.latest())
+            || now.finalized().ref().number() - readBlock > CURRENT_BLOCKS_MAX);
+  }
+
+  /**
+   * Returns whether the finalized block is no older than the given wall-clock time, and so includes
+   * everything sent before then. Always true for an idle chain, which has no later block.
+   */
+  boolean isFinalizedAfter(long wallMillis) {
+    ChainHeads now = heads;
+    return now != null && (isIdle(now) || now.finalized().timestampSeconds() >= wallMillis / 1000);
+  }
+
+  /** Returns the chain's section of the node status. */
+  public NodeStatus.Chain status(ChainHealth connectorHealth) {
+    ChainHeads now = heads;
+    Optional<BlockHead> latest = Optional.ofNullable(now).map(ChainHeads::latest);
+    Optional<BlockHead> finalized = Optional.ofNullable(now).map(ChainHeads::finalized);
+    return new NodeStatus.Chain(
+        latest, finalized, seenWallMillis, connectorHealth, Optional.ofNullable(funds));
+  }
+
+  /**
+   * Returns the check of whether the chain responds, advances and is consistent, with a remedy if
+   * it fails.
+   */
+  Health health(long nowMillis) {
+    ChainHeads now = heads;
+    Optional<Fault> fault = fault(nowMillis);
+    if (now == null || fault.isPresent()) {
+      return Health.failing("chain", fault.orElseThrow().detail(), fault.orElseThrow().remedy());
+    }
+    String note = isIdle(now) ? "; this chain produces blocks only for transactions" : "";
+    long ageSeconds = (nowMillis - seenMillis) / 1000;
+    return Health.passing("chain", "newest block seen " + ageSeconds + " s ago" + note);
+  }
+
+  /**
+   * Returns the fault that keeps the node from seeing the chain's current state, if any. This
+   * includes reading from a faulty endpoint, which does not by itself make the node unready.
+   */
+  Optional<Fault> readFault(long nowMillis) {
+    EndpointHealth rpc = new EndpointHealth(endpoints.get());
+    Optional<Fault> fault = fault(nowMillis);
+    return rpc.isReadingFromFaulty() && fault.filter(it -> it.cause() == Cause.RPC).isEmpty()
+        ? Optional.of(new Fault(Cause.RPC, rpc.detail(), rpc.remedy()))
+        : fault;
+  }
+
+  private Optional<Fault> fault(long nowMillis) {
+    ChainHeads now = heads;
+    boolean isOld = now == null || isHeadOld(nowMillis);
+    Optional<String> unread = isOld ? unavailable.last() : unavailable.lasting(nowMillis);
+    if (unread.isPresent()) {
+      return rpcFault(unread.get(), new EndpointHealth(endpoints.get()).remedy());
+    }
+    if (now == null) {
+      return rpcFault("no block seen yet", "wait, or check that the chain node responds");
+    }
+    BlockRef before = readTo;
+    if (before != null && now.finalized().ref().number() < before.number()) {
+      return rpcFault(
+          "finalized block "
+              + now.finalized().ref()
+              + " is behind "
+              + before
+              + ", up to which this node has read already",
+          "wait if the chain node is syncing; else chain.rpc-urls names a node of another chain"
+              + " with this id. If the chain itself was reset, reset its bridge too: deploy new"
+              + " contracts and use a new data folder");
+    }
+    return stall(now, nowMillis)
+        .or(() ->
+            suspects.values().stream()
+                .flatMap(suspect -> suspect.lasting(nowMillis).stream())
+                .findFirst()
+                .flatMap(reason ->
+                    rpcFault(
+                        reason,
+                        "the RPC drops logs or is behind; use another or a second one in"
+                            + " chain.rpc-urls")));
+  }
+
+  private boolean isHeadOld(long nowMillis) {
+    long secondsMax = (long) headAgeSecondsMax + headAgeSecondsMax / HEAD_AGE_GRACE_DIVISOR;
+    return (nowMillis - seenMillis) / 1000 > secondsMax && hasEmptyBlocks.getAsBoolean();
+  }
+
+  private Optional<Fault> stall(ChainHeads now, long nowMillis) {
+    if (isHeadOld(nowMillis)) {
+      return Optional.of(
+          new Fault(
+              Cause.NO_BLOCKS,
+              "no new block for "
+                  + (nowMillis - seenMillis) / 1000
+                  + " s (chain.head-age-seconds-max "
+                  + headAgeSecondsMax
+                  + ")",
+              "check that the chain node is synced and the chain produces blocks; if it produces"
+                  + " them only for transactions, set chain.empty-blocks = false"));
+    }
+    long finalityAgeSeconds = (nowMillis - finalizedMillis) / 1000;
+    if (finalityAgeSeconds > waitSecondsMax && !isIdle(now)) {
+      return Optional.of(
+          new Fault(
+              Cause.FINALITY,
+              "no block was finalized for "
+                  + finalityAgeSeconds
+                  + " s, the newest finalized block is "
+                  + now.finalized().ref(),
+              "no message leaves this chain until it finalizes blocks again: contact its other"
+                  + " validators"));
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Fault> rpcFault(String detail, String remedy) {
+    return Optional.of(new Fault(Cause.RPC, detail, remedy));
+  }
+}

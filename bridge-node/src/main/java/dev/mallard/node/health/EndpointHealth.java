@@ -1,0 +1,63 @@
+package dev.mallard.node.health;
+
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.status.NodeStatus.Health;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Derives health texts from the states of a chain's RPC endpoints. */
+record EndpointHealth(List<EndpointStatus> endpoints) {
+
+  private static final String UNREACHABLE_REMEDY =
+      "start the chain node or correct its address, chain.rpc-urls or chain.ledger";
+
+  /**
+   * Returns a warning if any endpoint has a fault. It does not fail readiness, because other
+   * endpoints may carry the traffic.
+   */
+  Optional<Health> notice() {
+    return faulty().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Health("rpc", true, detail(), remedy(), true));
+  }
+
+  /**
+   * Returns whether the node has to read from an endpoint that is known to be faulty. An endpoint
+   * that only refuses transactions does not count.
+   */
+  boolean isReadingFromFaulty() {
+    return faulty().stream()
+        .anyMatch(it -> it.isInUse() && it.state() != EndpointStatus.State.REFUSING);
+  }
+
+  String detail() {
+    return faulty().stream()
+        .map(endpoint -> endpoint.url() + ": " + endpoint.detail())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** Returns the remedy for the first faulty endpoint. */
+  String remedy() {
+    EndpointStatus.State state =
+        faulty().stream()
+            .map(EndpointStatus::state)
+            .findFirst()
+            .orElse(EndpointStatus.State.FAILING);
+    String action =
+        switch (state) {
+          case UNCHECKED, HEALTHY, FAILING -> UNREACHABLE_REMEDY;
+          case REFUSING -> "check the chain node's log and the settings of its transaction pool";
+          case BEHIND -> "check that the chain node is synced and has peers";
+          case INCONSISTENT -> "repair the chain node, or replace it in chain.rpc-urls";
+          case FORKED ->
+              "check whether chain.rpc-urls names a node of another network with this id";
+          case WRONG_CHAIN -> "correct chain.rpc-urls, or the proxy behind that URL";
+        };
+    return action + "; the bridge node recovers automatically";
+  }
+
+  private List<EndpointStatus> faulty() {
+    return endpoints.stream().filter(endpoint -> !endpoint.state().isSound()).toList();
+  }
+}

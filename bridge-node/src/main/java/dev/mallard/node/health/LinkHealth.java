@@ -1,0 +1,184 @@
+package dev.mallard.node.health;
+
+import dev.mallard.replica.destination.DestinationStatus;
+import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.NodeView;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+
+/**
+ * The health checks of the pair of streams with one remote chain. A stream is healthy as long as
+ * none of its messages waits too long for its next stage, so an idle stream is healthy.
+ */
+final class LinkHealth {
+  /**
+   * The longest time for which the destination may acknowledge a bundle that this node has not
+   * built. An up-to-date node builds a bundle within seconds of its peers.
+   */
+  private static final long UNSENT_MILLIS_MAX = 60_000;
+
+  private static final String FORGERY_REMEDY =
+      "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data"
+          + " folder";
+
+  private final ChainStatus chainStatus;
+  private final WaitClock acknowledged;
+  private final WaitClock reported;
+  private final WaitClock executed;
+  private final WaitClock unsent;
+  private final InactivityTimer deliveries = new InactivityTimer();
+
+  LinkHealth(ChainStatus chainStatus, int waitSecondsMax) {
+    long millis = waitSecondsMax * 1000L;
+    this.chainStatus = chainStatus;
+    this.acknowledged = new WaitClock(millis);
+    this.reported = new WaitClock(millis);
+    this.executed = new WaitClock(millis);
+    this.unsent = new WaitClock(Math.min(millis, UNSENT_MILLIS_MAX));
+  }
+
+  /**
+   * Returns the health of the outgoing stream. It also fails if the destination is stuck, because a
+   * message's sender can query only the source chain's nodes.
+   */
+  Health source(SourceStatus stream, long nowMillis) {
+    long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
+    long unreportedMillis =
+        reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
+    if (stream.halted().isEmpty() && acknowledged.isTooLong(unackedMillis)) {
+      String remedy =
+          stream.certified() < stream.built()
+              ? "start the listed nodes of this chain"
+              : "the other chain's nodes do not acknowledge: see /v1/peers, and ask their"
+                  + " operators";
+      return waiting(stream.stream(), unackedMillis, stream.waitsOn(), remedy);
+    }
+    if (stream.halted().isEmpty() && reported.isTooLong(unreportedMillis)) {
+      return waiting(
+          stream.stream(),
+          unreportedMillis,
+          "message "
+              + (chainStatus.reported(stream.stream()) + 1)
+              + " or a later one is held by the other chain's validators, and no receipt reports"
+              + " its execution",
+          "ask an operator of chain "
+              + stream.stream().destination()
+              + ": its nodes' health checks show why deliveries are delayed");
+    }
+    return stream(stream.stream().toString(), stream.halted());
+  }
+
+  Health destination(DestinationStatus stream, long nowMillis) {
+    // Health is polled regularly, which keeps this timer current.
+    var _ = deliveries.observe(stream.executedCount(), nowMillis);
+    long waited = waited(stream, nowMillis);
+    if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
+      String remedy =
+          stream.held() > stream.executed()
+              ? "fix the reported error; if it is always another replica's turn to deliver, check"
+                  + " the accounts that pay for deliveries, and whether the Inbox is paused"
+              : "the nodes that hold it do not respond: see /v1/peers";
+      return waiting(stream.stream(), waited, stream.waitsOn(), remedy);
+    }
+    if (stream.halted().isEmpty() && !stream.unable().isEmpty()) {
+      return Health.failing(
+          "stream " + stream.stream(),
+          "this node cannot deliver: " + stream.unable(),
+          "add an RPC that accepts transactions to chain.rpc-urls; meanwhile only other validators"
+              + " can deliver");
+    }
+    return stream(stream.stream().toString(), stream.halted());
+  }
+
+  /**
+   * Returns a failing check if the destination keeps acknowledging bundles that the local chain has
+   * not sent ([EPOCH-9]).
+   *
+   * @param isCurrent whether this node has read its chain up to the head; a node that is behind
+   *     would see the same symptom
+   * @param hasReadPast tests whether the chain was read beyond the time that lies the given number
+   *     of milliseconds in the past
+   */
+  Optional<Health> forgedOutgoing(
+      SourceStatus stream, boolean isCurrent, LongPredicate hasReadPast, long nowMillis) {
+    long known = isCurrent ? stream.built() : Long.MAX_VALUE;
+    long waited = unsent.waited(stream.quacked(), known, nowMillis);
+    if (!unsent.isTooLong(waited) || !hasReadPast.test(waited)) {
+      return Optional.empty();
+    }
+
+    return Optional.of(
+        Health.failing(
+            "forgery " + stream.stream(),
+            "the other chain's Inbox has accepted entries that this chain did not send: its nodes"
+                + " acknowledge bundle "
+                + stream.quacked()
+                + ", and the last one sent is "
+                + stream.built()
+                + " (unless this node's RPC has stalled)",
+            FORGERY_REMEDY));
+  }
+
+  /** Returns a failing check if the local Inbox contradicts a certified bundle ([EPOCH-9]). */
+  static Optional<Health> forgedIncoming(StreamId stream, String divergence) {
+    return divergence.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Health.failing(
+                "forgery " + stream,
+                "the Inbox has accepted entries that the source did not send, or the source's"
+                    + " validators certify two conflicting streams: "
+                    + divergence,
+                FORGERY_REMEDY));
+  }
+
+  /** Returns how long the oldest outgoing message has waited for its next stage. */
+  NodeView.StreamWait wait(SourceStatus stream, long nowMillis) {
+    long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
+    long unreportedMillis =
+        reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
+    return new NodeView.StreamWait(
+        stream.stream(), Math.max(unackedMillis, unreportedMillis), OptionalLong.empty());
+  }
+
+  /**
+   * Returns how long the oldest incoming message has waited, and the time since the Inbox last
+   * executed a message.
+   */
+  NodeView.StreamWait wait(DestinationStatus stream, long nowMillis) {
+    return new NodeView.StreamWait(
+        stream.stream(),
+        waited(stream, nowMillis),
+        deliveries.observe(stream.executedCount(), nowMillis));
+  }
+
+  private long waited(DestinationStatus stream, long nowMillis) {
+    long known = Math.max(stream.announced(), stream.held());
+    return executed.waited(known, stream.executed(), nowMillis);
+  }
+
+  private static Health waiting(StreamId stream, long waitedMillis, String reason, String remedy) {
+    String waited =
+        Duration.ofSeconds(waitedMillis / 1000).toString().substring(2).toLowerCase(Locale.ROOT);
+    return Health.failing(
+        "stream " + stream, "a message has waited for " + waited + ": " + reason, remedy);
+  }
+
+  private static Health stream(String stream, String halted) {
+    return halted.isEmpty()
+        ? Health.passing("stream " + stream, "running")
+        : Health.failing("stream " + stream, "halted: " + halted, haltRemedy(halted));
+  }
+
+  static String haltRemedy(String halted) {
+    return halted.startsWith(SourceStatus.REORG)
+        ? "compare that block with other validators' chain nodes. If the RPC is wrong, correct it;"
+            + " on an EVM chain the stream then resumes, elsewhere restart. Keep the data folder"
+        : "see the log for the cause and fix it, then restart; keep the data folder";
+  }
+}

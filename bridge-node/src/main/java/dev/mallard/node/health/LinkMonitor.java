@@ -1,0 +1,126 @@
+package dev.mallard.node.health;
+
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.destination.DestinationStream;
+import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.NodeView;
+import dev.mallard.status.Overdue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Produces the health checks and overdue warnings of the pair of streams with one remote chain.
+ * Thread-safe.
+ */
+final class LinkMonitor {
+
+  private final BridgeReplica replica;
+  private final ChainStatus chainStatus;
+  private final LinkHealth health;
+  private final PruningHealth pruning;
+  private final FreeMessages free;
+  private final OverdueWatch overdue;
+  private final boolean isBetweenLedgers;
+
+  /**
+   * Creates a monitor for a replica that has not started yet.
+   *
+   * @param isBetweenLedgers whether both chains are crash-fault ledgers, whose members do not forge
+   */
+  LinkMonitor(
+      BridgeReplica replica,
+      ChainStatus chainStatus,
+      PruningHealth pruning,
+      int waitSecondsMax,
+      boolean isBetweenLedgers) {
+    this.replica = replica;
+    this.chainStatus = chainStatus;
+    this.health = new LinkHealth(chainStatus, waitSecondsMax);
+    this.pruning = pruning;
+    this.free = new FreeMessages(replica.source().stream(), replica.remoteStatus());
+    this.overdue = new OverdueWatch(chainStatus, replica, free);
+    this.isBetweenLedgers = isBetweenLedgers;
+  }
+
+  BridgeReplica replica() {
+    return replica;
+  }
+
+  PruningHealth pruning() {
+    return pruning;
+  }
+
+  /** Called when the follower has read the given blocks of the Outbox. */
+  void onRead(List<BlockEntries> blocks) {
+    if (!isBetweenLedgers) {
+      chainStatus.heads().ifPresent(at -> free.onRead(blocks, at.finalized().timestampSeconds()));
+    }
+  }
+
+  /** Records the number of entries that the Outbox has at the newest block. */
+  void onSent(long count) {
+    overdue.onSent(count);
+  }
+
+  /**
+   * Sends the message status queries that are due to the remote chain's nodes. Called on the
+   * follower's thread after each poll.
+   */
+  void onPoll(long nowMillis) {
+    free.onPoll(nowMillis);
+    replica.remoteStatus().retryDue();
+  }
+
+  List<Health> healthChecks(NodeClock clock) {
+    long now = clock.nowMillis();
+    SourceStatus source = replica.source().status();
+    DestinationStream destination = replica.destination();
+    List<Health> checks = new ArrayList<>();
+    chainStatus.trustHealth(source.stream().destination(), clock).ifPresent(checks::add);
+    Optional<Health> history = pruning.check(now);
+    history.ifPresent(checks::add);
+    if (!isBetweenLedgers) { // Between ledgers, LedgerLinkWatch reports these symptoms.
+      boolean isCurrent =
+          pruning.isReading()
+              && source.halted().isEmpty()
+              && chainStatus.isCurrent(source.readBlock(), now);
+      // An RPC that lags but keeps advancing appears current, so its block timestamps are also
+      // compared with the wall clock.
+      long wall = clock.wallMillis();
+      health
+          .forgedOutgoing(
+              source, isCurrent, waited -> chainStatus.isFinalizedAfter(wall - waited), now)
+          .ifPresent(checks::add);
+      LinkHealth.forgedIncoming(destination.stream(), destination.inbox().divergence())
+          .ifPresent(checks::add);
+    }
+    checks.add(health.source(source, now));
+    checks.add(health.destination(destination.status(), now));
+    return checks;
+  }
+
+  List<Overdue> overdue(Optional<SendingProblem> sending, NodeClock clock) {
+    long now = clock.nowMillis();
+    Optional<ChainStatus.Fault> reading =
+        chainStatus
+            .readFault(now)
+            .or(() ->
+                pruning
+                    .check(now)
+                    .map(check ->
+                        new ChainStatus.Fault(Overdue.Cause.RPC, check.detail(), check.remedy())));
+    Optional<Health> wrongClock =
+        chainStatus.clockHealth(replica.source().stream().destination(), clock);
+    return overdue.find(new OverdueWatch.Findings(reading, wrongClock, sending), now);
+  }
+
+  List<NodeView.StreamWait> waits(long nowMillis) {
+    return List.of(
+        health.wait(replica.source().status(), nowMillis),
+        health.wait(replica.destination().status(), nowMillis));
+  }
+}

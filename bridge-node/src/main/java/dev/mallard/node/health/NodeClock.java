@@ -1,0 +1,28 @@
+package dev.mallard.node.health;
+
+/**
+ * A node's monotonic clock and wall clock. Ages and deadlines use the monotonic clock, which an
+ * operator cannot set.
+ */
+public interface NodeClock {
+
+  /** The clocks of this machine. */
+  NodeClock SYSTEM =
+      new NodeClock() {
+        @Override
+        public long nowMillis() {
+          return System.nanoTime() / 1_000_000L;
+        }
+
+        @Override
+        public long wallMillis() {
+          return System.currentTimeMillis();
+        }
+      };
+
+  /** Returns the monotonic time in milliseconds. */
+  long nowMillis();
+
+  /** Returns milliseconds since 1970, for display and for comparing with a chain's time. */
+  long wallMillis();
+}

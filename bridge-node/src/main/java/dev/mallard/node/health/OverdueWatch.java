@@ -1,0 +1,191 @@
+package dev.mallard.node.health;
+
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.destination.DestinationStatus;
+import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.Overdue;
+import dev.mallard.status.Overdue.Cause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+
+/**
+ * Finds overdue messages in the pair of streams with one remote chain, and determines their causes.
+ * Thread-safe.
+ */
+final class OverdueWatch {
+
+  private final ChainStatus chain;
+  private final BridgeReplica replica;
+  private final FreeMessages free;
+  private final WaitClock unread = new WaitClock(OverdueClock.OVERDUE_MILLIS);
+  private final OverdueClock unacknowledged = new OverdueClock();
+  private final OverdueClock unreported = new OverdueClock();
+  private final OverdueClock unconfirmed = new OverdueClock();
+  private final OverdueClock undelivered = new OverdueClock();
+
+  /** The number of entries that the Outbox has at the newest block. */
+  private volatile long sent;
+
+  /**
+   * The results of the node's other health checks, which may explain an overdue message.
+   *
+   * @param reading why the local chain cannot be read or does not advance
+   * @param clock present if the trusting period is ending by the wall clock but not by the chain's
+   *     time
+   * @param sending why this node's transactions are not mined
+   */
+  record Findings(
+      Optional<ChainStatus.Fault> reading,
+      Optional<Health> clock,
+      Optional<SendingProblem> sending) {}
+
+  /** An {@link Overdue} without its stream and age. */
+  private record Reason(Cause cause, RsmId chain, String detail, String remedy) {}
+
+  OverdueWatch(ChainStatus chain, BridgeReplica replica, FreeMessages free) {
+    this.chain = chain;
+    this.replica = replica;
+    this.free = free;
+  }
+
+  void onSent(long count) {
+    sent = count;
+  }
+
+  /**
+   * Returns a warning for each of the two streams that has an overdue message. Also advances the
+   * wait timers, so it must be called every few seconds.
+   */
+  List<Overdue> find(Findings findings, long nowMillis) {
+    SourceStatus source = replica.source().status();
+    DestinationStatus destination = replica.destination().status();
+    long known = Math.max(destination.announced(), destination.held());
+    OptionalLong arriving = undelivered.overdue(known, destination.executed(), nowMillis);
+    Optional<Reason> blocked =
+        arriving.isPresent() ? Optional.of(incoming(destination, findings)) : Optional.empty();
+
+    long reported = chain.reported(source.stream());
+    long executed = Math.max(free.executed(), chain.receipted(source.stream()));
+    OptionalLong remote =
+        LongStream.concat(
+                unreported.overdue(source.count(), reported, nowMillis).stream(),
+                unconfirmed.overdue(free.newest(), executed, nowMillis).stream())
+            .max();
+    OptionalLong unacked = unacknowledged.overdue(source.built(), source.quacked(), nowMillis);
+    long unfinal = unread.waited(sent, source.count(), nowMillis);
+    boolean isUnfinal = unfinal > chain.finalityMillisMax() + OverdueClock.OVERDUE_MILLIS;
+
+    List<Overdue> found = new ArrayList<>();
+    if (remote.isPresent() || unacked.isPresent() || isUnfinal) {
+      Reason stage;
+      if (unacked.isPresent()) {
+        stage = unacknowledged(source);
+      } else {
+        stage = remote.isPresent() ? blocked.orElseGet(() -> unexecuted(source)) : unread(source);
+      }
+      long waited = Math.max(Math.max(remote.orElse(0), unacked.orElse(0)), unfinal);
+      RsmId local = source.stream().source();
+      found.add(
+          overdue(source.stream(), waited, local(local, source.halted(), findings).orElse(stage)));
+    }
+    blocked.ifPresent(
+        reason -> found.add(overdue(destination.stream(), arriving.getAsLong(), reason)));
+    return found;
+  }
+
+  private static Overdue overdue(StreamId stream, long waitedMillis, Reason reason) {
+    return new Overdue(
+        stream, waitedMillis, reason.cause(), reason.chain(), reason.detail(), reason.remedy());
+  }
+
+  /**
+   * Returns a fault on this node's own side, if any. Such a fault takes precedence, because it
+   * hides whatever else may be wrong.
+   */
+  private static Optional<Reason> local(RsmId local, String halted, Findings findings) {
+    if (!halted.isEmpty()) {
+      return Optional.of(new Reason(Cause.HALTED, local, halted, LinkHealth.haltRemedy(halted)));
+    }
+    return findings
+        .reading()
+        .map(fault -> new Reason(fault.cause(), local, fault.detail(), fault.remedy()))
+        .or(() ->
+            findings
+                .clock()
+                .map(check -> new Reason(Cause.CLOCK, local, check.detail(), check.remedy())));
+  }
+
+  private static Reason incoming(DestinationStatus stream, Findings findings) {
+    RsmId local = stream.stream().destination();
+    Optional<Reason> own = local(local, stream.halted(), findings);
+    if (own.isPresent()) {
+      return own.get();
+    }
+    if (stream.held() <= stream.executed()) {
+      return new Reason(
+          Cause.REMOTE_CHAIN,
+          stream.stream().source(),
+          stream.waitsOn(),
+          "see /v1/peers, and ask the other chain's operators");
+    }
+    return findings
+        .sending()
+        .map(problem -> new Reason(Cause.TRANSACTIONS, local, problem.detail(), problem.remedy()))
+        .orElseGet(() ->
+            new Reason(
+                Cause.VALIDATORS,
+                local,
+                stream.waitsOn(),
+                "check the status of this chain's other nodes, and whether the Inbox is paused"));
+  }
+
+  private static Reason unacknowledged(SourceStatus stream) {
+    return stream.certified() < stream.built() && stream.certified() <= stream.quacked()
+        ? new Reason(
+            Cause.VALIDATORS,
+            stream.stream().source(),
+            stream.waitsOn(),
+            "check the status of the listed nodes")
+        : new Reason(
+            Cause.REMOTE_CHAIN,
+            stream.stream().destination(),
+            stream.waitsOn(),
+            "see /v1/peers, and ask the other chain's operators");
+  }
+
+  private static Reason unexecuted(SourceStatus stream) {
+    return new Reason(
+        Cause.REMOTE_CHAIN,
+        stream.stream().destination(),
+        "its validators hold the message, and have not reported that it was executed",
+        "ask the other chain's operators: their nodes' status shows why deliveries are delayed");
+  }
+
+  /**
+   * Returns the likely reason why a message that is in a block has not yet been read from a
+   * finalized block.
+   */
+  private Reason unread(SourceStatus stream) {
+    long finalized = chain.heads().map(heads -> heads.finalized().ref().number()).orElse(0L);
+    if (chain.isCatchingUp(stream.readBlock())) {
+      return new Reason(
+          Cause.RPC,
+          stream.stream().source(),
+          "this node has read the Outbox up to block " + stream.readBlock() + " of " + finalized,
+          "wait while it catches up; if the RPC is slow or fails often, add another to"
+              + " chain.rpc-urls");
+    }
+    return new Reason(
+        Cause.FINALITY,
+        stream.stream().source(),
+        "the newest final block is " + finalized,
+        "compare with another node of the chain: either the chain or this RPC does not finalize");
+  }
+}

@@ -1,0 +1,67 @@
+package dev.mallard.node.health;
+
+import dev.mallard.replica.CheckpointSync;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
+import java.util.Optional;
+
+/**
+ * The health check for pruned state and logs that the streams with one remote chain need and cannot
+ * read. Thread-safe.
+ */
+public final class PruningHealth {
+  public static final String STATE_REMEDY =
+      "wait for finality to catch up, or add an RPC that keeps the finalized block's state to chain.rpc-urls";
+
+  private final StreamId outgoing;
+  private final Optional<CheckpointSync> checkpoints;
+  private final LastingFault missingState = new LastingFault();
+
+  PruningHealth(StreamId outgoing, Optional<CheckpointSync> checkpoints) {
+    this.outgoing = outgoing;
+    this.checkpoints = checkpoints;
+  }
+
+  /** Records that the Inbox's state was read at the finalized block. */
+  void onFinalizedState() {
+    missingState.onSuccess();
+  }
+
+  /** Records that the Inbox's state could not be read at the finalized block. */
+  void onMissingState(String problem, long nowMillis) {
+    missingState.onFailure(problem, nowMillis);
+  }
+
+  /** Returns whether the last attempts to read state and logs succeeded. */
+  boolean isReading() {
+    return missingState.last().isEmpty() && checkpoints.flatMap(CheckpointSync::problem).isEmpty();
+  }
+
+  /**
+   * Returns a failing check if state or logs have been missing for a while, and otherwise empty.
+   */
+  Optional<Health> check(long nowMillis) {
+    String state = missingState.lasting(nowMillis).orElse("");
+    if (!state.isEmpty()) {
+
+      return Optional.of(
+          failing(
+              "the finalized block's state is unreadable, so this node delivers but signs no new bundle: "
+                  + state,
+              STATE_REMEDY));
+    }
+    return checkpoints
+        .filter(sync -> sync.stalledMillis() >= LastingFault.MILLIS_MIN)
+        .flatMap(CheckpointSync::problem)
+        .map(problem ->
+            failing(
+                problem,
+                "add an RPC that still has these logs to chain.rpc-urls, or have an up-to-date node of chain "
+                    + outgoing.destination()
+                    + " connect (see /v1/peers); keep the data folder"));
+  }
+
+  private Health failing(String detail, String remedy) {
+    return Health.failing("history " + outgoing, detail, remedy);
+  }
+}

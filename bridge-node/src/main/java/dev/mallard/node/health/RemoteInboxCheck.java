@@ -1,0 +1,76 @@
+package dev.mallard.node.health;
+
+import dev.mallard.certify.Protection;
+import dev.mallard.keys.SigningDomain;
+import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Quorum;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StakeTally;
+import dev.mallard.status.NodeStatus.Health;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * Checks that this node is configured with the remote chain's real Inbox. The node cannot query
+ * that chain, so it compares its setting with the Inbox that its peers sign for. A mismatch is
+ * reported only if more than the Byzantine stake bound agrees on another Inbox.
+ */
+public final class RemoteInboxCheck {
+  private RemoteInboxCheck() {}
+
+  /**
+   * Returns a failing check if enough stake signs for another Inbox, and otherwise empty.
+   *
+   * @param configured the signing domain that {@code remote.inbox} configures
+   * @param attesters the local or remote validator set by whose stakes the peers are weighted
+   */
+  public static Optional<Health> problem(
+      SigningDomain configured, StakeTable attesters, List<PeerStatus> peers) {
+    Quorum quorum = new Quorum(attesters);
+    Map<BridgeAddress, StakeTally> others = new HashMap<>();
+    for (PeerStatus peer : peers) {
+      OptionalInt index = attesters.indexOf(peer.id());
+      if (index.isPresent()) {
+        peer.signsFor().stream()
+            .filter(domain -> domain.chain().equals(configured.chain()))
+            .filter(domain -> !domain.equals(configured))
+            .findFirst()
+            .ifPresent(domain ->
+                others
+                    .computeIfAbsent(domain.inbox(), inbox -> quorum.newTally())
+                    .add(index.getAsInt()));
+      }
+    }
+    return others.entrySet().stream()
+        .filter(other -> other.getValue().reaches(quorum.announcement()))
+        .findFirst()
+        .map(other -> problem(configured, other.getKey(), attesters.rsm()));
+  }
+
+  private static Health problem(SigningDomain configured, BridgeAddress other, RsmId attesters) {
+    SigningDomain ledger = SigningDomain.ofLedger(configured.chain());
+    boolean isLedger =
+        Stream.of(Protection.values())
+            .anyMatch(own -> own.handshakeDomain(ledger).equals(configured));
+    for (Protection theirs : Protection.values()) {
+      if (isLedger && theirs.handshakeDomain(ledger).inbox().equals(other)) {
+        return Health.failing(
+            "net.protection",
+            "validators of chain " + attesters + " have \"" + theirs.configName() + "\"",
+            "set the same net.protection on all nodes, then restart");
+      }
+    }
+    return Health.failing(
+        "remote.inbox of " + configured.chain(),
+        configured.inbox() + ", but validators of chain " + attesters + " sign for " + other,
+        "write inbox = \""
+            + other
+            + "\" below its [[remote]] if their operators confirm it, then restart");
+  }
+}

@@ -1,0 +1,50 @@
+package dev.mallard.replica.destination;
+
+import dev.mallard.c3b.ack.LastCrossing;
+import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.certify.AckDigest;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.StakeTables;
+import dev.mallard.stake.StreamId;
+import dev.mallard.wire.PeerMessage.AckMessage;
+
+/**
+ * Signs acks ([ACK-1]), and reuses one signature for all acks with the same number and epoch.
+ * Thread-safe.
+ */
+final class AckSigner {
+  private final StreamId stream;
+  private final StakeTables destinations;
+  private final BridgeSigner key;
+  private final AckDigest digest;
+  private volatile SignedAck last;
+
+  AckSigner(StreamId stream, StakeTables destinations, AckDigest digest, BridgeSigner key) {
+    this.stream = stream;
+    this.destinations = destinations;
+    this.key = key;
+    this.digest = digest;
+    this.last = sign(0);
+  }
+
+  AckMessage ack(long cumulative, PhiList phi, LastCrossing crossing) {
+    SignedAck signed = last;
+    if (signed.cumulative() != cumulative || !signed.epoch().equals(epoch())) {
+      signed = sign(cumulative);
+      last = signed;
+    }
+    return new AckMessage(signed, phi, crossing);
+  }
+
+  private Epoch epoch() {
+    return destinations.newest().epoch();
+  }
+
+  private SignedAck sign(long cumulative) {
+    Epoch epoch = epoch();
+    return new SignedAck(
+        stream, epoch, cumulative, key.sign(digest.text(stream, epoch, cumulative)));
+  }
+}

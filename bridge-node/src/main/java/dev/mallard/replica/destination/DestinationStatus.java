@@ -1,0 +1,36 @@
+package dev.mallard.replica.destination;
+
+import dev.mallard.stake.StreamId;
+
+/**
+ * The status of the destination side of a stream, which runs from the remote chain to the local
+ * chain.
+ *
+ * @param announced the highest bundle that source replicas have announced
+ * @param held the bundle up to which all are held durably
+ * @param executed the last bundle that the Inbox has accepted, at the newest block
+ * @param executedFinal the last bundle that the Inbox has accepted, at the finalized block
+ * @param executedCount the number of entries that the Inbox has accepted, at the newest block
+ * @param submitted the number of deliveries that this node has sent to the chain
+ * @param submittedFailed how many of those deliveries were mined and reverted
+ * @param unable why no RPC has accepted this node's last several transactions; empty otherwise
+ */
+public record DestinationStatus(
+    StreamId stream,
+    long announced,
+    long held,
+    long executed,
+    long executedFinal,
+    long executedCount,
+    long crossed,
+    long submitted,
+    long submittedFailed,
+    String unable,
+    String waitsOn,
+    String halted) {
+  /**
+   * The marker in {@code waitsOn} that precedes the chain node's error for this node's own
+   * deliveries. The text after it is for this node's operator only.
+   */
+  public static final String LOCAL_ERROR_MARKER = "; here: ";
+}

@@ -1,0 +1,498 @@
+package dev.mallard.replica.destination;
+
+import dev.mallard.bundle.EpochEnd;
+import dev.mallard.c3b.Effect;
+import dev.mallard.c3b.Input;
+import dev.mallard.c3b.StreamReceiver;
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.c3b.stream.OfferedBundle;
+import dev.mallard.certify.AttestationDigest;
+import dev.mallard.certify.BundleVerdict;
+import dev.mallard.certify.CertificateVerifier;
+import dev.mallard.certify.SignedAttestation;
+import dev.mallard.chain.InboxState;
+import dev.mallard.keys.SignerCheck;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.port.ReplicaPorts;
+import dev.mallard.replica.port.SharedBytes;
+import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.replica.port.Workers;
+import dev.mallard.replica.stream.AckRouteMonitor;
+import dev.mallard.replica.stream.Broadcasts;
+import dev.mallard.replica.stream.BundleIntake;
+import dev.mallard.replica.stream.BundleServer;
+import dev.mallard.replica.stream.EpochTransitions;
+import dev.mallard.replica.stream.PeerFailureDetector;
+import dev.mallard.replica.stream.ReplicaValues;
+import dev.mallard.replica.stream.RollbackDetector;
+import dev.mallard.replica.stream.StateMachines;
+import dev.mallard.replica.stream.StreamJournal;
+import dev.mallard.replica.stream.Topology;
+import dev.mallard.replica.stream.ValidatorSetMonitor;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.wire.PeerMessage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The destination side of a stream: receives, verifies, journals, broadcasts, acknowledges and
+ * delivers bundles. Drives {@link StreamReceiver} on the stream's event loop and executes its
+ * effects; signature and disk work runs on workers and the journal's thread.
+ */
+public final class DestinationStream implements AutoCloseable, StreamLoop.Handler {
+  private final StreamId stream;
+  private final StreamReceiver core;
+  private final StreamLoop loop;
+  private final CertificateVerifier verifier;
+  private final AckSigner acks;
+  private final DeliveryRunner delivery;
+  private final CertificateRenewal renewal;
+  private final Broadcasts broadcasts;
+  private final PeerTransport peers;
+  private final Journal journal;
+  private final StreamJournal disk;
+  private final MessageIndex index;
+  private final Workers workers;
+  private final Workers signing;
+  private final Topology topology;
+  private final EpochTransitions epochs;
+  private final ValidatorSetMonitor tables;
+  private final PeerFailureDetector failureDetector;
+  private final AckRouteMonitor routes;
+  private final int retentionBundles;
+  private final BundleServer server;
+
+  private final InboxCheck inbox;
+  private final SharedBytes.Account memory;
+  private final RollbackDetector rollbackDetector = new RollbackDetector();
+  private final VerificationQueue unverified = new VerificationQueue(this::verify);
+  private boolean isProbing;
+  private long crossed;
+  private long finalCount;
+  private volatile String halted = "";
+  private volatile DestinationStatus status;
+  private long statusDueAt = Long.MIN_VALUE;
+
+  /** Creates the stream, with the bundles recovered from disk in {@code held}. */
+  public DestinationStream(
+      ReplicaValues values, ReplicaPorts ports, StateMachines machines, RecoveredDestination held) {
+    this.stream = values.incoming();
+    this.topology = values.topology();
+    this.peers = ports.peers();
+    this.journal = ports.journal();
+    this.index = ports.index();
+    this.workers = ports.workers();
+    this.signing = ports.signing();
+    this.loop = ports.loops().create("in-" + stream);
+    this.core = machines.receiver(values, held);
+    this.verifier = machines.verifier(values, ports.scheme());
+    this.acks =
+        new AckSigner(stream, topology.locals(), machines.ackDigest(stream.source()), ports.key());
+    this.routes = new AckRouteMonitor(topology::remoteTable, values, peers);
+    AttestationDigest digests = machines.incomingDigest(values);
+    SignerCheck signers = new SignerCheck(ports.scheme());
+    this.renewal =
+        new CertificateRenewal(stream, topology.remotes(), digests, signers, peers, workers, loop);
+    this.delivery =
+        new DeliveryRunner(
+            stream,
+            loop,
+            machines.plan(values, core.held(), core.highest()),
+            values.delivery(),
+            renewal,
+            ports.submitter(),
+            journal,
+            ports.deliveryWorkers());
+    this.disk = new StreamJournal(journal, loop);
+    this.broadcasts = new Broadcasts(stream, peers, journal, workers, loop);
+    this.epochs = new EpochTransitions(stream, topology.remotes(), ports);
+    this.inbox = new InboxCheck(held.held());
+    this.memory = ports.memory().incoming().open();
+    this.tables = new ValidatorSetMonitor(topology);
+    this.failureDetector = new PeerFailureDetector(topology, peers);
+    // The last executed bundle is always kept, to serve as a checkpoint.
+    this.retentionBundles = Math.max(1, values.retentionBundles());
+    this.server = new BundleServer(stream, loop, peers, journal::readInbound);
+    this.status = snapshot();
+  }
+
+  /** Starts the stream's event loop. */
+  public void start() {
+    loop.start(this);
+  }
+
+  public StreamId stream() {
+    return stream;
+  }
+
+  /**
+   * Returns the latest status snapshot, which is at most {@link StreamLoop#STATUS_MILLIS} plus one
+   * tick old.
+   */
+  public DestinationStatus status() {
+    return status;
+  }
+
+  /** Returns the check of whether the Inbox's state agrees with the stream. */
+  public InboxCheck inbox() {
+    return inbox;
+  }
+
+  // --- Inputs from other threads ---
+
+  /**
+   * Handles a bundle from a peer. If memory or the journal lacks capacity, the bundle is dropped
+   * and later resent or fetched ([LOSS-1], [GC-2]). Journal capacity for one commit of Outbox reads
+   * stays free, so that a busy incoming stream cannot starve the outgoing streams.
+   */
+  public boolean onBundle(ReplicaId from, PeerMessage.BundleMessage message, Runnable done) {
+    return loop.offer(
+        () -> {
+          if (isFromSource(from)) {
+            // The announcement comes first, because it moves the window that the bundle must fit.
+            announce(from, message.top(), message.quacked());
+          } else {
+            broadcasts.onReceivedFrom(from, message.bundle().header().sequence());
+          }
+          probe(message.bundle());
+          long bytes = message.bundle().body().sizeBytes();
+          if (memory.hasCapacity(bytes)
+              && journal.hasCapacity(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
+            step(new Input.BundleOffered(from, message.bundle()));
+          }
+        },
+        done);
+  }
+
+  public boolean onAnnounce(ReplicaId replica, long top, long quacked, Runnable done) {
+    return loop.offer(() -> announce(replica, top, quacked), done);
+  }
+
+  public boolean onFetch(ReplicaId replica, long from, int count, Runnable done) {
+    return loop.offer(() -> step(new Input.FetchRequested(replica, from, count)), done);
+  }
+
+  /**
+   * Handles an attestation that a remote peer has re-signed at this replica's request ([EPOCH-8]).
+   */
+  public boolean onAttestation(ReplicaId replica, SignedAttestation signed, Runnable done) {
+    return loop.offer(() -> renewal.onAttestation(replica, signed), done);
+  }
+
+  /** Updates the Inbox's latest and finalized state after a new local block. */
+  public void onInbox(InboxState latest, InboxState finalized) {
+    loop.post(() -> {
+      delivery.onInbox(latest);
+      renewal.onExecuted(latest.sequence());
+      if (inbox.onFinalized(finalized)) {
+        finalCount = finalized.count();
+        step(new Input.InboxFinalized(finalized.sequence(), finalized.count()));
+      }
+    });
+  }
+
+  /**
+   * Updates only the Inbox's latest state, for when the finalized state is unreadable. No further
+   * bundle counts as finally executed.
+   */
+  public void onLatestInbox(InboxState latest) {
+    loop.post(() -> {
+      delivery.onInbox(latest);
+      renewal.onExecuted(latest.sequence());
+    });
+  }
+
+  /**
+   * Records that a transaction from {@code submitter} delivered the bundles up to {@code sequence}.
+   */
+  public void onDelivered(long sequence, BridgeAddress submitter) {
+    loop.post(() -> delivery.onDelivered(sequence, submitter));
+  }
+
+  /**
+   * Adopts the remote validator set that the local Inbox now trusts, which takes precedence over
+   * sets learned from the stream.
+   */
+  public void onInboxEpoch(BelievedTable trusted) {
+    loop.post(() -> onEpoch(trusted.start(), epochs.onChain(trusted)));
+  }
+
+  // --- Called on the event loop ---
+
+  private void announce(ReplicaId replica, long top, long quacked) {
+    rollbackDetector.onReport(replica, top, loop.nowMillis());
+    step(new Input.Announced(replica, top, quacked));
+  }
+
+  /**
+   * Verifies a bundle that contradicts the Inbox. The state machine rejects such a bundle
+   * unverified, but a valid certificate would prove a forgery.
+   */
+  private void probe(OfferedBundle bundle) {
+    if (!isProbing && inbox.divergence().isEmpty() && inbox.contradicts(bundle.header())) {
+      isProbing =
+          workers.offer(
+              () -> onProbed(bundle, verifier.verify(bundle) instanceof BundleVerdict.Verified),
+              () -> onProbed(bundle, false));
+    }
+  }
+
+  private void onProbed(OfferedBundle bundle, boolean isCertified) {
+    loop.post(() -> {
+      isProbing = false;
+      if (isCertified) {
+        inbox.onCertified(bundle.header());
+      }
+    });
+  }
+
+  private void step(Input.Receiver input) {
+    core.step(loop.nowMillis(), input, this::execute);
+    memory.set(core.unverifiedBytes());
+  }
+
+  @Override
+  public void onTick(long nowMillis) {
+    topology.remotes().onTime(loop.wallMillis());
+    pollValidatorSets(nowMillis);
+    long unheld = status.announced() > core.held() ? status.announced() : 0;
+    if (rollbackDetector.poll(topology.remoteTable(), unheld, nowMillis).isPresent()) {
+      core.step(nowMillis, new Input.SourceRewound(), this::execute);
+    }
+    routes.poll().ifPresent(changed -> core.step(nowMillis, changed, this::execute));
+    core.step(nowMillis, new Input.Tick(), this::execute);
+    broadcasts.onTick(core.executed());
+    if (failureDetector.poll(nowMillis)) {
+      delivery.onDown(failureDetector.down());
+    }
+    delivery.onTick(nowMillis);
+    if (nowMillis >= statusDueAt || isIdle()) {
+      status = snapshot();
+      statusDueAt = nowMillis + StreamLoop.STATUS_MILLIS;
+    }
+  }
+
+  @Override
+  public boolean isIdle() {
+    return core.isIdle() && broadcasts.isDone();
+  }
+
+  private void execute(Effect.Receiver effect) {
+    switch (effect) {
+      case Effect.VerifyBundle verify -> unverified.add(verify);
+      case Effect.JournalBundle result -> journalBundle(result.bundle());
+      case Effect.BroadcastBundle created ->
+          broadcasts.send(created.bundle(), topology.localPeers());
+      case Effect.SendAck ack ->
+          signing.offer(() ->
+              peers.send(ack.receiver(), acks.ack(ack.cumulative(), ack.phi(), ack.crossing())));
+      case Effect.FetchBundles fetch ->
+          peers.send(
+              fetch.peer(), new PeerMessage.FetchMessage(stream, fetch.from(), fetch.count()));
+      case Effect.ServeBundles serve -> workers.offer(() -> server.serve(serve));
+      case Effect.HeldAdvanced held -> delivery.onHeld(held.sequence());
+      case Effect.InboundExecuted made -> recordExecuted(made.sequence());
+      case Effect.PeerFaulted fault -> reportFault(fault);
+    }
+  }
+
+  /**
+   * Reports a peer's fault, except for broken continuity after a forgery, when the genuine bundles
+   * are the ones that do not fit ([EPOCH-9]).
+   */
+  private void reportFault(Effect.PeerFaulted fault) {
+    if (fault.fault() != PeerFault.BROKEN_CONTINUITY || inbox.divergence().isEmpty()) {
+      peers.onFault(fault.peer(), fault.fault());
+    }
+  }
+
+  private void refuse(Effect.VerifyBundle verify, PeerFault fault) {
+    onVerdict(() -> refuse(verify, Optional.of(fault)));
+  }
+
+  private void refuse(Effect.VerifyBundle verify, Optional<PeerFault> fault) {
+    step(new Input.BundleRefused(verify.from(), verify.bundle(), fault));
+  }
+
+  /**
+   * Handles a bundle whose certifying validator set is no longer trusted, which is no peer's fault.
+   * Verifies it again if a renewed certificate is available; otherwise drops it, and it is resent
+   * ([LOSS-1]).
+   */
+  private void renew(Effect.VerifyBundle verify) {
+    OfferedBundle old = verify.bundle();
+    long sequence = old.header().sequence();
+    if (sequence <= delivery.executed()) {
+      refuse(verify, Optional.empty());
+      return;
+    }
+    renewal
+        .certificate(topology.remoteTable().epoch(), sequence)
+        .filter(renewed -> !renewed.equals(old.proof()))
+        .map(renewed -> new OfferedBundle(old.header(), old.body(), renewed))
+        .ifPresentOrElse(
+            bundle -> unverified.add(new Effect.VerifyBundle(verify.from(), bundle)),
+            () -> refuse(verify, Optional.empty()));
+  }
+
+  private void verify(Effect.VerifyBundle verify) {
+    workers.post(() -> check(verify), () -> refuse(verify, PeerFault.BAD_FRAME));
+  }
+
+  private void check(Effect.VerifyBundle verify) {
+    if (!peers.acceptsMessagesFrom(verify.from())) {
+      refuse(verify, PeerFault.FLOOD);
+      return;
+    }
+    switch (verifier.verify(verify.bundle())) {
+      case BundleVerdict.Verified(var bundle, var entries) -> {
+        index.onEntries(
+            stream, bundle.sequence(), bundle.header().epoch().number(), entries, List.of());
+        recordStage(bundle, MessageStage.CROSSED);
+        onVerdict(() -> {
+          if (isFromSource(verify.from())) {
+            crossed++;
+          }
+          EpochEnd.of(bundle.header(), entries)
+              .ifPresent(next -> onEpoch(next, epochs.onStream(next)));
+          step(new Input.BundleVerified(verify.from(), bundle));
+        });
+      }
+      case BundleVerdict.Untrusted untrusted -> onVerdict(() -> renew(verify));
+      case BundleVerdict.Refused(PeerFault fault) -> refuse(verify, fault);
+    }
+  }
+
+  /**
+   * Frees a slot of the verification queue and applies the verdict, on the loop. Called exactly
+   * once for each bundle given to a worker.
+   */
+  private void onVerdict(Runnable action) {
+    loop.post(() -> {
+      unverified.onDone();
+      action.run();
+    });
+  }
+
+  private void onEpoch(EpochStart next, boolean isNew) {
+    if (isNew) {
+      disk.commit(List.of(new StoreWrite.Stakes(stream, next)), () -> {});
+      pollValidatorSets(loop.nowMillis());
+    }
+  }
+
+  private void pollValidatorSets(long nowMillis) {
+    if (tables.poll()) {
+      core.step(nowMillis, new Input.TablesChanged(), this::execute);
+      delivery.onTablesChanged();
+    }
+  }
+
+  private void recordStage(CertifiedBundle bundle, MessageStage stage) {
+    index.onStage(
+        stream,
+        bundle.header().firstIndex(),
+        bundle.header().lastIndex(),
+        stage,
+        loop.wallMillis());
+  }
+
+  private void journalBundle(CertifiedBundle bundle) {
+    inbox.onHeld(bundle.header());
+    disk.commit(
+        List.of(new StoreWrite.Inbound(bundle)),
+        () -> {
+          recordStage(bundle, MessageStage.HELD);
+          step(new Input.BundlesJournaled(List.of(bundle)));
+        });
+  }
+
+  /**
+   * Persists the last finally executed bundle number, and prunes the bundles that are behind it by
+   * at least the retention count ([GC-1]).
+   */
+  private void recordExecuted(long sequence) {
+    disk.commitNewest(
+        List.of(
+            new StoreWrite.InboundExecuted(stream, sequence, finalCount),
+            new StoreWrite.InboundDropped(stream, Math.max(0, sequence - retentionBundles))));
+    epochs.onSettled(sequence, disk);
+  }
+
+  /** Returns whether a replica belongs to the stream's source chain. */
+  private boolean isFromSource(ReplicaId from) {
+    return from.rsm().equals(stream.source());
+  }
+
+  @Override
+  public void onHalt(Throwable cause) {
+    halted = String.valueOf(cause.getMessage());
+    status = snapshot();
+  }
+
+  private DestinationStatus snapshot() {
+    long announced = core.status().announcedTop();
+    return new DestinationStatus(
+        stream,
+        announced,
+        core.held(),
+        delivery.executed(),
+        core.executed(),
+        delivery.executedCount(),
+        crossed,
+        delivery.submitted(),
+        delivery.failed(),
+        delivery.persistentError(),
+        waitsOn(announced),
+        halted);
+  }
+
+  /** Describes what the oldest unexecuted bundle is waiting for. */
+  private String waitsOn(long announced) {
+    if (core.held() > delivery.executed()) {
+      String localError =
+          delivery.lastError().isEmpty()
+              ? ""
+              : DestinationStatus.LOCAL_ERROR_MARKER + delivery.lastError();
+      return delivery
+          .turn()
+          .map(turn ->
+              "bundle "
+                  + (delivery.executed() + 1)
+                  + " is waiting for "
+                  + peers.name(turn)
+                  + " to submit it"
+                  + localError)
+          .orElse("");
+    }
+    if (announced > core.held()) {
+      return "bundle " + (core.held() + 1) + " was announced and has not arrived";
+    }
+    return "";
+  }
+
+  /** Returns the state machine, for the simulator's checks. Call only on the event loop. */
+  public StreamReceiver core() {
+    return core;
+  }
+
+  /** Returns the number of tasks queued on the event loop, for metrics. */
+  public int waiting() {
+    return loop.waiting();
+  }
+
+  @Override
+  public void close() {
+    loop.close();
+  }
+}

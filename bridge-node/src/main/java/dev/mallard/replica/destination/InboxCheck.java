@@ -1,0 +1,101 @@
+package dev.mallard.replica.destination;
+
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.chain.InboxState;
+import dev.mallard.stake.Hash32;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the finalized Inbox state with the certified bundles around it ([EPOCH-9]). They differ
+ * only if the source's validators have certified something that their chain did not send. Confined
+ * to the stream's event loop, except for {@link #divergence} and {@link #isRewound}.
+ */
+public final class InboxCheck {
+  /**
+   * The headers of the bundles that are held or being written, starting at the Inbox's last bundle
+   * ([G-4]).
+   */
+  private final NavigableMap<Long, BundleHeader> headers = new TreeMap<>();
+
+  private @Nullable InboxState inbox;
+  private volatile String divergence = "";
+  private volatile boolean isRewound;
+
+  InboxCheck(List<BundleHeader> held) {
+    held.forEach(header -> headers.put(header.sequence(), header));
+  }
+
+  /** Records the Inbox's finalized state, and returns false if it contradicts a held bundle. */
+  boolean onFinalized(InboxState state) {
+    InboxState before = inbox;
+    isRewound |= before != null && state.count() < before.count();
+    inbox = state;
+    long sequence = state.sequence();
+    Optional<BundleHeader> contradicted =
+        Stream.of(headers.floorEntry(sequence), headers.higherEntry(sequence))
+            .filter(Objects::nonNull)
+            .map(Map.Entry::getValue)
+            .filter(this::contradicts)
+            .findFirst();
+    contradicted.ifPresent(this::onCertified);
+    boolean hasMoved = before != null && before.count() != state.count();
+    if (contradicted.isEmpty() && hasMoved && headers.containsKey(sequence)) {
+      divergence = "";
+    }
+    headers.headMap(sequence, false).clear();
+    return contradicted.isEmpty();
+  }
+
+  /** Records a verified bundle that is about to be written, and compares it with the Inbox. */
+  void onHeld(BundleHeader header) {
+    headers.put(header.sequence(), header);
+    onCertified(header);
+  }
+
+  /** Records a divergence if a bundle with a valid certificate contradicts the Inbox. */
+  void onCertified(BundleHeader header) {
+    InboxState state = inbox;
+    if (state != null && contradicts(header)) {
+      divergence =
+          "its state after bundle "
+              + state.sequence()
+              + " (entry "
+              + state.count()
+              + ") contradicts the certified bundle "
+              + header.sequence();
+    }
+  }
+
+  /** Returns whether the header and the Inbox's state cannot both belong to the same stream. */
+  boolean contradicts(BundleHeader header) {
+    InboxState state = inbox;
+    if (state == null || state.acc().equals(Hash32.ZERO)) {
+      return false; // The Inbox is empty, or is a log without an accumulator.
+    }
+    long ahead = header.sequence() - state.sequence();
+    if (ahead == 0) {
+      return header.lastIndex() != state.count() || !header.accAfter().equals(state.acc());
+    }
+    if (ahead == 1) {
+      return header.firstIndex() != state.count() + 1 || !header.accBefore().equals(state.acc());
+    }
+    return ahead > 0 ? header.firstIndex() <= state.count() : header.lastIndex() >= state.count();
+  }
+
+  /** Describes how the Inbox differs from the stream; empty if no difference is known. */
+  public String divergence() {
+    return divergence;
+  }
+
+  /** Returns whether the Inbox's finalized entry count has been seen to decrease. */
+  public boolean isRewound() {
+    return isRewound;
+  }
+}

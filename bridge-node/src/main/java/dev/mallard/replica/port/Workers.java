@@ -1,0 +1,29 @@
+package dev.mallard.replica.port;
+
+/**
+ * A worker pool with a bounded queue, which keeps signature work, disk reads and chain calls off
+ * the event loops.
+ */
+public interface Workers {
+  /**
+   * Queues work on behalf of a peer. Returns false if the queue is full; the caller then drops the
+   * work, and the protocol recovers.
+   */
+  default boolean offer(Runnable work) {
+    return offer(work, () -> {});
+  }
+
+  /**
+   * Queues the node's own work. It is never refused, because the protocol's windows bound it.
+   *
+   * @param failed runs if the work throws
+   */
+  void post(Runnable work, Runnable failed);
+
+  /**
+   * Queues work that is not expected to throw, and returns false if the queue is full.
+   *
+   * @param failed runs if the work throws, so that no caller waits for its result forever
+   */
+  boolean offer(Runnable work, Runnable failed);
+}

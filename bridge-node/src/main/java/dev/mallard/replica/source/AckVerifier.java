@@ -1,0 +1,65 @@
+package dev.mallard.replica.source;
+
+import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.certify.AckDigest;
+import dev.mallard.keys.SignerCheck;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.port.ReplicaPorts;
+import dev.mallard.replica.port.Workers;
+import dev.mallard.stake.ReplicaId;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Verifies the signatures of acks ([ACK-1]). A replica that repeats its last ack is not verified
+ * again, because the channel authenticates it. An ack's stake is determined later, from the newest
+ * validator set, because its sender may be an epoch ahead of this node. Thread-safe.
+ */
+final class AckVerifier {
+  private final SignerCheck signers;
+  private final AckDigest digests;
+  private final Workers workers;
+  private final PeerTransport peers;
+
+  /**
+   * The last verified ack of each replica. Only validators' acks are kept, which bounds the map.
+   */
+  private final Map<ReplicaId, SignedAck> verified = new ConcurrentHashMap<>();
+
+  AckVerifier(SignerCheck signers, AckDigest digests, ReplicaPorts ports) {
+    this.signers = signers;
+    this.digests = digests;
+    this.workers = ports.workers();
+    this.peers = ports.peers();
+  }
+
+  /**
+   * Verifies an ack and passes the result to {@code verdict}, possibly before returning.
+   *
+   * @return false if the workers refused the task, in which case {@code verdict} is not called
+   */
+  boolean check(ReplicaId peer, SignedAck ack, Consumer<Boolean> verdict) {
+    if (ack.equals(verified.get(peer))) {
+      verdict.accept(true);
+      return true;
+    }
+    return workers.offer(() -> verdict.accept(verify(peer, ack)), () -> verdict.accept(false));
+  }
+
+  private boolean verify(ReplicaId peer, SignedAck ack) {
+    if (!peers.acceptsMessagesFrom(peer)) {
+      return false;
+    }
+    boolean valid =
+        signers.isSignedBy(
+            peer.key(), digests.of(ack.stream(), ack.epoch(), ack.cumulative()), ack.signature());
+    if (valid) {
+      verified.put(peer, ack);
+    } else {
+      peers.onFault(peer, PeerFault.BAD_SIGNATURE);
+    }
+    return valid;
+  }
+}

@@ -1,0 +1,279 @@
+package dev.mallard.replica.source;
+
+import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.certify.AttestationDigest;
+import dev.mallard.certify.CertificateCheck;
+import dev.mallard.certify.Certifier;
+import dev.mallard.certify.CertifyEffect;
+import dev.mallard.certify.CertifyInput;
+import dev.mallard.certify.EquivocationEvidence;
+import dev.mallard.certify.SignedAttestation;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignerCheck;
+import dev.mallard.keys.SignerUnavailableException;
+import dev.mallard.limit.LogThrottle;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.port.ReplicaPorts;
+import dev.mallard.replica.port.StreamLoop;
+import dev.mallard.replica.port.Workers;
+import dev.mallard.replica.stream.ReplicaValues;
+import dev.mallard.replica.stream.StateMachines;
+import dev.mallard.replica.stream.StreamJournal;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.wire.PeerMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives the {@link Certifier} of one stream: signs attestations, verifies and gossips signatures,
+ * and stores evidence of equivocation. Runs on the stream's event loop; peer messages may arrive on
+ * any thread.
+ */
+public final class Certification {
+  private static final Logger LOG = LoggerFactory.getLogger(Certification.class);
+
+  private final StreamId stream;
+  private final Certifier certifier;
+  private final BridgeSigner key;
+  private final AttestationDigest digests;
+  private final SignerCheck signers;
+  private final CertificateCheck certificates;
+  private final PeerTransport peers;
+  private final StreamJournal evidence;
+  private final Workers workers;
+  private final Workers signing;
+
+  private final LogThrottle<ReplicaId> disagreements = new LogThrottle<>();
+
+  private final StreamLoop loop;
+  private final CertifiedSink certified;
+  private volatile long quacked;
+
+  /** Receives certified bundles in sequence order. */
+  interface CertifiedSink {
+    /**
+     * Handles the next certified bundle.
+     *
+     * @param isNew whether the certificate still has to be persisted
+     */
+    void onCertified(CertifiedBundle bundle, boolean isNew);
+  }
+
+  /**
+   * Creates the certification of a stream whose bundles up to {@code durablyQuacked} need no
+   * certificate.
+   */
+  Certification(
+      ReplicaValues values,
+      ReplicaPorts ports,
+      StateMachines machines,
+      StreamLoop loop,
+      long durablyQuacked,
+      SignerCheck signers,
+      CertifiedSink certified) {
+    this.stream = values.outgoing();
+    this.key = ports.key();
+    this.peers = ports.peers();
+    this.workers = ports.workers();
+    this.signing = ports.signing();
+    this.digests = machines.outgoingDigest(values);
+    this.certifier = machines.certifier(values, durablyQuacked, machines.routing(values, peers));
+    this.certificates = new CertificateCheck(machines.localVerifier(values, ports.scheme()));
+    this.evidence = new StreamJournal(ports.journal(), loop);
+    this.signers = signers;
+    this.loop = loop;
+    this.certified = certified;
+  }
+
+  // --- Called from any thread ---
+
+  public boolean onAttestation(ReplicaId replica, SignedAttestation signed, Runnable done) {
+    CertifyInput input = new CertifyInput.AttestationArrived(replica, signed);
+    return verifyAsync(
+        replica,
+        () -> isSignedBy(replica, signed) ? Optional.of(input) : Optional.empty(),
+        PeerFault.BAD_SIGNATURE,
+        done);
+  }
+
+  public boolean onCertificate(ReplicaId replica, Certificate certificate, Runnable done) {
+    return certificates.hasTrustedSigners(certificate.attestation())
+        && verifyAsync(
+            replica,
+            () ->
+                certificates
+                    .valid(certificate)
+                    .map(valid -> new CertifyInput.CertificateArrived(replica, valid)),
+            PeerFault.BAD_CERTIFICATE,
+            done);
+  }
+
+  /**
+   * Verifies conflicting statements that a peer relays. An invalid signature counts against the
+   * relaying peer ([CERT-5]).
+   */
+  public boolean onConflict(
+      ReplicaId replica, PeerMessage.ConflictMessage conflict, Runnable done) {
+    ReplicaId signer = new ReplicaId(replica.rsm(), conflict.signer());
+    CertifyInput input = new CertifyInput.ConflictArrived(signer, conflict.statements());
+    return verifyAsync(
+        replica,
+        () ->
+            conflict.statements().stream().allMatch(signed -> isSignedBy(signer, signed))
+                ? Optional.of(input)
+                : Optional.empty(),
+        PeerFault.BAD_SIGNATURE,
+        done);
+  }
+
+  private boolean isSignedBy(ReplicaId signer, SignedAttestation signed) {
+    return signers.isSignedBy(signer.key(), digests.of(signed.attestation()), signed.signature());
+  }
+
+  /**
+   * Verifies a peer's message on a worker, and passes it to the loop if it is valid. Peers repeat
+   * these messages, so they may be dropped under backpressure.
+   *
+   * @return whether a worker accepted the task; if so, {@code done} runs whatever the outcome
+   */
+  private boolean verifyAsync(
+      ReplicaId peer, Supplier<Optional<CertifyInput>> verified, PeerFault fault, Runnable done) {
+    return workers.offer(
+        () -> {
+          boolean isAccepted = peers.acceptsMessagesFrom(peer);
+          Optional<CertifyInput> input = isAccepted ? verified.get() : Optional.empty();
+          if (isAccepted && input.isEmpty()) {
+            peers.onFault(peer, fault);
+          }
+          if (input.isEmpty() || !loop.offer(() -> step(input.get()), done)) {
+            done.run();
+          }
+        },
+        done);
+  }
+
+  // --- Called on the event loop ---
+
+  void onBuilt(List<BuiltBundle> bundles) {
+    for (BuiltBundle bundle : bundles) {
+      step(new CertifyInput.BundleDurable(bundle.header(), bundle.body(), Optional.empty()));
+    }
+  }
+
+  void onRecovered(RecoveredSource.Outbound bundle) {
+    step(new CertifyInput.BundleDurable(bundle.header(), bundle.body(), bundle.certificate()));
+  }
+
+  void onPeerConnected(ReplicaId replica) {
+    step(new CertifyInput.PeerConnected(replica));
+  }
+
+  void onQuacked(long sequence) {
+    quacked = sequence;
+    step(new CertifyInput.Quacked(sequence));
+  }
+
+  void onTick() {
+    step(new CertifyInput.Tick());
+  }
+
+  /** Returns whether every built bundle is certified. */
+  boolean isIdle() {
+    return certifier.uncertified() == 0;
+  }
+
+  /**
+   * Returns the replicas whose attestations the oldest uncertified bundle lacks; empty if all
+   * bundles are certified.
+   */
+  List<ReplicaId> missing() {
+    return certifier.missingForOldest();
+  }
+
+  /** Returns the number of bundles for which the certifier holds state. */
+  int trackedBundles() {
+    return certifier.trackedBundles();
+  }
+
+  private void step(CertifyInput input) {
+    certifier.step(loop.nowMillis(), input, this::execute);
+  }
+
+  private void execute(CertifyEffect effect) {
+    switch (effect) {
+      case CertifyEffect.Sign sign -> sign(sign.attestation());
+      case CertifyEffect.SendAttestation send ->
+          peers.send(send.replica(), new PeerMessage.AttestationMessage(send.signed()));
+      case CertifyEffect.SendCertificate send ->
+          peers.send(send.replica(), new PeerMessage.CertificateMessage(send.certificate()));
+      case CertifyEffect.SendConflict send ->
+          peers.send(
+              send.replica(),
+              new PeerMessage.ConflictMessage(send.signer().key(), send.statements()));
+      case CertifyEffect.BundleCertified result -> {
+        certificates.remember(result.bundle().proof());
+        certified.onCertified(result.bundle(), result.isNew());
+      }
+      case CertifyEffect.EquivocationFound found -> recordEvidence(found.evidence());
+      case CertifyEffect.Disagreement disagreement -> {
+        long times = disagreements.recordEvent(disagreement.replica(), loop.nowMillis());
+        if (times > 0) {
+          LOG.warn(
+              "stream {}: peer {} attested a version of bundle {} that differs from this node's;"
+                  + " its attestation is ignored. If more peers do so, compare the chain nodes;"
+                  + " count={}",
+              stream,
+              peers.name(disagreement.replica()),
+              disagreement.own().sequence(),
+              times);
+        }
+      }
+    }
+  }
+
+  /**
+   * Signs an attestation, and retries until the signer is reachable; the signer backs off between
+   * failed calls. A bundle that is quacked meanwhile no longer needs a signature, so the send
+   * window bounds the pending tasks.
+   */
+  private void sign(Attestation attestation) {
+    signing.post(
+        () -> {
+          if (attestation.sequence() <= quacked) {
+            return;
+          }
+          try {
+            SignedAttestation signed =
+                new SignedAttestation(attestation, key.sign(digests.text(attestation)));
+            loop.post(() -> step(new CertifyInput.Signed(signed)));
+          } catch (SignerUnavailableException unavailable) {
+            sign(attestation);
+          }
+        },
+        () -> loop.halt(new IllegalStateException("signing met a bug, see the log")));
+  }
+
+  private void recordEvidence(EquivocationEvidence found) {
+    ReplicaId signer = found.replica();
+    peers.onFault(signer, PeerFault.EQUIVOCATION);
+    LOG.error(
+        "stream {}: peer {} equivocated: it signed two conflicting attestations for bundle {}; the"
+            + " evidence is stored",
+        stream,
+        peers.name(signer),
+        found.one().attestation().sequence());
+    evidence.commit(
+        List.of(new StoreWrite.Evidence(stream, found.replica(), found.one(), found.other())),
+        () -> {});
+  }
+}

@@ -1,0 +1,71 @@
+package dev.mallard.replica.source;
+
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.wire.PeerMessage;
+import java.util.List;
+
+/**
+ * A transport whose sending can be switched off for one stream. The protocol sees that as a
+ * partition, from which it recovers by itself. Thread-safe.
+ */
+final class GatedTransport implements PeerTransport {
+
+  private final PeerTransport peers;
+  private volatile boolean isOpen = true;
+
+  GatedTransport(PeerTransport peers) {
+    this.peers = peers;
+  }
+
+  void setOpen(boolean open) {
+    isOpen = open;
+  }
+
+  @Override
+  public boolean send(ReplicaId to, PeerMessage message) {
+    return isOpen && peers.send(to, message);
+  }
+
+  @Override
+  public String name(ReplicaId replica) {
+    return peers.name(replica);
+  }
+
+  @Override
+  public String names(List<ReplicaId> replicas) {
+    return peers.names(replicas);
+  }
+
+  @Override
+  public void addPeers(StakeTable validators) {
+    peers.addPeers(validators);
+  }
+
+  @Override
+  public boolean isConnected(ReplicaId peer) {
+    return peers.isConnected(peer);
+  }
+
+  @Override
+  public boolean isDependable(ReplicaId peer) {
+    return peers.isDependable(peer);
+  }
+
+  @Override
+  public int wireVersion(ReplicaId peer) {
+    return peers.wireVersion(peer);
+  }
+
+  @Override
+  public void onFault(ReplicaId peer, PeerFault fault) {
+    peers.onFault(peer, fault);
+  }
+
+  @Override
+  public boolean acceptsMessagesFrom(ReplicaId peer) {
+    return peers.acceptsMessagesFrom(peer);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.mallard.replica.source;
+
+import dev.mallard.stake.StreamId;
+
+/**
+ * The status of the source side of a stream, which runs from the local chain to the remote chain.
+ *
+ * @param readBlock the finalized block up to which the Outbox has been read
+ * @param count the number of entries read up to that block
+ * @param built the number of bundles built, of which {@code certified} have a certificate
+ * @param quacked the number up to which all bundles are quacked: the destination holds these
+ *     bundles, but may not have executed them ([G-7])
+ * @param inFlight the number of bundles between {@code quacked} and {@code certified}
+ * @param intakeOpen false while the window is full and reading is paused ([SEND-2])
+ * @param crossings the number of first transmissions that this node has sent to the destination
+ * @param resends the number of bundles that this node has sent in resend rounds ([LOSS-2])
+ * @param halted why the stream has stopped; empty while it runs
+ */
+public record SourceStatus(
+    StreamId stream,
+    long readBlock,
+    long count,
+    long built,
+    long certified,
+    long quacked,
+    int inFlight,
+    boolean intakeOpen,
+    long crossings,
+    long resends,
+    String waitsOn,
+    String halted) {
+
+  /**
+   * The prefix of {@code halted} during a suspected reorg, the only halt that can end by itself.
+   */
+  public static final String REORG = "finalized block ";
+}

@@ -1,0 +1,48 @@
+package dev.mallard.app.cli.holder;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.api.json.Json;
+import dev.mallard.app.cli.FakeRpc;
+import dev.mallard.chain.MessageId;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class GatewayOutcomeTest {
+  private static final MessageId ID = MessageId.parse("1-2-7").orElseThrow();
+  private static final BridgeAddress GATEWAY = BridgeAddress.fromHex("0x" + "ab".repeat(20));
+  private static final BridgeAddress OTHER = BridgeAddress.fromHex("0x" + "cd".repeat(20));
+  private static final List<String> REPORT = List.of("message 1-2-7: executed");
+
+  @Test
+  void anUnreadableGatewayIsNotReportedAsSuccess() throws IOException {
+    try (FakeRpc wrongChain = new FakeRpc(3, 0)) {
+      URI rpc = URI.create(wrongChain.url());
+      ChainFile file =
+          new ChainFile(new RsmId(2), rpc, OTHER, OTHER, OTHER, OTHER, 1, List.of())
+              .withGateway(GATEWAY);
+      assertEquals(GatewayOutcome.NONE, GatewayOutcome.ofRecipient(ID, file, OTHER.toHex()));
+      GatewayOutcome unread = GatewayOutcome.ofRecipient(ID, file, GATEWAY.toHex());
+      assertEquals(
+          Set.of("gatewayError"), new JsonObject(Json.write(unread.toJson(ID))).fieldNames());
+      assertTrue(unread.addTo(ID, REPORT).getLast().contains("could not check"));
+    }
+  }
+
+  @Test
+  void newlinesInAFailureReasonAreReplaced() {
+    List<String> lines =
+        new GatewayOutcome(Optional.of("no\nway"), Optional.empty()).addTo(ID, REPORT);
+    assertEquals("message 1-2-7: failed in the gateway", lines.getFirst());
+    assertTrue(lines.get(1).endsWith("no?way"), lines::toString);
+  }
+}

@@ -1,0 +1,133 @@
+package dev.mallard.app.cli.holder;
+
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TEN;
+import static java.math.BigInteger.TWO;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.api.json.Json;
+import dev.mallard.app.cli.audit.AuditJson;
+import dev.mallard.client.MessageLifecycle;
+import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.guide.EscrowCover;
+import dev.mallard.guide.Governance;
+import dev.mallard.guide.Quote;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * Tests the names and order of the fields in {@code --json} output, some of which come from records
+ * of other packages.
+ */
+final class JsonReportsTest {
+  private static final RsmId A = new RsmId(1);
+  private static final RsmId B = new RsmId(2);
+  private static final BridgeAddress ACCOUNT = BridgeAddress.fromHex("0x" + "ab".repeat(20));
+
+  private static void assertJson(String expected, Object report) {
+    String json = expected.replaceAll("\\s", "").replace('\'', '"').replace("@", ACCOUNT.toHex());
+    assertEquals(json, Json.write(report));
+  }
+
+  @Test
+  void anAuditReportHasTheExpectedFields() {
+    AuditReport.Chain chain =
+        new AuditReport.Chain(
+            A,
+            7,
+            Instant.EPOCH,
+            3,
+            4,
+            TEN,
+            Optional.of(TWO),
+            Optional.empty(),
+            List.of(new AuditReport.Roles("Inbox", ACCOUNT, true, ACCOUNT)),
+            new Governance("2.0", List.of()));
+    AuditReport.Token token =
+        new AuditReport.Token(
+            "T",
+            6,
+            new AuditReport.Origin(
+                A, ACCOUNT, TEN, ZERO, ONE, TWO, TEN, Optional.of(new RateLimit(TEN, ONE, TWO))),
+            new AuditReport.Wrapped(B, Optional.of(ACCOUNT), TWO, Optional.empty()),
+            Map.of(AuditReport.InFlight.REFUNDS, ONE));
+    EscrowCover cover =
+        new EscrowCover(
+            A,
+            B,
+            List.of(new EscrowCover.Holding(ACCOUNT, "T", 6, TEN)),
+            EscrowCover.Basis.STAKING_MODULE,
+            Optional.of(ZERO),
+            Optional.empty());
+    List<StreamProgress> streams = List.of(new StreamProgress(A, B, 5, 4, true));
+    assertJson(
+        """
+        {'ok': false, 'mismatches': ['m'], 'warnings': [],
+         'chains': [{'chain': 1, 'block': 7, 'blockAt': '1970-01-01T00:00:00Z',
+           'contractsVersion': '2.0', 'epoch': 3, 'validators': 4, 'stake': '10', 'stakeFloor': '2',
+           'roles': [{'contract': 'Inbox', 'admin': '@', 'isCouncil': true, 'guardian': '@'}],
+           'notices': []}],
+         'streams': [{'source': 1, 'destination': 2, 'sent': 5, 'executed': 4, 'isGenuine': true}],
+         'tokens': [{'symbol': 'T', 'decimals': 6,
+           'origin': {'chain': 1, 'address': '@', 'escrow': '10', 'voidPayouts': '0', 'delayed': '1',
+             'otherEscrow': '2', 'balance': '10',
+             'limit': {'capacity': '10', 'perSecond': '1', 'room': '2'}},
+           'wrapped': {'chain': 2, 'address': '@', 'supply': '2'},
+           'inFlight': {'transfers': '0', 'refunds': '1', 'retries': '0', 'delayed': '0', 'claims': '0'},
+           'difference': '7'}],
+         'chainsWithoutNodeStatus': [2],
+         'missingLimits': [{'symbol': 'T', 'origin': 1, 'address': '@', 'from': 1, 'to': 2}],
+         'connections': [{'chain': 1, 'remote': 2,
+           'escrow': [{'address': '@', 'symbol': 'T', 'decimals': 6, 'amount': '10'}],
+           'basis': 'staking_module', 'slashableStake': '0'}]}
+        """,
+        AuditJson.of(
+            new AuditReport(
+                List.of(chain), streams, List.of(token), List.of(cover), List.of("m"), List.of()),
+            List.of(B)));
+  }
+
+  @Test
+  void aTransferBeginsWithItsFeeIfItHasOne() {
+    List<Quote.Warning> warnings = List.of(new Quote.Warning("c", "t", "r", true));
+    assertJson(
+        """
+        {'chain': 1, 'fee': '10',
+         'warnings': [{'code': 'c', 'text': 't', 'remedy': 'r', 'isFatal': true}],
+         'calls': [], 'transfers': []}
+        """,
+        new TransferReport.Report(
+            Optional.of(new TransferReport.Fee(A, TEN)), warnings, List.of(), List.of()));
+    assertJson(
+        "{'warnings': [], 'calls': [], 'transfers': []}",
+        new TransferReport.Report(Optional.empty(), List.of(), List.of(), List.of()));
+  }
+
+  @Test
+  void aMessageReportInlinesTheFieldsFromTheNodes() {
+    MessageLifecycle.Summary summary =
+        new MessageLifecycle.Summary(
+            "executed",
+            true,
+            List.of(),
+            Map.of("outcome", StringNode.valueOf("executed")),
+            Optional.empty(),
+            List.of());
+    assertJson(
+        """
+        {'id': '1-2-7', 'known': true, 'state': 'executed', 'settled': true, 'stages': [],
+         'outcome': 'executed', 'waitsOn': [], 'gatewayError': 'e'}
+        """,
+        new MessageCommand.Report(
+            "1-2-7", true, summary, new GatewayOutcome.Fields(Optional.empty(), Optional.of("e"))));
+  }
+}

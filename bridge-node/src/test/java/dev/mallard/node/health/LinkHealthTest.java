@@ -1,0 +1,202 @@
+package dev.mallard.node.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.chain.Funds;
+import dev.mallard.replica.destination.DestinationStatus;
+import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.status.NodeStatus;
+import java.math.BigInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that a health check fails, with the reason, when a message waits too long, and never for an
+ * idle stream.
+ */
+class LinkHealthTest {
+  private static final long SECOND = 1_000;
+
+  private final ChainStatus chainStatus = ChainStatusTest.status(60, true);
+  private final LinkHealth health = new LinkHealth(chainStatus, 60);
+
+  private static SourceStatus source(long count, long built, long certified, long quacked) {
+    return new SourceStatus(
+        Blocks.STREAM, 9, count, built, certified, quacked, 0, true, 0, 0, "who is awaited", "");
+  }
+
+  private static DestinationStatus destination(long announced, long held, long executed) {
+    return destination(announced, held, executed, "");
+  }
+
+  private static DestinationStatus destination(
+      long announced, long held, long executed, String submissionError) {
+    return new DestinationStatus(
+        Blocks.STREAM,
+        announced,
+        held,
+        executed,
+        0,
+        0,
+        0,
+        0,
+        0,
+        submissionError,
+        "who is awaited",
+        "");
+  }
+
+  private static void assertUnhealthy(NodeStatus.Health check, String detail, String remedy) {
+    assertFalse(check.ok(), check.detail());
+    assertTrue(check.detail().contains(detail), check.detail());
+    assertTrue(check.remedy().contains(remedy), check.remedy());
+  }
+
+  @Test
+  @Tag("EPOCH-9")
+  void acksOfBundlesThatWereNeverSentShowAForgeryUnlessTheNodeIsBehind() {
+    for (long second : new long[] {0, 100}) {
+      assertTrue(
+          health
+              .forgedOutgoing(source(3, 3, 9, 9), false, waited -> true, second * SECOND)
+              .isEmpty());
+    }
+    assertTrue(
+        health.forgedOutgoing(source(3, 3, 9, 9), true, waited -> true, 101 * SECOND).isEmpty());
+    assertUnhealthy(
+        health.forgedOutgoing(source(5, 5, 9, 9), true, waited -> true, 162 * SECOND).orElseThrow(),
+        "acknowledge bundle 9, and the last one sent is 5",
+        "keep its data folder");
+    assertTrue(
+        health.forgedOutgoing(source(9, 9, 9, 9), true, waited -> true, 163 * SECOND).isEmpty());
+  }
+
+  @Test
+  @Tag("EPOCH-9")
+  void anInboxThatContradictsTheStreamShowsAForgery() {
+    assertTrue(LinkHealth.forgedIncoming(Blocks.STREAM, "").isEmpty());
+    assertUnhealthy(
+        LinkHealth.forgedIncoming(Blocks.STREAM, "why").orElseThrow(),
+        "entries that the source did not send",
+        "runbook");
+  }
+
+  @Test
+  void anIdleStreamStaysHealthy() {
+    chainStatus.onReported(Blocks.STREAM, 7);
+    for (long hour = 0; hour < 100; hour++) {
+      assertTrue(health.source(source(7, 3, 3, 3), hour * 3600 * SECOND).ok());
+      assertTrue(health.destination(destination(3, 3, 3), hour * 3600 * SECOND).ok());
+    }
+  }
+
+  @Test
+  void continuousTrafficIsHealthyWhileNoMessageWaitsTooLong() {
+    for (long second = 0; second < 10_000; second++) {
+      chainStatus.onReported(Blocks.STREAM, second * 5 - 200);
+      assertTrue(
+          health.source(source(second * 5, second, second, second - 50), second * SECOND).ok());
+      assertTrue(
+          health.destination(destination(second, second - 20, second - 50), second * SECOND).ok());
+    }
+  }
+
+  @Test
+  void aPersistentBacklogIsReportedWithoutFlapping() {
+    boolean isReported = false;
+    for (long second = 0; second < 10_000; second++) {
+      boolean isOk =
+          health
+              .destination(destination(second, second, Math.max(0, second - 100)), second * SECOND)
+              .ok();
+      assertFalse(isReported && isOk, "it flaps at " + second);
+      isReported |= !isOk;
+    }
+    assertTrue(isReported);
+  }
+
+  @Test
+  void theSourceCheckNamesTheAwaitedReplicas() {
+    health.source(source(7, 3, 2, 2), 0);
+    assertUnhealthy(
+        health.source(source(7, 3, 2, 2), 61 * SECOND),
+        "1m1s: who is awaited",
+        "nodes of this chain");
+    assertUnhealthy(
+        health.source(source(7, 3, 3, 2), 62 * SECOND), "who is awaited", "do not acknowledge");
+    assertUnhealthy(
+        health.source(source(7, 3, 3, 3), 63 * SECOND), "no receipt", "ask an operator");
+    chainStatus.onReported(Blocks.STREAM, 7);
+    assertTrue(health.source(source(7, 3, 3, 3), 64 * SECOND).ok());
+  }
+
+  @Test
+  void theDestinationCheckNamesTheAwaitedReplicas() {
+    health.destination(destination(3, 3, 2), 0);
+    assertTrue(health.destination(destination(3, 3, 2), 60 * SECOND).ok());
+    assertUnhealthy(
+        health.destination(destination(3, 3, 2), 61 * SECOND),
+        "who is awaited",
+        "accounts that pay");
+    assertUnhealthy(
+        health.destination(destination(3, 2, 2), 61 * SECOND), "who is awaited", "/v1/peers");
+    assertTrue(health.destination(destination(3, 3, 3), 62 * SECOND).ok());
+  }
+
+  @Test
+  void aNodeWhoseRpcRejectsTransactionsIsUnhealthyThoughOthersDeliver() {
+    assertUnhealthy(
+        health.destination(destination(3, 3, 3, "method not allowed"), 0),
+        "method not allowed",
+        "chain.rpc-urls");
+  }
+
+  private NodeStatus.Health fundsHealth(long balance) {
+    chainStatus.onFunds(
+        new Funds(BridgeAddress.ZERO, 1, BigInteger.valueOf(balance), BigInteger.TEN));
+    return chainStatus.fundsHealth().orElseThrow();
+  }
+
+  @Test
+  void aLowBalanceIsReportedEarlyAndUntilItIsToppedUp() {
+    assertTrue(chainStatus.fundsHealth().isEmpty());
+    assertTrue(fundsHealth(20).ok());
+    assertUnhealthy(fundsHealth(19), "enough for 1 of the largest", "to " + BridgeAddress.ZERO);
+    assertFalse(fundsHealth(21).ok(), "a small recovery must not clear the failure");
+    assertTrue(fundsHealth(80).ok());
+    assertEquals("", fundsHealth(80).remedy());
+  }
+
+  @Test
+  void aNodeThatServesMoreChainsNeedsAHigherBalance() {
+    Funds funds = new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(59), BigInteger.TEN);
+    chainStatus.onFunds(funds);
+    assertUnhealthy(chainStatus.fundsHealth().orElseThrow(), "enough for 5 of the largest", "send");
+    chainStatus.onFunds(new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(240), BigInteger.TEN));
+    assertTrue(chainStatus.fundsHealth().orElseThrow().ok());
+  }
+
+  @Test
+  void theOldestWaitIsReportedBeforeItExceedsTheLimit() {
+    assertEquals(0, health.wait(source(7, 3, 3, 2), 0).oldestMillis());
+    assertEquals(4 * SECOND, health.wait(source(7, 3, 3, 2), 4 * SECOND).oldestMillis());
+    chainStatus.onReported(Blocks.STREAM, 7);
+    assertEquals(0, health.wait(source(7, 3, 3, 3), 5 * SECOND).oldestMillis());
+  }
+
+  @Test
+  void quietTimeIsMeasuredFromTheLastExecution() {
+    assertTrue(health.wait(executed(5), 10 * SECOND).quietMillis().isEmpty(), "none was seen");
+    assertTrue(health.destination(executed(6), 20 * SECOND).ok());
+    assertEquals(80 * SECOND, health.wait(executed(6), 100 * SECOND).quietMillis().orElseThrow());
+    assertEquals(0, health.wait(executed(7), 101 * SECOND).quietMillis().orElseThrow());
+  }
+
+  private static DestinationStatus executed(long messages) {
+    return new DestinationStatus(Blocks.STREAM, 0, 0, 0, 0, messages, 0, 0, 0, "", "", "");
+  }
+}

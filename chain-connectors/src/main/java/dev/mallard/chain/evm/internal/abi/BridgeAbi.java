@@ -1,0 +1,108 @@
+package dev.mallard.chain.evm.internal.abi;
+
+import dev.mallard.chain.TypedData;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.util.Locale;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.ReadonlyTransactionManager;
+import org.web3j.tx.TransactionManager;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/**
+ * The contract calls and event topics that the connector uses, taken from the generated wrappers
+ * ([OUT-1], [DLV-1]).
+ */
+public final class BridgeAbi {
+  @SuppressWarnings("NullAway") // Encoding a call needs no connection.
+  private static final Web3j OFFLINE = null;
+
+  private static final String ZERO_ADDRESS = BridgeAddress.ZERO.toHex();
+  private static final TransactionManager NO_SENDER =
+      new ReadonlyTransactionManager(OFFLINE, ZERO_ADDRESS);
+  private static final DefaultGasProvider NO_GAS = new DefaultGasProvider();
+
+  /** The topic of {@code Sent}, which the Outbox emits for each outgoing entry ([OUT-1]). */
+  public static final Hash32 SENT = topic(Outbox.SENT_EVENT);
+
+  /** The topic of {@code Delivered}, which the Inbox emits when it accepts entries ([DLV-1]). */
+  public static final Hash32 DELIVERED = topic(Inbox.DELIVERED_EVENT);
+
+  /** The topic of {@code EntryFailed}, which carries the reason why an entry failed. */
+  static final Hash32 ENTRY_FAILED = topic(Inbox.ENTRYFAILED_EVENT);
+
+  /**
+   * The topic of {@code Retried}, which the Inbox emits when a failed message is executed again.
+   */
+  static final Hash32 RETRIED = topic(Inbox.RETRIED_EVENT);
+
+  /**
+   * The topic of {@code ReceiptReceived}, which carries the outcomes of entries that this chain
+   * sent ([DLV-4]).
+   */
+  static final Hash32 RECEIPT_RECEIVED = topic(Inbox.RECEIPTRECEIVED_EVENT);
+
+  /**
+   * The topic of {@code AnswerReceived}, which the Inbox emits when it reports a message's outcome
+   * to the sender.
+   */
+  static final Hash32 ANSWER_RECEIVED = topic(Inbox.ANSWERRECEIVED_EVENT);
+
+  // These wrappers only encode calls. Responses are untrusted, so AbiReader decodes them.
+  public static final Outbox OUTBOX = Outbox.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+  public static final Inbox INBOX = Inbox.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+  public static final StakeRegistry REGISTRY =
+      StakeRegistry.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+
+  private BridgeAbi() {}
+
+  /**
+   * Returns the call {@code stream(uint64)}. The Outbox and the Inbox share its encoding, but
+   * return different fields.
+   */
+  public static RemoteFunctionCall<?> stream(RsmId other) {
+    return OUTBOX.stream(id(other));
+  }
+
+  /** Encodes a chain id as a log topic. */
+  public static Hash32 topic(RsmId other) {
+    return Hash32.of(TypedData.word(other.value()));
+  }
+
+  /** Encodes a number as a 32-byte word in hex, the form of a log topic. */
+  public static String word(long number) {
+    return String.format(Locale.ROOT, "0x%064x", number);
+  }
+
+  static Hash32 topic(Event event) {
+    return Hash32.fromHex(EventEncoder.encode(event));
+  }
+
+  /** Converts a {@code long} to a number, treating its 64 bits as unsigned. */
+  public static BigInteger unsigned(long value) {
+    return new BigInteger(Long.toUnsignedString(value));
+  }
+
+  /** Converts a chain id to the type that the generated wrappers take. */
+  public static BigInteger id(RsmId chain) {
+    return unsigned(chain.value());
+  }
+
+  /**
+   * Returns whether deployed code, given in hex, appears to implement a function: a dispatcher
+   * contains a {@code PUSH4} of each function's selector.
+   */
+  public static boolean hasFunction(String code, RemoteFunctionCall<?> call) {
+    String push4 = "63";
+    return code.toLowerCase(Locale.ROOT)
+        .contains(push4 + call.encodeFunctionCall().substring(2, 10));
+  }
+}

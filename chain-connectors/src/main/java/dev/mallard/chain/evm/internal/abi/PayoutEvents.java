@@ -1,0 +1,88 @@
+package dev.mallard.chain.evm.internal.abi;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogRecord;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Requests and decodes the TokenBridge's events about delayed payouts (TokenPayouts.sol).
+ *
+ * @param bridge the TokenBridge's address
+ */
+public record PayoutEvents(BridgeAddress bridge) {
+  private static final Hash32 DELAYED = BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
+  private static final Hash32 RELEASED = BridgeAbi.topic(TokenBridge.DELAYEDRELEASED_EVENT);
+  private static final Hash32 CANCELLED = BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT);
+  private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED);
+
+  /**
+   * Returns the log query for blocks {@code from..to}. It covers all streams, because the events
+   * that end a delay do not name the source chain.
+   */
+  public RpcCall call(long from, long to) {
+    return RpcCall.logs(bridge, List.of(EVENTS.stream().map(Hash32::toHex).toList()), from, to);
+  }
+
+  /**
+   * Returns the logs that may concern one remote chain: its delays, and all releases and
+   * cancellations.
+   *
+   * @param other the remote chain's id as a topic
+   */
+  public List<LogRecord> read(RpcResponse response, Hash32 other) throws EndpointFaultException {
+    return LogRecord.read(response, bridge, EVENTS).stream()
+        .filter(log -> !isDelay(log) || log.topics().get(1).equals(other))
+        .toList();
+  }
+
+  public static boolean isPayoutEvent(LogRecord log) {
+    return EVENTS.contains(log.topics().getFirst());
+  }
+
+  private static boolean isDelay(LogRecord log) {
+    return log.topics().getFirst().equals(DELAYED);
+  }
+
+  /**
+   * Decodes a payout event.
+   *
+   * @param next the Inbox's and the TokenBridge's logs that follow. A delayed payout is a refund if
+   *     {@code AnswerReceived} for the same entry comes directly after it
+   */
+  public static InboxEvent decode(LogRecord log, BlockHead head, List<LogRecord> next)
+      throws EndpointFaultException {
+    if (!isDelay(log)) {
+      TransferDelay.State end =
+          log.topics().getFirst().equals(RELEASED)
+              ? TransferDelay.State.RELEASED
+              : TransferDelay.State.CANCELLED;
+      return new InboxEvent.DelayEnded(head, log.transaction(), log.topic(1).number(0), end);
+    }
+    long index = log.entryIndex();
+    boolean isRefund =
+        !next.isEmpty()
+            && next.getFirst().topics().getFirst().equals(BridgeAbi.ANSWER_RECEIVED)
+            && next.getFirst().logIndex() == log.logIndex() + 1
+            && next.getFirst().entryIndex() == index;
+    long readyAt = log.data().number(1);
+    boolean isLimit = readyAt > head.timestampSeconds();
+    return new InboxEvent.TransferDelayed(
+        head,
+        log.transaction(),
+        index,
+        isRefund,
+        new TransferDelay(
+            log.data().number(0),
+            isLimit ? TransferDelay.State.LIMIT : TransferDelay.State.PAUSE,
+            isLimit ? TimeUnit.SECONDS.toMillis(readyAt) : 0));
+  }
+}

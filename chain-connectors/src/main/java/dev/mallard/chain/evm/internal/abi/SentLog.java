@@ -1,0 +1,30 @@
+package dev.mallard.chain.evm.internal.abi;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogRecord;
+import dev.mallard.stake.Hash32;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * A decoded {@code Sent} event of the Outbox.
+ *
+ * @param acc the accumulator after the entry, as the event reports it; not yet verified
+ */
+public record SentLog(LogRecord log, OutboxEntry entry, Hash32 acc) {
+  public static SentLog read(LogRecord log) throws EndpointFaultException {
+    AbiReader data = log.data();
+    OutboxEntry entry =
+        new OutboxEntry(
+            log.entryIndex(),
+            Bytes.wrap(log.topic(3).address(0).toBytes()),
+            Bytes.wrap(data.address(0).toBytes()),
+            data.unsigned(1, Integer.SIZE).longValue(),
+            data.unsigned(2, Byte.SIZE).intValue(),
+            data.unsigned(3, Long.SIZE).longValue(),
+            data.unsigned(4, 96),
+            Bytes.wrap(data.dynamicBytes(5)));
+    return new SentLog(log, entry, data.hash(6));
+  }
+}

@@ -1,0 +1,383 @@
+package dev.mallard.chain.evm.internal.probe;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.DeliveryBudget;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.EvmVersion;
+import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.ProbeReport;
+import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
+import dev.mallard.chain.evm.internal.rpc.LogReader;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcObject;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.RpcRetry;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Detects a chain's {@link ChainProfile} with read-only requests. An instance serves a single
+ * probe.
+ */
+public final class ChainProbe {
+  /** The mixHash of every IBFT and QBFT block, in Besu and GoQuorum. */
+  private static final Hash32 BFT_DIGEST =
+      Hash32.of("ctical byzantine fault tolerance".getBytes(StandardCharsets.US_ASCII));
+
+  private static final List<String> BFT_METHODS =
+      List.of(
+          "qbft_getValidatorsByBlockNumber",
+          "ibft_getValidatorsByBlockNumber",
+          "istanbul_getValidators");
+
+  /**
+   * If the {@code finalized} tag still names the genesis block at this height, the probe concludes
+   * that the tag never advances.
+   */
+  private static final long FIRST_FINALITY_BLOCKS_MAX = 1_024;
+
+  /** The cap on a transaction's gas limit since the Osaka hard fork (EIP-7825). */
+  private static final long OSAKA_TRANSACTION_GAS_MAX = 1 << 24;
+
+  /**
+   * Block timestamps above this value cannot be seconds. GoQuorum's Raft consensus uses
+   * nanoseconds.
+   */
+  private static final long TIMESTAMP_SECONDS_MAX = 100_000_000_000L;
+
+  /** The default fee cap of geth and Besu, which refuse a transaction that may cost more. */
+  private static final BigInteger USUAL_FEE_CAP_WEI = BigInteger.TEN.pow(18);
+
+  private static final long GOQUORUM_TRANSACTION_BYTES = 64 * 1024;
+  private static final int SAMPLED_BLOCKS = 8;
+  private static final long IDLE_SECONDS = 60;
+
+  private final RpcEndpoint endpoint;
+  private final ChainProfile overrides;
+  private final Map<ProfileKey, String> evidence = new EnumMap<>(ProfileKey.class);
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private ChainProfile profile;
+
+  /**
+   * Creates a probe.
+   *
+   * @param endpoint must send the tag {@code finalized} unchanged, without replacing it by {@code
+   *     latest}
+   */
+  public ChainProbe(RpcEndpoint endpoint, ChainProfile overrides) {
+    this.endpoint = endpoint;
+    this.overrides = overrides;
+    this.profile = overrides;
+    overrides.settings().keySet().forEach(key -> evidence.put(key, "override"));
+  }
+
+  /**
+   * Probes the chain and returns the findings.
+   *
+   * @param withRpcLimits whether to also measure the batch size and log range, which readers
+   *     otherwise learn at run time
+   */
+  public ProbeReport run(Instant now, boolean withRpcLimits) throws EndpointFaultException {
+    RpcResponse latest = send(RpcCall.block("latest"));
+    BlockHead head = BlockReader.head(latest, "latest");
+    RpcObject header = latest.object("block latest");
+    GasPrice price = GasPrice.read(endpoint, List.of(latest, send(GasPrice.calls().getLast())));
+    detectFinality(header, head.ref().number());
+    detectFees(price, header);
+    String client =
+        trySend(new RpcCall("web3_clientVersion", List.of()))
+            .map(name -> JsonRpcWire.sanitize(name.asString("")))
+            .orElse("");
+    detectGasLimit(price, detectEvmVersion(), client);
+    detectEmptyBlocks(header, head, now);
+    checkRequirements(head);
+    if (withRpcLimits) {
+      detectRpcLimits(head.ref().number());
+    }
+    detectSizeLimit(client);
+    return new ProbeReport(client, profile, evidence, price.total(), problems, warnings);
+  }
+
+  private void detectFinality(RpcObject header, long latest) throws EndpointFaultException {
+    RpcResponse tagged = send(RpcCall.block("finalized"));
+    long finalized =
+        tagged instanceof RpcResponse.Failure || tagged.value().isNull()
+            ? -1
+            : BlockReader.head(tagged, "finalized").ref().number();
+    Optional<String> bft = finalized > 0 ? Optional.empty() : bftEvidence(header, latest);
+    if (overrides.isFinalityInstant()) {
+      if (finalized > 0 && finalized < latest) {
+        problems.add(
+            "finality is not instant here: block "
+                + latest
+                + " exists while only "
+                + finalized
+                + " is finalized, and a reorg would get validators slashed. Use finality \"node\"");
+      }
+    } else if (finalized > 0
+        || (finalized == 0 && bft.isEmpty() && latest < FIRST_FINALITY_BLOCKS_MAX)) {
+      detect(
+          ProfileKey.FINALITY,
+          "node",
+          "the tag \"finalized\" is " + Math.max(0, latest - finalized) + " blocks behind");
+    } else if (bft.isPresent() && !overrides.has(ProfileKey.FINALITY)) {
+      detect(ProfileKey.FINALITY, "instant", bft.get());
+    } else {
+      problems.add(
+          "the chain node reports no finalized block"
+              + (tagged instanceof RpcResponse.Failure failure ? " (" + failure + ")" : "")
+              + bft.map(shown -> ", but " + shown + ": use")
+                  .orElse(
+                      " and shows no BFT consensus. If the chain is new or syncing, wait. Only if"
+                          + " it never reorgs, as under QBFT or IBFT, use")
+              + " `deploy --finality instant`, or write finality = \"instant\" in the chain file"
+              + " and below [chain] in node.toml");
+    }
+  }
+
+  /**
+   * Returns a description of the evidence that the chain runs IBFT or QBFT, or empty if there is
+   * none. The genesis block is no evidence, because its author may have copied the mixHash from
+   * elsewhere.
+   */
+  private Optional<String> bftEvidence(RpcObject header, long latest)
+      throws EndpointFaultException {
+    if (latest > 0 && header.has("mixHash") && header.hash("mixHash").equals(BFT_DIGEST)) {
+      return Optional.of("block headers carry the IBFT/QBFT digest");
+    }
+    for (String method : BFT_METHODS) {
+      if (trySend(new RpcCall(method, List.of("latest")))
+          .filter(list -> list.isArray() && !list.isEmpty())
+          .isPresent()) {
+        return Optional.of(method + " lists validators");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void detectFees(GasPrice price, RpcObject header) {
+    detect(
+        ProfileKey.TRANSACTION_TYPE,
+        price.hasBaseFee() ? "eip1559" : "legacy",
+        price.hasBaseFee() ? "blocks have a base fee" : "blocks have no base fee");
+    BigInteger bound = overrides.fees(Long.MAX_VALUE).feePerGasMax();
+    if (price.total().compareTo(bound) > 0) {
+      warnings.add(
+          "gas costs "
+              + price.total()
+              + " wei, above fee-wei-max = "
+              + bound
+              + ": transactions may wait until you raise it");
+    }
+    long gas = Math.min(price.blockGasMax(), FeeOptions.DEFAULT.gasMax());
+    if (!BlockReader.isAvalanche(header)
+        && price.total().multiply(BigInteger.valueOf(gas)).compareTo(USUAL_FEE_CAP_WEI) > 0) {
+      warnings.add(
+          "a large transaction costs more than 1 native token, the default fee cap of most chain"
+              + " nodes: raise rpc.txfeecap or rpc-tx-feecap there");
+    }
+  }
+
+  /**
+   * Detects the EVM version by running opcodes. A trial that fails for an unrelated reason yields
+   * an older version, which is safe because contracts built for it also run on newer ones.
+   */
+  private EvmVersion detectEvmVersion() throws EndpointFaultException {
+    Optional<EvmVersion> version = EvmTrial.version(endpoint);
+    if (version.isPresent()) {
+      detect(ProfileKey.EVM_VERSION, version.get(), "its opcodes run");
+      if (profile.evmVersion().compareTo(version.get()) > 0) {
+        problems.add(
+            "evm-version is "
+                + profile.evmVersion()
+                + ", but the chain runs only "
+                + version.get()
+                + ": remove the override");
+      }
+    } else if (EvmTrial.isPossible(endpoint) && EvmTrial.version(endpoint).isEmpty()) {
+      problems.add("the EVM lacks CHAINID: activate the Istanbul hard fork or a later one");
+    } else {
+      detect(
+          ProfileKey.EVM_VERSION, EvmVersion.ISTANBUL, "assumed: eth_call runs no creation code");
+    }
+    return version.orElse(EvmVersion.ISTANBUL);
+  }
+
+  /**
+   * Detects the highest gas limit of one transaction. An override can only lower it, because a
+   * bundle that is cut for too high a limit blocks its stream.
+   */
+  private void detectGasLimit(GasPrice price, EvmVersion version, String client)
+      throws EndpointFaultException {
+    long limit = price.blockGasMax();
+    String basis = "the block gas limit";
+    Optional<Long> sonicLimit = trySend(SonicRules.CALL).flatMap(SonicRules::transactionGasMax);
+    if (sonicLimit.isPresent()) {
+      // On Sonic this limit replaces the EIP-7825 cap, also under Osaka's rules.
+      if (sonicLimit.get() < limit) {
+        limit = sonicLimit.get();
+        basis = "Sonic's event gas limit, from eth_getRules";
+      }
+    } else if (limit > OSAKA_TRANSACTION_GAS_MAX
+        && version == EvmVersion.CANCUN
+        && EvmTrial.isOsaka(endpoint)) {
+      limit = OSAKA_TRANSACTION_GAS_MAX;
+      basis = "Osaka's cap, EIP-7825";
+    }
+    if (sonicLimit.isEmpty()
+        && SonicRules.isClient(client)
+        && !overrides.has(ProfileKey.TRANSACTION_GAS_MAX)) {
+      warnings.add(
+          "Sonic limits a transaction to less gas than a block, and this RPC does not serve"
+              + " eth_getRules: set transaction-gas-max");
+    }
+    if (ProfileKey.TRANSACTION_GAS_MAX.parse(Long.toString(limit)).isEmpty()) {
+      problems.add("a transaction may use only " + limit + " gas: raise the block gas limit");
+    } else if (limit <= overrides.transactionGasMax()) {
+      set(ProfileKey.TRANSACTION_GAS_MAX, limit, basis);
+    }
+  }
+
+  /**
+   * Infers the transaction size limit from the client's name, because no RPC method reports it. A
+   * chain with instant finality that hides its client is assumed to run GoQuorum.
+   */
+  private void detectSizeLimit(String client) {
+    if (client.contains("quorum") || (client.isEmpty() && profile.isFinalityInstant())) {
+      detect(
+          ProfileKey.TRANSACTION_BYTES_MAX,
+          GOQUORUM_TRANSACTION_BYTES,
+          "assumed: GoQuorum's default");
+    } else {
+      detect(
+          ProfileKey.TRANSACTION_BYTES_MAX,
+          DeliveryBudget.TRANSACTION_BYTES_USUAL,
+          "assumed: geth's limit");
+    }
+  }
+
+  private void detectEmptyBlocks(RpcObject header, BlockHead head, Instant now)
+      throws EndpointFaultException {
+    if (BlockReader.isAvalanche(header)) {
+      detect(ProfileKey.EMPTY_BLOCKS, false, "block headers are Avalanche's");
+      return;
+    }
+    long number = head.ref().number();
+    boolean isOnDemand =
+        number > SAMPLED_BLOCKS && now.getEpochSecond() - head.timestampSeconds() > IDLE_SECONDS;
+    for (int back = 0; isOnDemand && back < SAMPLED_BLOCKS; back++) {
+      RpcObject block = send(RpcCall.block(number - back)).object("a recent block");
+      isOnDemand = block.has("gasUsed") && block.number("gasUsed") > 0;
+    }
+    detect(
+        ProfileKey.EMPTY_BLOCKS,
+        true,
+        isOnDemand ? "assumed" : "no sign of on-demand block production");
+    if (isOnDemand && !overrides.has(ProfileKey.EMPTY_BLOCKS)) {
+      // A halted chain looks the same, so the probe only warns.
+      warnings.add(
+          "the newest block is old and no recent one is empty: unless the chain is halted or its"
+              + " node is syncing, set empty-blocks to false");
+    }
+  }
+
+  private void checkRequirements(BlockHead head) throws EndpointFaultException {
+    if (head.timestampSeconds() > TIMESTAMP_SECONDS_MAX) {
+      problems.add(
+          "block timestamps are not in seconds, so epochs and deadlines would be wrong: use QBFT or"
+              + " IBFT in place of Raft");
+    }
+    if (head.ref().number() > 0) {
+      require(
+          "logs by block hash (EIP-234)", RpcCall.logs(BridgeAddress.ZERO, List.of(), head.ref()));
+      require(
+          "calls by block hash (EIP-1898)",
+          RpcCall.call(BridgeAddress.ZERO, "0x", RpcCall.atBlockHash(head.ref().hash())));
+    }
+  }
+
+  /**
+   * Records a problem if the endpoint refuses a call that uses a required feature. An unknown-block
+   * error does not count, because a reorg may have removed the newest block.
+   */
+  private void require(String feature, RpcCall call) throws EndpointFaultException {
+    if (send(call) instanceof RpcResponse.Failure failure
+        && (failure.isUnexplained() || failure.code() == RpcResponse.NO_SUCH_METHOD)) {
+      problems.add("the RPC refuses " + feature + ", with " + failure + ": use another chain node");
+    }
+  }
+
+  private void detectRpcLimits(long latest) {
+    try {
+      List<RpcResponse> _ =
+          endpoint.send(Collections.nCopies(RpcEndpoint.BATCH_CALLS_MAX, RpcCall.chainId()));
+      detect(
+          ProfileKey.BATCH_CALLS_MAX,
+          endpoint.batchCallsMax(),
+          "the largest batch that was served");
+      LogReader.Query<RpcObject> query =
+          (from, to) ->
+              endpoint
+                  .send(RpcCall.logs(BridgeAddress.ZERO, List.of(), from, to))
+                  .object("logs")
+                  .elements();
+      LogReader.Page<RpcObject> page = endpoint.logs().newest(Math.min(1, latest), latest, query);
+      boolean isWhole = page.from() <= 1;
+      detect(
+          ProfileKey.LOG_RANGE_BLOCKS_MAX,
+          isWhole ? RpcLimits.DEFAULT.logRangeBlocksMax() : page.to() - page.from() + 1,
+          isWhole
+              ? "the default: the whole chain fits one query"
+              : "the widest range that was served");
+    } catch (EndpointFaultException refusal) {
+      problems.add(
+          "the RPC serves no batch or no log range ("
+              + refusal.getMessage()
+              + "): use another chain node");
+    }
+  }
+
+  private void detect(ProfileKey key, Object value, String basis) {
+    if (!overrides.has(key)) {
+      set(key, value, basis);
+    }
+  }
+
+  private void set(ProfileKey key, Object value, String basis) {
+    profile = profile.with(key, value);
+    evidence.put(key, basis);
+  }
+
+  private RpcResponse send(RpcCall call) throws EndpointFaultException {
+    return RpcRetry.send(endpoint, call);
+  }
+
+  /**
+   * Returns the result of a call, or empty if it fails. The endpoint may lack the method, or its
+   * gateway may forbid it.
+   */
+  private Optional<JsonNode> trySend(RpcCall call) {
+    try {
+      return Optional.of(endpoint.send(call).value());
+    } catch (EndpointFaultException unavailable) {
+      return Optional.empty();
+    }
+  }
+}

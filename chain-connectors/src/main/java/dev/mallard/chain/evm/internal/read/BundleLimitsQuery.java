@@ -1,0 +1,67 @@
+package dev.mallard.chain.evm.internal.read;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.evm.BundleLimitsReader;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.util.Optional;
+import org.web3j.utils.Numeric;
+
+/** Reads the bundle limits that an Outbox has recorded for a stream ([OUT-3]). */
+public final class BundleLimitsQuery {
+  private BundleLimitsQuery() {}
+
+  /**
+   * Returns a stream's bundle limits at a finalized block.
+   *
+   * @throws ChainUnavailableException if the read fails, or if the stream is not connected yet, so
+   *     that its limits can still change
+   */
+  public static BundleLimits read(
+      RpcPool pool, BridgeAddress outbox, StreamId stream, BlockRef finalized)
+      throws ChainUnavailableException {
+    return pool.confirmed(
+            "the bundle limits of stream " + stream,
+            endpoint -> read(endpoint, outbox, stream.destination(), finalized))
+        .orElseThrow(() ->
+            new ChainUnavailableException(
+                "stream "
+                    + stream
+                    + " is not connected in a finalized block, so its bundle limits are not fixed yet"));
+  }
+
+  private static Optional<BundleLimits> read(
+      RpcEndpoint endpoint, BridgeAddress outbox, RsmId destination, BlockRef finalized)
+      throws EndpointFaultException {
+    RpcCall code = RpcCall.code(outbox, RpcCall.quantity(finalized.number()));
+    if (BundleLimitsReader.isVersion1(
+        Numeric.toHexString(endpoint.send(code).object("the Outbox's code").asData()))) {
+      return Optional.of(BundleLimits.V1);
+    }
+    RpcCall call = RpcCall.view(outbox, OUTBOX.limits(id(destination)), finalized);
+    AbiReader fields = endpoint.send(call).abi("the bundle limits");
+    long gas = limit(fields.number(0), BundleLimits.V1.gasMax());
+    int entries = (int) limit(fields.number(1), BundleLimits.V1.entriesMax());
+    int payloadBytes = (int) limit(fields.number(2), BundleLimits.V1.payloadBytesMax());
+    boolean isFixed = fields.bool(3);
+    return isFixed ? Optional.of(new BundleLimits(entries, payloadBytes, gas)) : Optional.empty();
+  }
+
+  private static long limit(long value, long max) throws EndpointFaultException {
+    if (value < 1 || value > max) {
+      throw new EndpointFaultException("bundle limit " + value + " is not between 1 and " + max);
+    }
+    return value;
+  }
+}

@@ -1,0 +1,105 @@
+package dev.mallard.chain.evm.internal.read;
+
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.INBOX;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.InboxRecovery;
+import dev.mallard.chain.NamedOutboxes;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what contracts of version 2 and later record about a connection to a remote chain.
+ * Thread-safe.
+ */
+public final class ConnectionReader {
+  private final RpcPool pool;
+  private final BridgeAddress outbox;
+  private final BridgeAddress inbox;
+  private volatile @Nullable ContractsVersion version;
+
+  public ConnectionReader(RpcPool pool, BridgeAddress outbox, BridgeAddress inbox) {
+    this.pool = pool;
+    this.outbox = outbox;
+    this.inbox = inbox;
+  }
+
+  /**
+   * Returns the Outbox addresses to which the attestations of the stream and of its reverse are
+   * bound, as of a finalized block, or empty for the version 1 signing domain ([CERT-1]).
+   * Connecting the stream fixes the result; until then the read fails.
+   */
+  public Optional<NamedOutboxes> namedOutboxes(StreamId outgoing, BlockRef finalized)
+      throws ChainUnavailableException {
+    if (!version().has(OPENING)) {
+      return Optional.empty();
+    }
+    // This call throws unless the stream is connected.
+    BundleLimits _ = BundleLimitsQuery.read(pool, outbox, outgoing, finalized);
+    RpcCall call = RpcCall.view(outbox, OUTBOX.outboxAt(id(outgoing.destination())), finalized);
+    BridgeAddress remote =
+        pool.confirmedView(
+            "the signing domain of stream " + outgoing, call, words -> words.address(0));
+    return remote.equals(BridgeAddress.ZERO)
+        ? Optional.empty()
+        : Optional.of(new NamedOutboxes(outbox, remote));
+  }
+
+  /**
+   * Returns the Inbox's record of replacements of the source's validator set, up to the given block
+   * ([EPOCH-9]).
+   */
+  public InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
+    if (!version().has(REWIND)) {
+      return InboxRecovery.NONE;
+    }
+    RpcCall call = RpcCall.view(inbox, INBOX.recoveryOf(id(incoming.source())), at);
+    return pool.confirmedView(
+        "the validator set replacements of stream " + incoming,
+        call,
+        fields -> {
+          long unfinished = fields.bool(0) ? 1 : 0;
+          return new InboxRecovery(
+              fields.number(4) - unfinished, fields.number(1), fields.number(3));
+        });
+  }
+
+  private ContractsVersion version() throws ChainUnavailableException {
+    ContractsVersion known = version;
+    if (known == null) {
+      known = pool.confirmed("the contracts' version", this::readVersion);
+      version = known;
+    }
+    return known;
+  }
+
+  /**
+   * Reads the contracts' version. Fails if the Outbox has no code, so that an endpoint that has not
+   * synced up to the deployment does not make it look like version 1.
+   */
+  private ContractsVersion readVersion(RpcEndpoint endpoint) throws EndpointFaultException {
+    return ContractsVersionQuery.read(
+        call -> {
+          RpcResponse response = endpoint.send(call);
+          if (response.object("the Outbox").asData().length == 0) {
+            throw new EndpointFaultException("no contract at " + outbox);
+          }
+          return response;
+        },
+        outbox);
+  }
+}

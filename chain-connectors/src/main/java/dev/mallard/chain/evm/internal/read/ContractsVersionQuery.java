@@ -1,0 +1,37 @@
+package dev.mallard.chain.evm.internal.read;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import org.web3j.utils.Numeric;
+
+/** Reads the version of a deployment's contracts through the connector's JSON-RPC client. */
+public final class ContractsVersionQuery {
+  private ContractsVersionQuery() {}
+
+  /** Sends one JSON-RPC call. */
+  @FunctionalInterface
+  public interface Rpc {
+    RpcResponse send(RpcCall call) throws EndpointFaultException;
+  }
+
+  /**
+   * Reads the version of an Outbox. Its code is searched for {@code VERSION()} first, because a
+   * failed call proves nothing: an endpoint's own failure can look like a revert.
+   */
+  public static ContractsVersion read(Rpc rpc, BridgeAddress outbox) throws EndpointFaultException {
+    byte[] code = rpc.send(RpcCall.code(outbox, "latest")).object("the Outbox's code").asData();
+    if (!BridgeAbi.hasFunction(Numeric.toHexString(code), OUTBOX.VERSION())) {
+      return ContractsVersion.UNVERSIONED;
+    }
+    RpcCall call = RpcCall.view(outbox, OUTBOX.VERSION(), "latest");
+    AbiReader fields = rpc.send(call).abi("the contracts' version");
+    return new ContractsVersion(fields.number(0), fields.number(1));
+  }
+}

@@ -1,0 +1,152 @@
+package dev.mallard.chain.evm.internal.read;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the stream state of the Inbox and the Outbox at recent blocks, always requested by block
+ * hash. When a new-head notification names the newest block, that block's state is fetched in the
+ * same request as the heads. A block that becomes final was nearly always the newest block shortly
+ * before, so its state is then already cached.
+ *
+ * <p>A notification only selects the block to query, so a wrong one merely wastes two calls per
+ * remote chain. If notifications keep naming unknown blocks, as those of cosmos/evm 0.7 do, they
+ * are soon ignored. Thread-safe.
+ */
+public final class HeadStateCache {
+  /** The maximum number of blocks whose state is cached ([G-4]). */
+  private static final int BLOCKS_MAX = 64;
+
+  /** The number of consecutive unknown blocks after which notifications are ignored. */
+  private static final int UNKNOWN_MAX = 3;
+
+  /**
+   * How long a response stays cached. It must expire because it may be wrong, and an idle chain
+   * would never replace it.
+   */
+  private static final Duration LIFETIME = Duration.ofSeconds(10);
+
+  private final InstantSource clock;
+  private final BridgeAddress outbox;
+  private final BridgeAddress inbox;
+
+  /** The undecoded responses by block and remote chain: first the Inbox's, then the Outbox's. */
+  private final SequencedMap<BlockRef, Map<RsmId, CacheEntry>> cache = new LinkedHashMap<>();
+
+  private final Set<RsmId> watched = new TreeSet<>();
+  private @Nullable Hash32 notifiedBlock;
+  private int unknownInARow;
+
+  /**
+   * The calls that read the state at one block, two for each remote chain. They may be batched with
+   * other calls.
+   */
+  record Query(List<RsmId> others, Hash32 block, List<RpcCall> calls) {}
+
+  private record CacheEntry(List<RpcResponse> responses, Instant expiresAt) {}
+
+  public HeadStateCache(BridgeAddress outbox, BridgeAddress inbox, InstantSource clock) {
+    this.clock = clock;
+    this.outbox = outbox;
+    this.inbox = inbox;
+  }
+
+  /** Records the block hash from the latest new-head notification. */
+  public synchronized void onNewHead(Hash32 block) {
+    notifiedBlock = block;
+  }
+
+  /**
+   * Returns the query for the block that the latest new-head notification named. It is empty if
+   * there was no notification, if no stream has been read yet, or if notifications are being
+   * ignored.
+   */
+  synchronized Optional<Query> prefetchQuery() {
+    return watched.isEmpty() || notifiedBlock == null || unknownInARow >= UNKNOWN_MAX
+        ? Optional.empty()
+        : Optional.of(query(List.copyOf(watched), notifiedBlock));
+  }
+
+  /**
+   * Returns the query for the streams with a remote chain at a block, and includes that chain in
+   * future prefetches.
+   */
+  synchronized Query watch(RsmId other, BlockRef block) {
+    watched.add(other);
+    return query(List.of(other), block.hash());
+  }
+
+  private Query query(List<RsmId> others, Hash32 block) {
+    List<RpcCall> calls = new ArrayList<>();
+    for (RsmId other : others) {
+      String data = BridgeAbi.stream(other).encodeFunctionCall();
+      calls.add(RpcCall.call(inbox, data, RpcCall.atBlockHash(block)));
+      calls.add(RpcCall.call(outbox, data, RpcCall.atBlockHash(block)));
+    }
+    return new Query(others, block, calls);
+  }
+
+  /**
+   * Caches the responses to a query, provided that the query was for the given block and all its
+   * calls succeeded.
+   */
+  synchronized void put(Query query, BlockRef block, List<RpcResponse> responses) {
+    boolean known = responses.stream().allMatch(RpcResponse.Result.class::isInstance);
+    unknownInARow = known ? 0 : unknownInARow + 1;
+    if (known && query.block().equals(block.hash())) {
+      Instant expiresAt = clock.instant().plus(LIFETIME);
+      Map<RsmId, CacheEntry> byOther = cache.computeIfAbsent(block, _ -> new HashMap<>());
+      for (int i = 0; i < query.others().size(); i++) {
+        byOther.put(
+            query.others().get(i), new CacheEntry(responses.subList(2 * i, 2 * i + 2), expiresAt));
+      }
+      if (cache.size() > BLOCKS_MAX) {
+        cache.pollFirstEntry();
+      }
+    }
+  }
+
+  /** Returns the remote chains whose streams have been read. */
+  synchronized List<RsmId> watched() {
+    return List.copyOf(watched);
+  }
+
+  /** Evicts a block, because a response about it has turned out to be unreliable. */
+  synchronized void evict(BlockRef block) {
+    cache.remove(block);
+  }
+
+  /** Returns the Inbox's cached response about the stream from a remote chain at a block. */
+  synchronized Optional<RpcResponse> inbox(RsmId other, BlockRef at) {
+    return responses(other, at).map(List::getFirst);
+  }
+
+  /** Returns the Outbox's cached response about the stream to a remote chain at a block. */
+  synchronized Optional<RpcResponse> outbox(RsmId other, BlockRef at) {
+    return responses(other, at).map(List::getLast);
+  }
+
+  private Optional<List<RpcResponse>> responses(RsmId other, BlockRef at) {
+    return Optional.ofNullable(cache.getOrDefault(at, Map.of()).get(other))
+        .filter(known -> clock.instant().isBefore(known.expiresAt()))
+        .map(CacheEntry::responses);
+  }
+}

@@ -1,0 +1,171 @@
+package dev.mallard.chain.evm.internal.read;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.evm.internal.read.FinalizedAnchor.Block;
+import dev.mallard.chain.evm.internal.read.FinalizedAnchor.Proof;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The heads of one endpoint, checked against each other and against the anchor, which is the newest
+ * finalized block that this node knows ({@link FinalizedAnchor}).
+ *
+ * @param anchor the endpoint's finalized head, as a candidate for the next anchor
+ * @param extras the responses to the extra calls that were batched with the request
+ */
+record HeadView(
+    RpcEndpoint endpoint,
+    ChainHeads heads,
+    Block anchor,
+    boolean isAvalanche,
+    List<RpcResponse> extras) {
+
+  /** A block more than this many blocks behind the finalized head may have been pruned. */
+  private static final int PRUNABLE_DEPTH = 1_024;
+
+  /**
+   * The known blocks against which an endpoint's heads are checked.
+   *
+   * @param latest the newest block of the previous poll
+   * @param isForkSuspected whether a reorg is suspected; the endpoint must then serve the anchor's
+   *     header, and pruning is no excuse
+   */
+  record Known(Optional<Block> anchor, Optional<BlockRef> latest, boolean isForkSuspected) {}
+
+  /**
+   * Reads and checks an endpoint's heads. This takes one request if each head has advanced by at
+   * most one block, and otherwise two.
+   */
+  static HeadView read(RpcEndpoint endpoint, Known known, FinalityProof proof, List<RpcCall> extras)
+      throws EndpointFaultException {
+    Optional<Block> named = known.anchor().filter(block -> block.proof() == Proof.NAMED);
+    List<RpcCall> calls = new ArrayList<>();
+    calls.add(RpcCall.block("finalized"));
+    calls.add(RpcCall.block("latest"));
+    named.ifPresent(block -> calls.add(RpcCall.block(block.ref().number())));
+    calls.addAll(extras);
+    List<RpcResponse> responses = endpoint.send(calls);
+    BlockHead latest = BlockReader.head(responses.get(1), "latest");
+    BlockHead finalized =
+        BlockReader.head(responses.getFirst(), "finalized (does the chain finalize yet?)");
+    requireOrder(finalized.ref(), latest.ref(), known.anchor());
+    requireProven(finalized, proof);
+
+    Optional<BlockRef> before = known.anchor().map(Block::ref);
+    Block next = new Block(finalized.ref(), Proof.SERVED);
+    if (!isSameOrChild(finalized, before) || !isSameOrChild(latest, known.latest())) {
+      requireByNumber(endpoint, finalized, latest, known);
+    } else if (!before.equals(Optional.of(finalized.ref()))) {
+      next = new Block(finalized.ref(), Proof.NAMED, before);
+    } else if (named.isPresent()) {
+      requireSame(finalized, responses.get(2));
+    }
+    return new HeadView(
+        endpoint,
+        new ChainHeads(latest, finalized),
+        next,
+        BlockReader.isAvalanche(responses.get(1).object("block latest")),
+        responses.subList(calls.size() - extras.size(), calls.size()));
+  }
+
+  private static void requireOrder(BlockRef finalized, BlockRef latest, Optional<Block> anchor)
+      throws EndpointFaultException {
+    if (finalized.number() > latest.number()) {
+      throw new EndpointFaultException.Suspect(
+          "finalized block " + finalized + " is ahead of the newest block " + latest);
+    }
+    if (anchor.isPresent() && finalized.number() < anchor.get().ref().number()) {
+      throw new EndpointFaultException.Behind(
+          "stale: its finalized head "
+              + finalized
+              + " is behind "
+              + anchor.get().ref()
+              + ", which was seen already");
+    }
+  }
+
+  private static void requireProven(BlockHead finalized, FinalityProof proof)
+      throws EndpointFaultException {
+    Optional<String> objection;
+    try {
+      objection = proof.objection(finalized);
+    } catch (ChainUnavailableException e) {
+      // A finality proof may become available shortly after its block.
+      throw new EndpointFaultException.BlockUnknown(String.valueOf(e.getMessage()));
+    }
+    if (objection.isPresent()) {
+      throw new EndpointFaultException.Suspect(objection.get());
+    }
+  }
+
+  private static boolean isSameOrChild(BlockHead head, Optional<BlockRef> before) {
+    BlockRef parent = new BlockRef(Math.max(0, head.ref().number() - 1), head.parentHash());
+    return before.filter(ref -> ref.equals(head.ref()) || ref.equals(parent)).isPresent();
+  }
+
+  /**
+   * Fails unless the endpoint serves the same heads by number as by tag, and has the anchor at the
+   * anchor's height.
+   */
+  private static void requireByNumber(
+      RpcEndpoint endpoint, BlockHead finalized, BlockHead latest, Known known)
+      throws EndpointFaultException {
+    Optional<Block> anchor = known.anchor();
+    List<Long> numbers =
+        Stream.concat(Stream.of(finalized.ref(), latest.ref()), anchor.map(Block::ref).stream())
+            .map(BlockRef::number)
+            .distinct()
+            .toList();
+    List<RpcResponse> headers =
+        endpoint.sendCheckingChainId(numbers.stream().map(n -> RpcCall.block(n)).toList());
+
+    requireSame(finalized, headers.getFirst());
+    requireSame(latest, headers.get(numbers.indexOf(latest.ref().number())));
+    if (anchor.isEmpty()) {
+      return;
+    }
+    BlockRef expected = anchor.get().ref();
+    RpcResponse header = headers.get(numbers.indexOf(expected.number()));
+    boolean mayBePruned =
+        anchor.get().proof() == Proof.STORED
+            || finalized.ref().number() - expected.number() > PRUNABLE_DEPTH;
+    if (!OutboxHistory.isRetained(header) && mayBePruned && !known.isForkSuspected()) {
+      return; // The accumulator still ties each cursor to this chain ([CATCH-2]).
+    }
+    BlockHead found = BlockReader.head(header, expected.number());
+    BlockRef parent = new BlockRef(Math.max(0, expected.number() - 1), found.parentHash());
+    if (!found.ref().equals(expected) && !anchor.get().parent().equals(Optional.of(parent))) {
+      throw anchor.get().parent().isPresent()
+          ? FinalityCheck.classifyMismatch(endpoint, anchor.get().parent().get(), parent)
+          : FinalityCheck.classifyMismatch(endpoint, expected, found.ref());
+    }
+  }
+
+  private static void requireSame(BlockHead byTag, RpcResponse byNumber)
+      throws EndpointFaultException {
+    BlockRef again = BlockReader.head(byNumber, byTag.ref().number()).ref();
+    if (!again.equals(byTag.ref())) {
+      throw new EndpointFaultException.Suspect(
+          "gave inconsistent responses for its head: " + byTag.ref() + ", then " + again);
+    }
+  }
+
+  long latestNumber() {
+    return heads.latest().ref().number();
+  }
+
+  long finalizedNumber() {
+    return heads.finalized().ref().number();
+  }
+}

@@ -1,0 +1,264 @@
+package dev.mallard.chain.evm.internal.read;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.INBOX;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.abi.InboxEventDecoder;
+import dev.mallard.chain.evm.internal.abi.PayoutEvents;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.EndpointState;
+import dev.mallard.chain.evm.internal.rpc.LogReader;
+import dev.mallard.chain.evm.internal.rpc.LogRecord;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.Validator;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the Inbox: its state by block hash, its events for display, and the remote validator sets
+ * that it stores.
+ */
+public final class InboxReader {
+  private static final int STAKE_BITS = 96;
+  private static final Logger LOG = LoggerFactory.getLogger(InboxReader.class);
+
+  private final RpcPool pool;
+  private final BridgeAddress inbox;
+  private final HeadStateCache stateCache;
+  private final InboxStateVerifier verifier;
+  private final Optional<PayoutEvents> payouts;
+
+  /**
+   * Creates a reader.
+   *
+   * @param bridge the chain's TokenBridge, if it is known
+   */
+  public InboxReader(
+      RpcPool pool,
+      BridgeAddress inbox,
+      Optional<BridgeAddress> bridge,
+      HeadStateCache stateCache,
+      InboxStateVerifier verifier) {
+    this.verifier = verifier;
+    this.pool = pool;
+    this.inbox = inbox;
+    this.stateCache = stateCache;
+    this.payouts = bridge.map(PayoutEvents::new);
+  }
+
+  /**
+   * Returns the Inbox's state of an incoming stream at a block, from the cache if possible
+   * ([GC-3]).
+   */
+  public InboxState state(StreamId stream, BlockRef at) throws ChainUnavailableException {
+    HeadStateCache.Query query = stateCache.watch(stream.source(), at);
+    Optional<RpcResponse> cached = stateCache.inbox(stream.source(), at);
+    if (cached.isPresent()) {
+      try {
+        return state(stream, at, cached.get());
+      } catch (EndpointFaultException unusable) {
+        LOG.debug("requesting the Inbox's state at block {} again: {}", at, unusable.getMessage());
+      }
+    }
+    Response response =
+        pool.confirmedByHash(
+            "the Inbox at block " + at,
+            endpoint -> {
+              List<RpcResponse> responses = endpoint.send(query.calls());
+              return new Response(state(stream, at, responses.getFirst()), responses);
+            },
+            (one, other) -> Optional.of(one).filter(it -> it.state().equals(other.state())));
+    stateCache.put(query, at, response.responses());
+    return response.state();
+  }
+
+  private record Response(InboxState state, List<RpcResponse> responses) {}
+
+  /**
+   * Checks a finalized Inbox state against the log of its last delivery, before the node prunes
+   * executed bundles. Returns that state, or the correct state at the same block.
+   */
+  public InboxState confirm(StreamId stream, InboxState claimed) throws ChainUnavailableException {
+    RpcCall call = RpcCall.view(inbox, BridgeAbi.stream(stream.source()), claimed.at());
+    // A single endpoint must not override a state that a quorum has confirmed.
+    RpcPool.Reading<InboxState> readState =
+        endpoint -> pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.send(call));
+    InboxState confirmed = verifier.confirm(pool, stream.source(), claimed, readState);
+    if (!confirmed.equals(claimed)) {
+      stateCache.evict(claimed.at());
+      pool.endpoints().forEach(EndpointState::checkSoon);
+    }
+    return confirmed;
+  }
+
+  /**
+   * Checks an endpoint's newest Inbox state for every watched source, as part of an {@link
+   * EndpointCheck}.
+   */
+  public void check(RpcEndpoint endpoint, RsmId chain, BlockRef latest)
+      throws EndpointFaultException {
+    for (RsmId source : stateCache.watched()) {
+      RpcResponse response = endpoint.send(RpcCall.view(inbox, BridgeAbi.stream(source), latest));
+      if (words(response).number(2) > 0) { // Epoch 0 means that the source is not connected yet.
+        verifier.checkNewest(
+            endpoint, source, state(new StreamId(source, chain), latest, response));
+      }
+    }
+  }
+
+  private InboxState state(StreamId stream, BlockRef at, RpcResponse response)
+      throws EndpointFaultException {
+    AbiReader words = words(response);
+    long epoch = words.number(2);
+    if (epoch == 0) {
+      throw new EndpointFaultException(
+          "the Inbox "
+              + inbox
+              + " has no validator set of chain "
+              + stream.source()
+              + ": check its address, or set it up");
+    }
+    return new InboxState(at, words.number(0), words.number(1), new Epoch(epoch), words.hash(3));
+  }
+
+  /**
+   * Returns the source's validator set of an epoch, as the Inbox stores it. It is read at the
+   * finalized block, where an epoch's set never changes.
+   */
+  public StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
+    RpcCall call =
+        RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
+    return pool.confirmed(
+        "the validator set of chain " + source + ", epoch " + epoch,
+        endpoint -> stakeTable(source, epoch, endpoint.send(call)));
+  }
+
+  private StakeTable stakeTable(RsmId source, Epoch epoch, RpcResponse response)
+      throws EndpointFaultException {
+    if (response instanceof RpcResponse.Failure failure && !failure.data().isEmpty()) {
+      throw noValidatorSet(source, epoch, failure.errorName());
+    }
+    AbiReader words = words(response);
+    List<AbiReader> keys = words.array(0);
+    List<AbiReader> stakes = words.array(1);
+    if (keys.isEmpty() || keys.size() != stakes.size()) {
+      throw noValidatorSet(source, epoch, keys.size() + " keys, " + stakes.size() + " stakes");
+    }
+    try {
+      List<Validator> validators = new ArrayList<>(keys.size());
+      for (int i = 0; i < keys.size(); i++) {
+        Stake stake = new Stake(stakes.get(i).unsigned(0, STAKE_BITS));
+        validators.add(new Validator(i, keys.get(i).address(0), stake));
+      }
+      FaultModel faults =
+          new FaultModel(new Stake(words.unsigned(2, 256)), new Stake(words.unsigned(3, 256)));
+      return new StakeTable(source, epoch, validators, faults);
+    } catch (IllegalArgumentException e) {
+      throw new EndpointFaultException("invalid validator set: " + e.getMessage(), e);
+    }
+  }
+
+  private EndpointFaultException noValidatorSet(RsmId source, Epoch epoch, String reason) {
+    return new EndpointFaultException(
+        "the Inbox "
+            + inbox
+            + " has no validator set of chain "
+            + source
+            + " for epoch "
+            + epoch
+            + " at its finalized block ("
+            + reason
+            + "): check its address, or wait for finality");
+  }
+
+  /**
+   * Returns the events about an incoming stream and its reverse in blocks {@code from..to}, both
+   * included.
+   */
+  public List<InboxEvent> events(StreamId incoming, long from, long to)
+      throws ChainUnavailableException {
+    Hash32 other = BridgeAbi.topic(incoming.source());
+    return pool.read(
+        "events of the Inbox in blocks " + from + ".." + to,
+        endpoint -> {
+          LogReader.Query<LogRecord> query = (first, last) -> logs(endpoint, other, first, last);
+          List<InboxEvent> events =
+              events(endpoint, endpoint.logs().all(from, to, query), from, to);
+          verifier.requireLastDelivery(incoming.source(), events, from, to);
+          return events;
+        });
+  }
+
+  private List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)
+      throws EndpointFaultException {
+    List<Object> topics =
+        List.of(InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList(), other.toHex());
+    List<RpcCall> calls = new ArrayList<>(List.of(RpcCall.logs(inbox, topics, from, to)));
+    payouts.ifPresent(events -> calls.add(events.call(from, to)));
+    List<RpcResponse> responses = endpoint.send(calls);
+    List<LogRecord> logs =
+        new ArrayList<>(
+            LogRecord.read(responses.getFirst(), inbox, InboxEventDecoder.EVENTS, other));
+    if (payouts.isPresent()) {
+      logs.addAll(payouts.get().read(responses.getLast(), other));
+      logs.sort(LogRecord.ORDER);
+    }
+    return logs;
+  }
+
+  private static List<InboxEvent> events(
+      RpcEndpoint endpoint, List<LogRecord> logs, long from, long to)
+      throws EndpointFaultException {
+    Set<BlockRef> blocks = new LinkedHashSet<>();
+    for (LogRecord log : logs) {
+      if (log.block().number() < from || log.block().number() > to) {
+        throw new EndpointFaultException.Suspect("returned logs outside the requested block range");
+      }
+      blocks.add(log.block());
+    }
+    Map<BlockRef, BlockHead> heads = BlockReader.byHash(endpoint, blocks);
+    List<InboxEvent> events = new ArrayList<>(logs.size());
+    for (int i = 0; i < logs.size(); i++) {
+      LogRecord log = logs.get(i);
+      BlockHead head = Objects.requireNonNull(heads.get(log.block()));
+      if (PayoutEvents.isPayoutEvent(log)) {
+        events.add(PayoutEvents.decode(log, head, logs.subList(i + 1, logs.size())));
+      } else {
+        InboxEventDecoder.decode(log, head).ifPresent(events::add);
+      }
+    }
+    return events;
+  }
+
+  private AbiReader words(RpcResponse response) throws EndpointFaultException {
+    return response.abi(
+        "the Inbox's state", inbox + ": check the Inbox's address, or wait for its deployment");
+  }
+}

@@ -1,0 +1,265 @@
+package dev.mallard.chain.evm.internal.read;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogReader;
+import dev.mallard.chain.evm.internal.rpc.LogRecord;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the Inbox's state against the log of its last delivery. A node prunes the bundles that a
+ * finalized state reports as executed ([GC-3]), so a single wrong response must not be enough.
+ * Thread-safe.
+ */
+public final class InboxStateVerifier {
+
+  private static final int FIRST_WINDOW_BLOCKS = 16;
+  private static final int WINDOW_GROWTH = 12;
+
+  /**
+   * How many blocks are searched for the last delivery. A state with an older last delivery is
+   * accepted if two requests agree on it.
+   */
+  private static final int SEARCHED_BLOCKS_MAX = 2_000;
+
+  private static final int PAGES_MAX = 16;
+
+  private final BridgeAddress inbox;
+  private final long deploymentBlock;
+  private final Map<RsmId, Verified> verified = new ConcurrentHashMap<>();
+
+  /** A stream's position in the Inbox. Each {@code Delivered} event carries the same fields. */
+  private record Position(long count, long sequence, Hash32 acc) {
+    static Position of(InboxState state) {
+      return new Position(state.count(), state.sequence(), state.acc());
+    }
+  }
+
+  /** A {@code Delivered} event. */
+  private record Delivered(Position position, long block) {}
+
+  /**
+   * The last finalized state that passed verification.
+   *
+   * @param delivery the event that produced the state, if it was found
+   */
+  private record Verified(InboxState state, Optional<Delivered> delivery) {}
+
+  /**
+   * The result of a log search: the newest delivery, if any, in the blocks from {@code
+   * searchedFrom} on.
+   */
+  private record Search(Optional<Delivered> newest, long searchedFrom) {}
+
+  public InboxStateVerifier(BridgeAddress inbox, long deploymentBlock) {
+    this.inbox = inbox;
+    this.deploymentBlock = deploymentBlock;
+  }
+
+  /**
+   * Returns a finalized state that an endpoint's logs confirm: the claimed state, or a corrected
+   * one at the same block.
+   *
+   * @param readState reads an endpoint's own state at that block. It is used if the endpoint's logs
+   *     contradict the claim, which may have come from a faulty endpoint or response
+   */
+  InboxState confirm(
+      RpcPool pool, RsmId source, InboxState claimed, RpcPool.Reading<InboxState> readState)
+      throws ChainUnavailableException {
+    @Nullable Verified before = verified.get(source);
+    RpcPool.Reading<Verified> reading =
+        endpoint -> {
+          try {
+            return verify(endpoint, source, claimed, readState);
+          } catch (EndpointFaultException.Suspect contradiction) {
+            InboxState again = readState.from(endpoint);
+            if (again.equals(claimed)) {
+              throw contradiction;
+            }
+            return verify(endpoint, source, again, readState);
+          }
+        };
+    Verified now =
+        before != null && Position.of(before.state()).equals(Position.of(claimed))
+            ? new Verified(claimed, before.delivery())
+            : pool.read("the Inbox's last delivery at block " + claimed.at(), reading);
+    verified.put(source, now);
+    return now.state();
+  }
+
+  /**
+   * Verifies a state by the log of the delivery that produced it or, if no log is recent enough, by
+   * a second, equal response.
+   */
+  private Verified verify(
+      RpcEndpoint endpoint, RsmId source, InboxState state, RpcPool.Reading<InboxState> readState)
+      throws EndpointFaultException {
+    Optional<Delivered> delivery = check(endpoint, source, state, SEARCHED_BLOCKS_MAX);
+    if (delivery.isEmpty() && !readState.from(endpoint).equals(state)) {
+      throw disagreement(state, "a second request gives another state");
+    }
+    return new Verified(state, delivery);
+  }
+
+  /** Checks an endpoint's newest state against its own logs and the finalized state. */
+  void checkNewest(RpcEndpoint endpoint, RsmId source, InboxState state)
+      throws EndpointFaultException {
+    @Nullable Verified known = verified.get(source);
+    boolean isKnown = known != null && Position.of(known.state()).equals(Position.of(state));
+    if (known != null
+        && known.state().at().number() <= state.at().number()
+        && state.count() < known.state().count()
+        && !wasReplaced(endpoint, source, state)) {
+      throw new EndpointFaultException.Suspect(
+          "its Inbox state lacks entries that were final: it has " + state.count());
+    }
+    int blocks = isKnown ? FIRST_WINDOW_BLOCKS * WINDOW_GROWTH : SEARCHED_BLOCKS_MAX;
+    Optional<Delivered> _ = check(endpoint, source, state, blocks);
+  }
+
+  /**
+   * Detects missing logs: fails if the last verified delivery is in blocks {@code from..to}, but
+   * none of the given events is from that delivery's block.
+   */
+  void requireLastDelivery(RsmId source, List<InboxEvent> events, long from, long to)
+      throws EndpointFaultException {
+    Optional<Long> block =
+        Optional.ofNullable(verified.get(source))
+            .flatMap(Verified::delivery)
+            .map(Delivered::block)
+            .filter(number -> from <= number && number <= to);
+    if (block.isPresent()
+        && events.stream().noneMatch(event -> event.block().ref().number() == block.get())) {
+      throw new EndpointFaultException.Suspect(
+          "logs are missing: block " + block.get() + " has a delivery");
+    }
+  }
+
+  private Optional<Delivered> check(
+      RpcEndpoint endpoint, RsmId source, InboxState state, int blocksMax)
+      throws EndpointFaultException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return compare(
+            endpoint, source, state, search(endpoint, source, state.at().number(), blocksMax));
+      } catch (EndpointFaultException.Suspect contradiction) {
+        if (attempt == LogReader.EMPTY_ATTEMPTS) {
+          throw contradiction;
+        }
+      }
+    }
+  }
+
+  private Optional<Delivered> compare(
+      RpcEndpoint endpoint, RsmId source, InboxState state, Search search)
+      throws EndpointFaultException {
+    Position claimed = Position.of(state);
+    if (search.newest().isPresent()) {
+      Position logged = search.newest().get().position();
+      if (logged.equals(claimed)) {
+        return search.newest();
+      }
+      if (claimed.count() <= logged.count() && wasReplaced(endpoint, source, state)) {
+        return Optional.empty(); // A rewind changes the state without a delivery ([EPOCH-9]).
+      }
+      throw disagreement(
+          state,
+          logged.count() == claimed.count()
+              ? "its logs show different entries"
+              : "its logs end at entry " + logged.count());
+    }
+    @Nullable Verified before = verified.get(source);
+    boolean isExpected =
+        before == null
+            ? search.searchedFrom() <= deploymentBlock && claimed.sequence() + claimed.count() > 0
+            : search.searchedFrom() <= before.state().at().number() + 1
+                && !claimed.equals(Position.of(before.state()));
+    if (isExpected && !wasReplaced(endpoint, source, state)) {
+      throw disagreement(state, "its logs have no such delivery");
+    }
+    return Optional.empty();
+  }
+
+  private static EndpointFaultException disagreement(InboxState state, String logs) {
+    return new EndpointFaultException.Suspect(
+        "the Inbox's state at block "
+            + state.at()
+            + " has "
+            + state.count()
+            + " entries, but "
+            + logs);
+  }
+
+  /**
+   * Searches backwards for the newest delivery, in growing windows. A refusal of older logs ends
+   * the search without a fault, because they may have been pruned.
+   */
+  private Search search(RpcEndpoint endpoint, RsmId source, long last, int blocksMax)
+      throws EndpointFaultException {
+    long oldest = Math.max(deploymentBlock, last - blocksMax + 1);
+    long to = last;
+    long window = FIRST_WINDOW_BLOCKS;
+    for (int pages = 0; pages < PAGES_MAX && to >= oldest; pages++) {
+      LogReader.Page<LogRecord> page;
+      try {
+        page =
+            endpoint
+                .logs()
+                .newest(
+                    Math.max(oldest, to - window + 1),
+                    to,
+                    (first, end) -> deliveries(endpoint, source, first, end));
+      } catch (EndpointFaultException fault) {
+        if (pages == 0 || !OutboxHistory.isRefusal(fault)) {
+          throw fault;
+        }
+        break;
+      }
+      if (!page.logs().isEmpty()) {
+        LogRecord log = page.logs().getLast();
+        AbiReader data = log.data();
+        Position position = new Position(data.number(1), data.number(2), data.hash(3));
+        return new Search(Optional.of(new Delivered(position, log.block().number())), page.from());
+      }
+      to = page.from() - 1;
+      window = Math.min(blocksMax, window * WINDOW_GROWTH);
+    }
+    return new Search(Optional.empty(), to + 1);
+  }
+
+  private List<LogRecord> deliveries(RpcEndpoint endpoint, RsmId source, long from, long to)
+      throws EndpointFaultException {
+    Hash32 topic = BridgeAbi.topic(source);
+    List<Object> topics = List.of(BridgeAbi.DELIVERED.toHex(), topic.toHex());
+    RpcResponse response = endpoint.send(RpcCall.logs(inbox, topics, from, to));
+    return LogRecord.read(response, inbox, List.of(BridgeAbi.DELIVERED), topic);
+  }
+
+  /**
+   * Returns whether the administrator has ever replaced the source's validator set. Always false
+   * for contracts version 1.
+   */
+  private boolean wasReplaced(RpcEndpoint endpoint, RsmId source, InboxState state)
+      throws EndpointFaultException {
+    RpcResponse response =
+        endpoint.send(
+            RpcCall.view(inbox, BridgeAbi.INBOX.recoveryOf(BridgeAbi.id(source)), state.at()));
+    return !(response instanceof RpcResponse.Failure failure && failure.isRevert())
+        && response.abi("the Inbox's replacements").number(4) > 0;
+  }
+}

@@ -1,0 +1,210 @@
+package dev.mallard.chain.evm.internal.read;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogReader;
+import dev.mallard.chain.evm.internal.rpc.LogRecord;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** Reads the state and the {@code Sent} logs of one Outbox stream from one endpoint. */
+public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
+  /**
+   * The maximum number of log queries in one backward search. With the default range they cover
+   * half a million blocks.
+   */
+  private static final int RANGES_BACK_MAX = 256;
+
+  /** A stream's entry count and accumulator in the Outbox at one block. */
+  public record StreamState(long count, Hash32 acc) {}
+
+  RpcCall stateCall(BlockRef at) {
+    return RpcCall.view(outbox, BridgeAbi.stream(stream.destination()), at);
+  }
+
+  StreamState parseState(RpcResponse response) throws EndpointFaultException {
+    return parseState(response, outbox);
+  }
+
+  /**
+   * Parses the response to a call of {@code Outbox.stream}. The address is used only in error
+   * messages.
+   */
+  public static StreamState parseState(RpcResponse response, BridgeAddress outbox)
+      throws EndpointFaultException {
+    AbiReader words =
+        response.abi(
+            "the Outbox's state",
+            outbox + ": check the Outbox's address, or wait for its deployment");
+    return new StreamState(words.number(0), words.hash(1));
+  }
+
+  /**
+   * Returns the stream's state at each block, or empty for a block whose state the endpoint no
+   * longer has. Pruned nodes keep the state of only a few blocks.
+   */
+  List<Optional<StreamState>> retainedStates(List<BlockRef> blocks) throws EndpointFaultException {
+    List<Optional<StreamState>> states = new ArrayList<>(blocks.size());
+    for (RpcResponse response : endpoint.send(blocks.stream().map(this::stateCall).toList())) {
+      states.add(
+          response instanceof RpcResponse.Result
+              ? Optional.of(parseState(response))
+              : Optional.empty());
+    }
+    return states;
+  }
+
+  /**
+   * Returns the entries of the index range that the given blocks hold, as one list per block. The
+   * logs are requested by block hash.
+   */
+  List<List<SentLog>> sentIn(List<BlockRef> blocks, IndexRange range)
+      throws EndpointFaultException {
+    List<Object> topics = topics(range);
+    List<RpcResponse> responses =
+        endpoint.send(blocks.stream().map(b -> RpcCall.logs(outbox, topics, b)).toList());
+    List<List<SentLog>> sent = new ArrayList<>(blocks.size());
+    for (int i = 0; i < blocks.size(); i++) {
+      List<SentLog> inBlock = new ArrayList<>();
+      for (LogRecord log : read(responses.get(i))) {
+        if (!log.block().equals(blocks.get(i))) {
+          throw new EndpointFaultException.Suspect(
+              "requested logs of block " + blocks.get(i) + ", got logs of block " + log.block());
+        }
+        inBlock.add(SentLog.read(log));
+      }
+      sent.add(inBlock);
+    }
+    return sent;
+  }
+
+  /**
+   * An inclusive range of entry indexes to request. The index is a log topic, so the caller
+   * controls the size of a response, however many entries the blocks hold.
+   */
+  public record IndexRange(long first, long last) {}
+
+  /**
+   * Returns the blocks in {@code from..to} that hold entries of the index range. The result is
+   * unverified, and serves only to find the blocks. The search stops as soon as the last entry is
+   * found.
+   *
+   * @param blocksMax the maximum number of blocks to return
+   */
+  List<EntryBlock> locate(long from, long to, IndexRange range, int blocksMax)
+      throws EndpointFaultException {
+    List<EntryBlock> found = new ArrayList<>();
+    long next = from;
+    while (next <= to && found.size() < blocksMax && !isComplete(found, range)) {
+      LogReader.Page<LogRecord> page = endpoint.logs().oldest(next, to, query(range));
+      locateInto(found, page);
+      next = page.to() + 1;
+    }
+    return found.subList(0, Math.min(blocksMax, found.size()));
+  }
+
+  /**
+   * Returns whether an entry's log is in the last {@code blocks} blocks up to {@code to}. Only as
+   * many of them are searched as one query covers.
+   */
+  boolean isInNewest(long index, long to, int blocks) throws EndpointFaultException {
+    LogReader.Query<LogRecord> query = query(new IndexRange(index, index));
+    return !endpoint.logs().newest(Math.max(0, to - blocks + 1), to, query).logs().isEmpty();
+  }
+
+  private static boolean isComplete(List<EntryBlock> found, IndexRange range) {
+    return !found.isEmpty() && found.getLast().lastIndex() >= range.last();
+  }
+
+  /** A block that holds requested entries, and the index of the last such entry in it. */
+  record EntryBlock(long block, long lastIndex) {}
+
+  private LogReader.Query<LogRecord> query(IndexRange range) {
+    return (from, to) -> read(endpoint.send(RpcCall.logs(outbox, topics(range), from, to)));
+  }
+
+  private static void locateInto(List<EntryBlock> found, LogReader.Page<LogRecord> page)
+      throws EndpointFaultException {
+    for (LogRecord log : page.logs()) {
+      long block = log.block().number();
+      if (block < page.from() || block > page.to()) {
+        throw new EndpointFaultException.Suspect(
+            "requested logs of blocks "
+                + page.from()
+                + ".."
+                + page.to()
+                + ", got logs of block "
+                + block);
+      }
+      if (!found.isEmpty() && found.getLast().block() == block) {
+        found.removeLast();
+      }
+      found.add(new EntryBlock(block, log.entryIndex()));
+    }
+  }
+
+  /**
+   * Returns all entries of the index range, searching backwards from a block. Returns an empty list
+   * if {@link #RANGES_BACK_MAX} queries do not reach the first of them.
+   */
+  public List<SentLog> sentBefore(long block, IndexRange range) throws EndpointFaultException {
+    Deque<SentLog> sent = new ArrayDeque<>();
+    long to = block;
+    long last = range.last();
+    for (int ranges = 0; last >= range.first(); ranges++) {
+      if (ranges == RANGES_BACK_MAX) {
+        return List.of();
+      }
+      if (to < 0) {
+        throw new EndpointFaultException.Suspect(
+            "logs are missing: entry "
+                + last
+                + " of stream "
+                + stream
+                + " was not found in any block");
+      }
+      LogReader.Page<LogRecord> page =
+          endpoint.logs().newest(0, to, query(new IndexRange(range.first(), last)));
+      for (LogRecord log : page.logs().reversed()) {
+        SentLog sentLog = SentLog.read(log);
+        if (sentLog.entry().index() != last) {
+          throw new EndpointFaultException.Suspect(
+              "logs are missing: found entry "
+                  + sentLog.entry().index()
+                  + " where "
+                  + last
+                  + " was expected");
+        }
+        sent.addFirst(sentLog);
+        last--;
+      }
+      to = page.from() - 1;
+    }
+    return List.copyOf(sent);
+  }
+
+  private List<LogRecord> read(RpcResponse response) throws EndpointFaultException {
+    return LogRecord.read(
+        response, outbox, List.of(BridgeAbi.SENT), BridgeAbi.topic(stream.destination()));
+  }
+
+  private List<Object> topics(IndexRange range) {
+    return List.of(
+        BridgeAbi.SENT.toHex(),
+        BridgeAbi.topic(stream.destination()).toHex(),
+        LongStream.rangeClosed(range.first(), range.last()).mapToObj(BridgeAbi::word).toList());
+  }
+}

@@ -1,0 +1,214 @@
+package dev.mallard.chain.evm.internal.read;
+
+import dev.mallard.chain.Accumulator;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Reads the Outbox's streams ([OUT-2]). An inconsistent read is repeated at another endpoint, and
+ * is reported to the caller only if too few endpoints give a consistent result. An idle stream
+ * costs no request while {@link HeadStateCache} has the contract's state. Thread-safe.
+ */
+public final class OutboxReader {
+
+  /**
+   * How many blocks an idle stream's cursor may lag behind the finalized head. Beyond that it
+   * advances even if nothing was sent, so that the next entry is found in one request.
+   */
+  private static final int IDLE_LAG_BLOCKS_MAX = 8;
+
+  /**
+   * How many blocks before the cursor are searched for an entry that was missed because of a stale
+   * state.
+   */
+  private static final int REWIND_BLOCKS_MAX = 16_384;
+
+  private final RpcPool pool;
+  private final BridgeAddress outbox;
+  private final Accumulator accumulator;
+  private final HeadStateCache stateCache;
+  private final OutboxStateVerifier verifier;
+
+  /**
+   * The cursor of each stream whose last read succeeded and ended at a finalized head of this
+   * chain.
+   */
+  private final Map<StreamId, OutboxCursor> verifiedCursors = new ConcurrentHashMap<>();
+
+  public OutboxReader(
+      RpcPool pool,
+      BridgeAddress outbox,
+      Accumulator accumulator,
+      HeadStateCache stateCache,
+      OutboxStateVerifier verifier) {
+    this.pool = pool;
+    this.outbox = outbox;
+    this.accumulator = accumulator;
+    this.stateCache = stateCache;
+    this.verifier = verifier;
+  }
+
+  /**
+   * Reads a stream from the cursor towards the finalized head, and returns the verified entries of
+   * at most {@code blocksMax} blocks.
+   */
+  public OutboxRead read(StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax)
+      throws ChainUnavailableException {
+    if (finalized.ref().number() < cursor.block().number()) {
+      return new OutboxRead.Suspect(
+          "the finalized head " + finalized.ref() + " is behind the cursor " + cursor.block());
+    }
+    verifier.onRead(stream, cursor, List.of());
+    if (cursor.equals(verifiedCursors.remove(stream)) && isIdle(stream, cursor, finalized.ref())) {
+      verifiedCursors.put(stream, cursor);
+      return new OutboxRead.Progress(List.of(), cursor);
+    }
+    Optional<OutboxLogs.StreamState> cached =
+        pool.quorum() == 1 && isNext(cursor, finalized)
+            ? cached(stream, finalized.ref())
+            : Optional.empty();
+    try {
+      OutboxRead.Progress progress =
+          pool.confirmedByHash(
+              "the Outbox of stream " + stream,
+              endpoint ->
+                  scan(
+                      new OutboxLogs(endpoint, outbox, stream),
+                      cursor,
+                      finalized,
+                      blocksMax,
+                      cached),
+              CommonProgress::of);
+      if (progress.next().block().equals(finalized.ref())) {
+        verifiedCursors.put(stream, progress.next());
+      }
+      verifier.onRead(stream, progress.next(), progress.blocks());
+      return progress;
+    } catch (ChainUnavailableException e) {
+      if (e.getCause() instanceof EndpointFaultException.Forked forked) {
+        return forked.fork();
+      }
+      if (e.getCause() instanceof EndpointFaultException.Suspect) {
+        return new OutboxRead.Suspect(String.valueOf(e.getMessage()));
+      }
+      throw e;
+    }
+  }
+
+  private OutboxRead.Progress scan(
+      OutboxLogs logs,
+      OutboxCursor cursor,
+      BlockHead finalized,
+      int blocksMax,
+      Optional<OutboxLogs.StreamState> cached)
+      throws EndpointFaultException {
+    try {
+      return new OutboxScan(logs, accumulator, cursor, finalized, blocksMax, cached).run();
+    } catch (EndpointFaultException.Suspect suspect) {
+      if (cached.isPresent()) {
+        return scan(logs, cursor, finalized, blocksMax, Optional.empty());
+      }
+      // A stale state may have let the cursor pass the next entry's block, also in an earlier run.
+      OutboxCursor earlier =
+          new OutboxHistory(logs)
+              .rewindToNextEntry(cursor, REWIND_BLOCKS_MAX)
+              .orElseThrow(() -> suspect);
+      return new OutboxScan(logs, accumulator, earlier, finalized, blocksMax, cached).run();
+    }
+  }
+
+  /**
+   * Returns a cursor after entry {@code count}, which a checkpoint places in the given block with
+   * accumulator {@code acc}. That block may be pruned.
+   */
+  public OutboxCursor resume(
+      StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
+      throws ChainUnavailableException {
+    return pool.confirmed(
+        "stream " + stream + " after entry " + count,
+        endpoint -> {
+          RpcResponse header = endpoint.send(RpcCall.block(block.number()));
+          if (OutboxHistory.isRetained(header)
+              && !BlockReader.head(header, block.number()).ref().equals(block)) {
+            throw new EndpointFaultException.Suspect("block " + block + " is not on its chain");
+          }
+          return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
+              .cursorAfter(new OutboxLogs.StreamState(count, acc), block.number(), finalized.ref());
+        });
+  }
+
+  /**
+   * Returns whether receipts have arrived for all messages of a stream, which is the case when the
+   * Outbox holds no fees for it. A state from before the last entry would hold no fee either, so it
+   * is rejected as stale.
+   */
+  public boolean isAllReported(StreamId stream) throws ChainUnavailableException {
+    long count = verifier.count(stream);
+    List<RpcCall> calls =
+        List.of(
+            RpcCall.view(outbox, BridgeAbi.stream(stream.destination()), "latest"),
+            RpcCall.view(
+                outbox, BridgeAbi.OUTBOX.feesHeld(BridgeAbi.id(stream.destination())), "latest"));
+    return pool.read(
+        "the fees held for pending messages",
+        endpoint -> {
+          List<RpcResponse> responses = endpoint.send(calls);
+          if (OutboxLogs.parseState(responses.getFirst(), outbox).count() < count) {
+            throw new EndpointFaultException.Behind("stale: its Outbox lacks entry " + count);
+          }
+          return responses.getLast().abi("the fees").unsigned(0, 256).signum() == 0;
+        });
+  }
+
+  /** Makes the next read of each stream check its cursor against the chain. */
+  public void forgetCursors() {
+    verifiedCursors.clear();
+  }
+
+  private static boolean isNext(OutboxCursor cursor, BlockHead finalized) {
+    return finalized.ref().number() == cursor.block().number() + 1
+        && finalized.parentHash().equals(cursor.block().hash());
+  }
+
+  /**
+   * Returns whether the cached state at exactly this finalized block shows no new entry. The cursor
+   * then stays in place, so a stale state cannot make it skip an entry. The cursor's block needs no
+   * check: it was a finalized head, and each newer head was checked to follow its predecessor.
+   */
+  private boolean isIdle(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
+    return finalized.number() - cursor.block().number() <= IDLE_LAG_BLOCKS_MAX
+        && cached(stream, finalized)
+            .equals(Optional.of(new OutboxLogs.StreamState(cursor.count(), cursor.acc())));
+  }
+
+  /**
+   * Returns a stream's cached state at a block that was recently the newest, or empty if none is
+   * cached.
+   */
+  public Optional<OutboxLogs.StreamState> cached(StreamId stream, BlockRef at) {
+    try {
+      Optional<RpcResponse> response = stateCache.outbox(stream.destination(), at);
+      return response.isEmpty()
+          ? Optional.empty()
+          : Optional.of(OutboxLogs.parseState(response.get(), outbox));
+    } catch (EndpointFaultException unusable) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,384 @@
+package dev.mallard.chain.evm.internal.read;
+
+import dev.mallard.chain.Accumulator;
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.LogReader;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.Hash32;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A single read of one Outbox stream from one endpoint ([OUT-2]). The endpoint is untrusted, so the
+ * scan has four steps.
+ *
+ * <ol>
+ *   <li>It checks that the cursor's block and the finalized head are on the endpoint's chain.
+ *   <li>It reads the contract's count at the head, which shows whether there are new entries.
+ *   <li>It selects the blocks to read and checks their parent links. These are all new blocks if
+ *       there are few, and otherwise the blocks that a log query locates.
+ *   <li>It reads their logs by block hash. The entries must extend the accumulator, without a gap,
+ *       to the value that the contract reports.
+ * </ol>
+ *
+ * <p>A scan returns at most {@link #ENTRIES_MAX} entries and may end within a block, so no block is
+ * too large to read.
+ */
+public final class OutboxScan {
+  /**
+   * With up to this many new blocks, the scan reads every header instead of locating blocks with a
+   * log query.
+   */
+  static final int LINKED_BLOCKS_MAX = 32;
+
+  /**
+   * The maximum number of entries in one scan ([G-4]), which is 4.5 MB of JSON with the longest
+   * payloads. If an endpoint refuses that much, the scan requests fewer.
+   */
+  public static final int ENTRIES_MAX = 128;
+
+  private static final int ENTRIES_DIVISOR = 4;
+
+  private final OutboxLogs logs;
+  private final Accumulator accumulator;
+  private final OutboxCursor cursor;
+  private final BlockHead finalized;
+  private final int blocksMax;
+  private final Optional<OutboxLogs.StreamState> cachedState;
+
+  /**
+   * Whether the endpoint has pruned the header of the cursor's block. Only the accumulator then
+   * ties the cursor to this chain.
+   */
+  private boolean isCursorPruned;
+
+  /**
+   * Creates a scan.
+   *
+   * @param cachedState the cached state at the finalized head, given only if the cursor is at that
+   *     head's parent. Both ends of the scan are then known, and neither has to be requested
+   */
+  OutboxScan(
+      OutboxLogs logs,
+      Accumulator accumulator,
+      OutboxCursor cursor,
+      BlockHead finalized,
+      int blocksMax,
+      Optional<OutboxLogs.StreamState> cachedState) {
+    this.logs = logs;
+    this.accumulator = accumulator;
+    this.cursor = cursor;
+    this.finalized = finalized;
+    this.cachedState = cachedState;
+    this.blocksMax = Math.clamp(blocksMax, 1, LINKED_BLOCKS_MAX);
+  }
+
+  /**
+   * The blocks whose logs are read next.
+   *
+   * @param last the index of the last requested entry that these blocks must contain
+   */
+  private record Candidates(List<BlockHead> heads, long last) {}
+
+  OutboxRead.Progress run() throws EndpointFaultException {
+    OutboxLogs.StreamState target =
+        cachedState.isPresent() ? cachedState.get() : checkEndsAndReadState();
+    if (target.count() < cursor.count()) {
+      throw new EndpointFaultException.Suspect(
+          "the Outbox counts " + target.count() + " entries, " + cursor.count() + " were read");
+    }
+    if (target.count() == cursor.count()) {
+      requireAcc(cursor.acc(), target.acc(), finalized.ref());
+      return new OutboxRead.Progress(List.of(), atHead(target));
+    }
+    int entriesMax = ENTRIES_MAX;
+    while (true) {
+      try {
+        return read(target, entriesMax);
+      } catch (EndpointFaultException.LimitExceeded e) {
+        if (entriesMax == 1) {
+          throw e;
+        }
+        entriesMax = Math.max(1, entriesMax / ENTRIES_DIVISOR);
+      }
+    }
+  }
+
+  private OutboxRead.Progress read(OutboxLogs.StreamState target, int entriesMax)
+      throws EndpointFaultException {
+    long last = Math.min(target.count(), cursor.count() + entriesMax);
+    OutboxLogs.IndexRange range = new OutboxLogs.IndexRange(cursor.count() + 1, last);
+    List<BlockEntries> read;
+    try {
+      read = readVerified(candidates(range), range);
+    } catch (EndpointFaultException.Pruned e) {
+      read =
+          readVerified(
+              locateCandidates(cursor.block().number() + 1, finalized.ref().number(), range),
+              range);
+    }
+    requireContractAgrees(read, target);
+    return progress(read, target);
+  }
+
+  /**
+   * Checks that the cursor's block and the finalized head are on the endpoint's chain, and returns
+   * the stream's state at the head.
+   */
+  private OutboxLogs.StreamState checkEndsAndReadState() throws EndpointFaultException {
+    List<RpcResponse> responses =
+        logs.endpoint()
+            .send(
+                List.of(
+                    RpcCall.block(cursor.block().number()),
+                    RpcCall.block(finalized.ref().number()),
+                    logs.stateCall(finalized.ref())));
+    isCursorPruned = !OutboxHistory.isRetained(responses.getFirst()) && isPruned(cursor.block());
+    if (!isCursorPruned) {
+      requireOnChain(cursor.block(), responses.getFirst());
+    }
+    BlockRef head = BlockReader.head(responses.get(1), finalized.ref().number()).ref();
+    if (!head.equals(finalized.ref())) {
+      // The next poll of the heads finds out whether this is a fork.
+      throw new EndpointFaultException.Suspect("it has block " + head + ", not " + finalized.ref());
+    }
+    return logs.parseState(responses.get(2));
+  }
+
+  /**
+   * Requests a header a second time, and returns whether it is still unavailable. A single refusal
+   * may be transient, and must not waive the check for a reorg.
+   */
+  private boolean isPruned(BlockRef block) throws EndpointFaultException {
+    return !OutboxHistory.isRetained(logs.endpoint().send(RpcCall.block(block.number())));
+  }
+
+  private void requireOnChain(BlockRef expected, RpcResponse response)
+      throws EndpointFaultException {
+    BlockRef found = BlockReader.head(response, expected.number()).ref();
+    if (!found.equals(expected)) {
+      throw FinalityCheck.classifyMismatch(logs.endpoint(), expected, found);
+    }
+  }
+
+  private Candidates candidates(OutboxLogs.IndexRange range) throws EndpointFaultException {
+    long from = cursor.block().number() + 1;
+    long to = finalized.ref().number();
+    if (from > to) {
+      throw missingLogs(cursor.count(), range.last());
+    }
+    if (isCursorPruned || to - from >= LINKED_BLOCKS_MAX) {
+      return locateCandidates(from, to, range);
+    }
+    List<BlockHead> heads =
+        from == to ? List.of(finalized) : BlockReader.linked(logs.endpoint(), from, to);
+    BlockReader.checkLink(cursor.block(), heads.getFirst());
+    if (!heads.getLast().ref().equals(finalized.ref())) {
+      throw new EndpointFaultException.Suspect(
+          "block " + to + " is " + heads.getLast().ref() + ", then " + finalized.ref());
+    }
+    return new Candidates(heads, range.last());
+  }
+
+  /**
+   * Returns only the blocks that a log query locates, each checked against its parent. This is used
+   * when the cursor is far behind or old blocks are pruned.
+   */
+  private Candidates locateCandidates(long from, long to, OutboxLogs.IndexRange range)
+      throws EndpointFaultException {
+    List<OutboxLogs.EntryBlock> index = new OutboxHistory(logs).locate(from, to, range, blocksMax);
+    if (index.isEmpty()) {
+      throw missingLogs(cursor.count(), range.last());
+    }
+    List<RpcResponse> headers =
+        logs.endpoint()
+            .send(
+                index.stream()
+                    .flatMap(
+                        it -> Stream.of(RpcCall.block(it.block() - 1), RpcCall.block(it.block())))
+                    .toList());
+    List<BlockHead> heads = new ArrayList<>();
+    for (int i = 0; i < index.size(); i++) {
+      heads.add(linkedHead(index.get(i).block(), headers.subList(2 * i, 2 * i + 2)));
+    }
+
+    return new Candidates(heads, index.getLast().lastIndex());
+  }
+
+  /**
+   * Parses a block's header and checks its link to its parent. The check is skipped if the parent
+   * is pruned, unless the parent is the cursor's block.
+   */
+  private BlockHead linkedHead(long number, List<RpcResponse> responses)
+      throws EndpointFaultException {
+
+    BlockHead head = BlockReader.head(responses.getLast(), number);
+    if (number - 1 == cursor.block().number()) {
+      BlockReader.checkLink(cursor.block(), head);
+    } else if (!isCursorPruned || OutboxHistory.isRetained(responses.getFirst())) {
+      BlockReader.checkLink(BlockReader.head(responses.getFirst(), number - 1).ref(), head);
+    }
+    return head;
+  }
+
+  /**
+   * Returns the candidate blocks' entries, as far as they extend the cursor without a gap. Blocks
+   * before a gap are kept, so that one missing log does not void the whole scan.
+   */
+  private List<BlockEntries> readVerified(Candidates candidates, OutboxLogs.IndexRange range)
+      throws EndpointFaultException {
+    List<List<SentLog>> sent = sentIn(candidates, range);
+    List<BlockEntries> blocks = new ArrayList<>();
+    long count = cursor.count();
+    Hash32 acc = cursor.acc();
+    for (int i = 0; i < sent.size(); i++) {
+      List<SentLog> inBlock = sent.get(i);
+      if (!inBlock.isEmpty()) {
+        if (!blocks.isEmpty() && inBlock.getFirst().entry().index() > count + 1) {
+          break;
+        }
+        BlockHead head = candidates.heads().get(i);
+        List<Hash32> accs = extendAccumulator(acc, head, inBlock, count);
+        acc = accs.getLast();
+        count += inBlock.size();
+        blocks.add(
+            new BlockEntries(
+                head,
+                inBlock.stream().map(SentLog::entry).toList(),
+                inBlock.stream().map(log -> log.log().transaction()).toList(),
+                accs));
+      }
+    }
+    if (blocks.isEmpty() || count > candidates.last()) {
+      throw missingLogs(count, candidates.last());
+    }
+    return blocks;
+  }
+
+  /**
+   * Returns the logs of each candidate block. While entries are missing, blocks that came back
+   * without logs are requested again, a limited number of times.
+   */
+  private List<List<SentLog>> sentIn(Candidates candidates, OutboxLogs.IndexRange range)
+      throws EndpointFaultException {
+    List<BlockRef> blocks = candidates.heads().stream().map(BlockHead::ref).toList();
+    List<List<SentLog>> sent = new ArrayList<>(Collections.nCopies(blocks.size(), List.of()));
+    long missing = candidates.last() - cursor.count();
+    for (int attempt = 0; attempt < LogReader.EMPTY_ATTEMPTS && missing > 0; attempt++) {
+      List<Integer> empty =
+          IntStream.range(0, blocks.size()).filter(i -> sent.get(i).isEmpty()).boxed().toList();
+      List<List<SentLog>> served = logs.sentIn(empty.stream().map(blocks::get).toList(), range);
+      for (int i = 0; i < empty.size(); i++) {
+        sent.set(empty.get(i), served.get(i));
+        missing -= served.get(i).size();
+      }
+    }
+    return sent;
+  }
+
+  /**
+   * Computes {@link BlockEntries#accs} for one block. Fails unless the entries are consecutive and
+   * each yields the accumulator in its event.
+   */
+  private List<Hash32> extendAccumulator(
+      Hash32 before, BlockHead head, List<SentLog> sent, long countBefore)
+      throws EndpointFaultException {
+    List<Hash32> accs = new ArrayList<>(List.of(before));
+    long index = countBefore;
+    for (SentLog log : sent) {
+      index++;
+      if (log.entry().index() != index) {
+        throw new EndpointFaultException.Suspect(
+            "block "
+                + head.ref()
+                + " has entry "
+                + log.entry().index()
+                + " where "
+                + index
+                + " was expected");
+      }
+      accs.add(accumulator.extend(logs.stream(), accs.getLast(), log.entry()));
+      requireAcc(accs.getLast(), log.acc(), head.ref());
+    }
+    return accs;
+  }
+
+  /**
+   * Compares each block that was read, other than the head, with the contract's state at that
+   * block, if the endpoint retains it. The last block of a partial scan may have more entries than
+   * were read.
+   */
+  private void requireContractAgrees(List<BlockEntries> read, OutboxLogs.StreamState target)
+      throws EndpointFaultException {
+    List<BlockRef> refs =
+        read.stream()
+            .map(block -> block.block().ref())
+            .filter(ref -> !ref.equals(finalized.ref()))
+            .toList();
+    List<Optional<OutboxLogs.StreamState>> states = logs.retainedStates(refs);
+    for (int i = 0; i < refs.size(); i++) {
+      long count = lastIndex(read.get(i));
+      boolean isOpen = i == read.size() - 1 && count < target.count();
+      if (states.get(i).isPresent()) {
+        OutboxLogs.StreamState state = states.get(i).get();
+        if (state.count() < count || (state.count() > count && !isOpen)) {
+          throw missingLogs(count, state.count());
+        }
+        if (state.count() == count) {
+          requireAcc(read.get(i).accs().getLast(), state.acc(), refs.get(i));
+        }
+      }
+    }
+  }
+
+  /**
+   * Builds the result of the scan. After a partial scan the cursor points before the last block, so
+   * that the next scan begins in that block and skips none of its entries.
+   */
+  private OutboxRead.Progress progress(List<BlockEntries> read, OutboxLogs.StreamState target)
+      throws EndpointFaultException {
+    List<BlockEntries> blocks = read.subList(0, Math.min(blocksMax, read.size()));
+    long count = lastIndex(blocks.getLast());
+    Hash32 acc = blocks.getLast().accs().getLast();
+    if (count < target.count()) {
+      BlockHead open = blocks.getLast().block();
+      BlockRef before = new BlockRef(open.ref().number() - 1, open.parentHash());
+      return new OutboxRead.Progress(blocks, new OutboxCursor(before, count, acc));
+    }
+    requireAcc(acc, target.acc(), finalized.ref());
+    return new OutboxRead.Progress(blocks, atHead(target));
+  }
+
+  private static long lastIndex(BlockEntries block) {
+    return block.entries().getLast().index();
+  }
+
+  private OutboxCursor atHead(OutboxLogs.StreamState state) {
+    return new OutboxCursor(finalized.ref(), state.count(), state.acc());
+  }
+
+  private static void requireAcc(Hash32 computed, Hash32 reported, BlockRef at)
+      throws EndpointFaultException {
+    if (!computed.equals(reported)) {
+      throw new EndpointFaultException.Suspect(
+          "the entries up to block " + at + " do not match the Outbox's accumulator");
+    }
+  }
+
+  private static EndpointFaultException missingLogs(long read, long reported) {
+    return new EndpointFaultException.Suspect(
+        "logs are missing: entries end at " + read + ", but the Outbox reports " + reported);
+  }
+}

@@ -1,0 +1,129 @@
+package dev.mallard.chain.evm.internal.registry;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.read.OutboxLogs;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * Builds the calls that make the StakeRegistry record a stream's past accumulator, which it needs
+ * to check a signed statement for misbehaviour. The first call records the current accumulator.
+ * Each further call proves an earlier one with the entry hashes in between.
+ */
+final class AccumulatorRecorder {
+  private final AccumulatorHistory history;
+  private final BridgeAddress registry;
+  private final RsmId destination;
+  private final int stepEntries;
+
+  /**
+   * The counts at which the registry may have recorded an accumulator by now, in ascending order.
+   */
+  private List<Long> candidateCounts = List.of();
+
+  /**
+   * Creates an instance that knows of no recorded accumulator yet.
+   *
+   * @param stepEntries the maximum number of entry hashes in one transaction
+   */
+  AccumulatorRecorder(AccumulatorHistory history, BridgeAddress registry, int stepEntries) {
+    this.history = history;
+    this.registry = registry;
+    this.stepEntries = stepEntries;
+    this.destination = history.stream().destination();
+  }
+
+  /**
+   * Returns the calldata of the next call, or empty if the registry has recorded an accumulator at
+   * or below {@code count}.
+   *
+   * @param count the count whose accumulator is needed
+   * @param block the latest block number
+   * @param lastCall the mined status of the last call to the registry, if there is one
+   */
+  Optional<String> nextCall(long count, long block, Optional<SubmissionStatus.Mined> lastCall)
+      throws ChainUnavailableException {
+    Optional<OutboxLogs.StreamState> recorded =
+        candidateCounts.isEmpty() && lastCall.isEmpty()
+            ? Optional.empty()
+            : history
+                .pool()
+                .read("the recorded accumulators", endpoint -> lowestRecorded(endpoint, lastCall));
+    if (recorded.isEmpty()) {
+      candidateCounts = List.of();
+      return Optional.of(REGISTRY.noteAcc(id(destination)).encodeFunctionCall());
+    }
+    OutboxLogs.StreamState from = recorded.get();
+    if (from.count() <= count) {
+      return Optional.empty();
+    }
+    long next = Math.max(count, from.count() - stepEntries);
+    AccumulatorHistory.Proof proof = history.proveEarlier(from, next, block);
+    candidateCounts = List.of(next, from.count());
+    List<byte[]> hashes = proof.entryHashes().stream().map(Hash32::toBytes).toList();
+    return Optional.of(
+        REGISTRY
+            .noteFormerAcc(
+                id(destination),
+                unsigned(proof.earlier().count()),
+                proof.earlier().acc().toBytes(),
+                hashes)
+            .encodeFunctionCall());
+  }
+
+  private Optional<OutboxLogs.StreamState> lowestRecorded(
+      RpcEndpoint endpoint, Optional<SubmissionStatus.Mined> lastCall)
+      throws EndpointFaultException {
+    List<Long> counts =
+        candidateCounts.isEmpty()
+            ? countsIn(endpoint, lastCall.orElseThrow().block())
+            : candidateCounts;
+    List<RpcResponse> responses =
+        endpoint.send(
+            counts.stream()
+                .map(at ->
+                    RpcCall.view(registry, REGISTRY.accAt(id(destination), unsigned(at)), "latest"))
+                .toList());
+    for (int i = 0; i < counts.size(); i++) {
+      Hash32 acc = responses.get(i).abi("the recorded accumulator").hash(0);
+      if (!acc.equals(Hash32.ZERO)) {
+        return Optional.of(new OutboxLogs.StreamState(counts.get(i), acc));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns every count that the stream had during a block. A {@code noteAcc} call in that block
+   * recorded the accumulator at one of them.
+   */
+  private List<Long> countsIn(RpcEndpoint endpoint, BlockRef block) throws EndpointFaultException {
+    BridgeAddress outbox = history.outbox();
+    var stream = BridgeAbi.stream(destination);
+    List<RpcResponse> responses =
+        endpoint.send(
+            List.of(
+                RpcCall.view(outbox, stream, RpcCall.quantity(block.number() - 1)),
+                RpcCall.view(outbox, stream, block)));
+    return LongStream.rangeClosed(
+            OutboxLogs.parseState(responses.getFirst(), outbox).count(),
+            OutboxLogs.parseState(responses.getLast(), outbox).count())
+        .boxed()
+        .toList();
+  }
+}

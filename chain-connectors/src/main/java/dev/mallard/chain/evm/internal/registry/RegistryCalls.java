@@ -1,0 +1,144 @@
+package dev.mallard.chain.evm.internal.registry;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.tx.DeliveryCall;
+import dev.mallard.chain.evm.internal.tx.NonceQueue;
+import dev.mallard.stake.BridgeAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls the StakeRegistry from the account of the bridge key, one call at a time. */
+public final class RegistryCalls {
+  private static final int MARGIN_DIVISOR = 8;
+  private static final Logger LOG = LoggerFactory.getLogger(RegistryCalls.class);
+
+  private final RpcPool pool;
+  private final BridgeAddress registry;
+  private final BridgeAddress key;
+  private final NonceQueue queue;
+
+  private Optional<Submission.Sent> pendingCall = Optional.empty();
+  private Optional<SubmissionStatus.Mined> mined = Optional.empty();
+
+  public RegistryCalls(RpcPool pool, BridgeAddress registry, BridgeAddress key, NonceQueue queue) {
+    this.pool = pool;
+    this.registry = registry;
+    this.key = key;
+    this.queue = queue;
+  }
+
+  BridgeAddress registry() {
+    return registry;
+  }
+
+  /** Returns the bridge key's address, from which the calls are sent. */
+  BridgeAddress key() {
+    return key;
+  }
+
+  boolean hasPendingCall() throws ChainUnavailableException {
+    if (pendingCall.isPresent()) {
+      SubmissionStatus status = queue.check(pendingCall.get());
+      mined = status instanceof SubmissionStatus.Mined done ? Optional.of(done) : Optional.empty();
+      pendingCall =
+          status instanceof SubmissionStatus.Pending pending
+              ? Optional.of(pending.current())
+              : Optional.empty();
+    }
+    return pendingCall.isPresent();
+  }
+
+  /**
+   * Returns the receipt of the last call once it is no longer pending, or empty if its transaction
+   * was dropped.
+   */
+  Optional<SubmissionStatus.Mined> mined() {
+    return mined;
+  }
+
+  /**
+   * Returns the estimated gas of a call, or empty if the estimate fails, as it does when the
+   * contract rejects the call.
+   */
+  OptionalLong estimateGas(String data) throws ChainUnavailableException {
+    RpcCall estimate = new RpcCall("eth_estimateGas", List.of(transaction(data), "latest"));
+    return pool.read(
+        "the result of a StakeRegistry call simulation",
+        endpoint -> {
+          RpcResponse response = endpoint.send(estimate);
+          return response instanceof RpcResponse.Failure
+              ? OptionalLong.empty()
+              : OptionalLong.of(response.object("the gas estimate").asNumber());
+        });
+  }
+
+  /**
+   * Simulates a call. Returns the name of the error with which the contract reverts, or empty if
+   * the call succeeds.
+   *
+   * @param block a block tag, or an EIP-1898 block parameter
+   */
+  Optional<String> revertReason(String data, Object block) throws ChainUnavailableException {
+    RpcCall call = new RpcCall("eth_call", List.of(transaction(data), block));
+    return pool.read(
+        "the result of a StakeRegistry call simulation",
+        endpoint -> {
+          if (!(endpoint.send(call) instanceof RpcResponse.Failure failure)) {
+            return Optional.empty();
+          }
+          boolean isReverted =
+              failure.data().length() > 2
+                  || failure.message().toLowerCase(Locale.ROOT).contains("revert");
+          if (!isReverted) {
+            throw failure.fault();
+          }
+          return Optional.of(failure.errorName());
+        });
+  }
+
+  private Map<String, String> transaction(String data) {
+    return Map.of("from", key.toHex(), "to", registry.toHex(), "data", data);
+  }
+
+  /**
+   * Sends a call if its simulation succeeds, and returns whether a transaction is now pending.
+   *
+   * @throws ChainUnavailableException if no endpoint responds, or the account's balance is too low
+   */
+  boolean send(String data, String description) throws ChainUnavailableException {
+    OptionalLong needed = estimateGas(data);
+    if (needed.isEmpty()) {
+      LOG.debug("not sending {} to the StakeRegistry: gas estimation failed", description);
+      return false;
+    }
+    // The limit never falls below the estimate: with less gas the call would revert, still cost its
+    // fee, and be retried by every node.
+    long gas =
+        Math.max(
+            needed.getAsLong(),
+            Math.min(queue.gasMax(), needed.getAsLong() + needed.getAsLong() / MARGIN_DIVISOR));
+    NonceQueue.Attempt sent =
+        queue.send(new DeliveryCall(registry, Optional.empty(), 0, data, gas));
+    if (sent.submission().orElse(null) instanceof Submission.CannotPay cannotPay) {
+      throw new ChainUnavailableException(cannotPay.reason());
+    }
+    if (sent.submission().orElse(null) instanceof Submission.Sent transaction) {
+      pendingCall = Optional.of(transaction);
+      LOG.info(
+          "sent {} to the StakeRegistry: transaction {}", description, transaction.transaction());
+    } else {
+      LOG.debug("postponed sending {} to the StakeRegistry: {}", description, sent);
+    }
+    return pendingCall.isPresent();
+  }
+}

@@ -1,0 +1,276 @@
+package dev.mallard.chain.evm.internal.registry;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.LieReport;
+import dev.mallard.chain.SignedStatement;
+import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.read.ChainClock;
+import dev.mallard.chain.evm.internal.read.HeadReader;
+import dev.mallard.chain.evm.internal.read.OutboxLogs;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Submits a validator's signed statements to the StakeRegistry as evidence for slashing, if the
+ * chain's finalized blocks contradict them. The contract verifies the evidence itself, so no fault
+ * of this node or its RPC can get an honest validator slashed.
+ */
+public final class RegistryReport implements LieReport {
+  /** The number of entry hashes in one proof transaction, which costs about 1.5 million gas. */
+  private static final int STEP_ENTRIES = 1_024;
+
+  /**
+   * The maximum number of proof transactions that lead back to an earlier accumulator. A longer
+   * proof would cost more than it is worth.
+   */
+  private static final int STEPS_MAX = 8;
+
+  /**
+   * The maximum number of transactions for one report: the proof steps, the initial recording of an
+   * accumulator, the report itself, and spares for dropped transactions.
+   */
+  private static final int CALLS_MAX = STEPS_MAX + 8;
+
+  /**
+   * How long a node waits for each node ahead of it before it sends the report itself. It is long
+   * enough to record an accumulator, prove an earlier one from it, and send the report.
+   */
+  static final long TURN_SECONDS = 300;
+
+  /** The assumed upper bound on the clock skew between chains and nodes. */
+  private static final long SKEW_SECONDS = 60;
+
+  private static final String RESPONSE_DESCRIPTION = "the contract's return data";
+
+  private final HeadReader heads;
+  private final AccumulatorHistory history;
+  private final RegistryCalls calls;
+  private final AccumulatorRecorder recorder;
+  private final InstantSource clock;
+  private final ChainClock chainClock;
+  private final BridgeAddress signer;
+  private final List<SignedStatement> signed;
+  private final RsmId destination;
+  private final long seenAt;
+
+  /**
+   * The finalized accumulators by entry count. A value is empty if the count is too far back to
+   * prove.
+   */
+  private final Map<Long, Optional<Hash32>> accs = new HashMap<>();
+
+  /** The time in seconds at which the misbehaviour was first established, or 0 until then. */
+  private long certainSince;
+
+  private int callsSent;
+
+  /**
+   * Creates a report.
+   *
+   * @param signed at least one statement, all by the same validator and of the same stream
+   */
+  public RegistryReport(
+      HeadReader heads,
+      AccumulatorHistory history,
+      RegistryCalls calls,
+      InstantSource clock,
+      ChainClock chainClock,
+      BridgeAddress signer,
+      List<SignedStatement> signed) {
+    this.heads = heads;
+    this.history = history;
+    this.calls = calls;
+    this.recorder = new AccumulatorRecorder(history, calls.registry(), STEP_ENTRIES);
+    this.clock = clock;
+    this.chainClock = chainClock;
+    this.signer = signer;
+    this.signed = List.copyOf(signed);
+    this.destination = signed.getFirst().stream().destination();
+    this.seenAt = clock.instant().getEpochSecond();
+  }
+
+  /**
+   * The contract state at one block on which a report depends.
+   *
+   * @param sent the number of entries in the stream
+   * @param inbox the remote Inbox to which signatures are bound; zero until the connection names
+   *     it, or the remote chain has confirmed a validator set
+   * @param owner the owner of the signer's bond
+   * @param bondFreeAt the end of the signer's unbonding period, in seconds
+   */
+  private record ChainState(
+      long sent, BridgeAddress inbox, BridgeAddress owner, BigInteger bondFreeAt) {}
+
+  @Override
+  public Stage proceed(int turnsAhead) throws ChainUnavailableException {
+    if (calls.hasPendingCall()) {
+      return Stage.OPEN;
+    }
+    ChainHeads now = heads.read();
+    if (!heads.anchor().isAttached()) {
+      // After a reorg, honest validators may have signed entries that no longer exist.
+      return Stage.OPEN;
+    }
+    BlockHead finalized = now.finalized();
+    ChainState state =
+        history
+            .pool()
+            .read("the bond of " + signer, endpoint -> readState(endpoint, finalized.ref()));
+    if (state.owner().equals(RegistryReader.NOBODY)) {
+      return Stage.BOND_LOST;
+    }
+    if (state.bondFreeAt().compareTo(BigInteger.valueOf(finalized.timestampSeconds())) <= 0) {
+      return Stage.NO_BOND;
+    }
+    if (state.inbox().equals(BridgeAddress.ZERO)) {
+      return Stage.OPEN;
+    }
+    Stage stage = Stage.NO_LIE;
+    for (SignedStatement statement : signed) {
+      switch (evaluate(statement, state.sent(), finalized)) {
+        case LIE -> {
+          return isTurn(turnsAhead) ? submitEvidence(statement, now) : Stage.OPEN;
+        }
+        case TOO_EARLY -> stage = Stage.OPEN;
+        case TOO_LATE -> stage = stage == Stage.OPEN ? stage : Stage.TOO_LATE;
+        case TRUE -> {}
+      }
+    }
+    if (stage == Stage.OPEN && isBlockDue(now.latest(), turnsAhead)) {
+      boolean _ = calls.send(RegistryDuties.HEARTBEAT, "a heartbeat (to produce a block)");
+    }
+    return stage;
+  }
+
+  /**
+   * Returns whether this node should produce a block with a heartbeat. Only a later block proves
+   * that a count was not reached, and an idle chain produces none.
+   */
+  private boolean isBlockDue(BlockHead latest, int turnsAhead) {
+    long deadline = seenAt + SKEW_SECONDS;
+    return latest.timestampSeconds() <= deadline
+        && chainClock.seconds(latest.timestampSeconds())
+            > deadline + turnsAhead * RegistryDuties.TURN_SECONDS;
+  }
+
+  private ChainState readState(RpcEndpoint endpoint, BlockRef at) throws EndpointFaultException {
+    BridgeAddress outbox = history.outbox();
+    BridgeAddress registry = calls.registry();
+    List<RpcResponse> responses =
+        endpoint.send(
+            List.of(
+                RpcCall.view(outbox, BridgeAbi.stream(destination), at),
+                RpcCall.view(outbox, OUTBOX.inboxAt(id(destination)), at),
+                RpcCall.view(registry, REGISTRY.ownerOf(signer.toHex()), at),
+                RpcCall.view(registry, REGISTRY.bondFreeAt(signer.toHex()), at)));
+    return new ChainState(
+        OutboxLogs.parseState(responses.getFirst(), outbox).count(),
+        responses.get(1).abi(RESPONSE_DESCRIPTION).address(0),
+        responses.get(2).abi(RESPONSE_DESCRIPTION).address(0),
+        responses.get(3).abi(RESPONSE_DESCRIPTION).unsigned(0, 256));
+  }
+
+  private SlashingCondition evaluate(SignedStatement statement, long sent, BlockHead finalized)
+      throws ChainUnavailableException {
+    boolean isOld = finalized.timestampSeconds() > seenAt + SKEW_SECONDS;
+    return SlashingCondition.evaluate(
+        statement, sent, isOld, count -> acc(count, sent, finalized.ref().number()));
+  }
+
+  private Optional<Hash32> acc(long count, long sent, long block) throws ChainUnavailableException {
+    if (!accs.containsKey(count)) {
+      boolean isNear = sent - count <= (long) STEPS_MAX * STEP_ENTRIES;
+      accs.put(count, isNear ? history.accumulatorAt(count, block) : Optional.empty());
+    }
+    return accs.getOrDefault(count, Optional.empty());
+  }
+
+  private boolean isTurn(int turnsAhead) {
+    long now = clock.instant().getEpochSecond();
+    certainSince = certainSince == 0 ? now : certainSince;
+    return now >= certainSince + turnsAhead * TURN_SECONDS;
+  }
+
+  private Stage submitEvidence(SignedStatement evidence, ChainHeads now)
+      throws ChainUnavailableException {
+    // A Byzantine validator may sign any 64 bits.
+    StakeRegistry.Attestation attestation =
+        new StakeRegistry.Attestation(
+            id(evidence.stream().destination()),
+            unsigned(evidence.epoch().number()),
+            unsigned(evidence.sequence()),
+            unsigned(evidence.count()),
+            evidence.acc().toBytes(),
+            evidence.header().toBytes());
+    String report =
+        REGISTRY.report(attestation, evidence.signature().toArrayUnsafe()).encodeFunctionCall();
+    Optional<String> refusal = calls.revertReason(report, "latest");
+    if (refusal.isEmpty()) {
+      return sendCall(report, "slashing evidence against " + signer);
+    }
+    if (refusal.get().equals(StakeRegistry.NOLIE_ERROR.getName())) {
+      return prove(evidence, now.latest().ref().number());
+    }
+    if (refusal.get().equals(StakeRegistry.NOTHINGTOSLASH_ERROR.getName())) {
+      Object finalized = RpcCall.atBlockHash(now.finalized().ref().hash());
+      return refusal.equals(calls.revertReason(report, finalized)) ? Stage.NO_BOND : Stage.OPEN;
+    }
+    throw new ChainUnavailableException(
+        "the StakeRegistry refuses the misbehaviour report: " + refusal.get());
+  }
+
+  /**
+   * Sends the next step in proving the accumulator that contradicts the statement, because the
+   * registry has not recorded it yet.
+   */
+  private Stage prove(SignedStatement evidence, long block) throws ChainUnavailableException {
+    if (!accs.containsKey(evidence.count())) {
+      // The stream has reached the count meanwhile, in a block that is not final yet.
+      return Stage.OPEN;
+    }
+    Optional<String> step = recorder.nextCall(evidence.count(), block, calls.mined());
+    if (step.isEmpty()) {
+      accs.clear();
+      throw new ChainUnavailableException(
+          "the chain's RPC says that "
+              + signer
+              + " misbehaved, but the StakeRegistry disagrees: check the chain's node");
+    }
+    return sendCall(step.get(), "an accumulator proof for the stream to chain " + destination);
+  }
+
+  /**
+   * Sends one of the report's transactions, or gives up if {@link #CALLS_MAX} have been sent
+   * already.
+   */
+  private Stage sendCall(String data, String description) throws ChainUnavailableException {
+    if (callsSent == CALLS_MAX) {
+      return Stage.TOO_LATE;
+    }
+    if (calls.send(data, description)) {
+      callsSent++;
+    }
+    return Stage.OPEN;
+  }
+}

@@ -1,0 +1,138 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Decodes the ABI-encoded return data or event data of a contract, word by word. Every declared
+ * length is checked against the available bytes before anything is copied. Malformed or
+ * out-of-range data counts as a fault of the endpoint.
+ */
+public final class AbiReader {
+  private static final int WORD_BYTES = 32;
+
+  private final byte[] bytes;
+
+  /** The byte position of word 0, to which ABI offsets are relative. */
+  private final int start;
+
+  public AbiReader(byte[] bytes) {
+    this(bytes, 0);
+  }
+
+  private AbiReader(byte[] bytes, int start) {
+    this.bytes = bytes;
+    this.start = start;
+  }
+
+  /** Returns the unsigned number in the given word, which must fit in {@code bits} bits. */
+  public BigInteger unsigned(int word, int bits) throws EndpointFaultException {
+    return unsignedAt(positionOf(word), bits);
+  }
+
+  /** Returns the number in the given word, which must be below 2^63. */
+  public long number(int word) throws EndpointFaultException {
+    return unsigned(word, Long.SIZE - 1).longValue();
+  }
+
+  public Hash32 hash(int word) throws EndpointFaultException {
+    requireWord(positionOf(word));
+    return Hash32.of(bytes, positionOf(word));
+  }
+
+  public BridgeAddress address(int word) throws EndpointFaultException {
+    // This throws unless the padding is zero.
+    BigInteger _ = unsigned(word, BridgeAddress.ADDRESS_BYTES * Byte.SIZE);
+    return BridgeAddress.of(bytes, positionOf(word + 1) - BridgeAddress.ADDRESS_BYTES);
+  }
+
+  public boolean bool(int word) throws EndpointFaultException {
+    return unsigned(word, 1).signum() != 0;
+  }
+
+  /** Returns the dynamic byte array whose offset is in the given word. */
+  public byte[] dynamicBytes(int word) throws EndpointFaultException {
+    int position = resolveOffset(word);
+    int length = lengthAt(position);
+    int from = position + WORD_BYTES;
+    if (length > bytes.length - from) {
+      throw malformed("a byte array that exceeds the data");
+    }
+    return Arrays.copyOfRange(bytes, from, from + length);
+  }
+
+  /**
+   * Returns a reader for each element of the dynamic array of words whose offset is in the given
+   * word. Each element is word 0 of its reader.
+   */
+  public List<AbiReader> array(int word) throws EndpointFaultException {
+    int position = resolveOffset(word);
+    return IntStream.rangeClosed(1, elementCountAt(position))
+        .mapToObj(i -> new AbiReader(bytes, position + i * WORD_BYTES))
+        .toList();
+  }
+
+  /**
+   * Returns a reader for each element of the dynamic array of dynamic tuples whose offset is in the
+   * given word.
+   */
+  public List<AbiReader> tuples(int word) throws EndpointFaultException {
+    int position = resolveOffset(word);
+    int length = elementCountAt(position);
+    AbiReader offsets = new AbiReader(bytes, position + WORD_BYTES);
+    List<AbiReader> tuples = new ArrayList<>(length);
+    for (int i = 0; i < length; i++) {
+      tuples.add(new AbiReader(bytes, offsets.resolveOffset(i)));
+    }
+    return tuples;
+  }
+
+  private int positionOf(int word) {
+    return start + word * WORD_BYTES;
+  }
+
+  private int resolveOffset(int word) throws EndpointFaultException {
+    return start + lengthAt(positionOf(word));
+  }
+
+  private int elementCountAt(int position) throws EndpointFaultException {
+    int length = lengthAt(position);
+    if (length > (bytes.length - position) / WORD_BYTES - 1) {
+      throw malformed("an array that exceeds the data");
+    }
+    return length;
+  }
+
+  private int lengthAt(int position) throws EndpointFaultException {
+    BigInteger value = unsignedAt(position, Integer.SIZE - 1);
+    if (value.intValue() > bytes.length) {
+      throw malformed("a length or offset that exceeds the data");
+    }
+    return value.intValue();
+  }
+
+  private BigInteger unsignedAt(int position, int bits) throws EndpointFaultException {
+    requireWord(position);
+    BigInteger value = new BigInteger(1, bytes, position, WORD_BYTES);
+    if (value.bitLength() > bits) {
+      throw malformed("a number of more than " + bits + " bits");
+    }
+    return value;
+  }
+
+  private void requireWord(int position) throws EndpointFaultException {
+    if (position < 0 || position > bytes.length - WORD_BYTES) {
+      throw malformed("a missing word");
+    }
+  }
+
+  private EndpointFaultException malformed(String problem) {
+    return new EndpointFaultException(
+        "malformed response: ABI data of " + bytes.length + " bytes has " + problem);
+  }
+}

@@ -1,0 +1,58 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Collects responses until a quorum of endpoints agrees on a result ([OUT-5]). An instance serves a
+ * single read.
+ */
+public final class Agreement<T> implements RpcPool.Collector<T, T> {
+
+  /** Reconciles the responses of two endpoints. */
+  @FunctionalInterface
+  public interface Merge<T> {
+
+    /** Returns the part that both responses confirm, or empty if they contradict each other. */
+    Optional<T> of(T one, T other);
+  }
+
+  private final int quorum;
+  private final Merge<T> merge;
+  private final Consumer<EndpointState> onOutvoted;
+  private final Map<EndpointState, T> earlierResponses = new LinkedHashMap<>();
+
+  Agreement(int quorum, Merge<T> merge, Consumer<EndpointState> onOutvoted) {
+    this.quorum = quorum;
+    this.merge = merge;
+    this.onOutvoted = onOutvoted;
+  }
+
+  static <T> Optional<T> ifEqual(T one, T other) {
+    return Optional.of(one).filter(other::equals);
+  }
+
+  @Override
+  public Optional<T> add(EndpointState endpoint, T response) {
+    T common = response;
+    List<EndpointState> dissenting = new ArrayList<>();
+    for (Map.Entry<EndpointState, T> other : earlierResponses.entrySet()) {
+      Optional<T> merged = merge.of(common, other.getValue());
+      if (merged.isPresent()) {
+        common = merged.get();
+      } else {
+        dissenting.add(other.getKey());
+      }
+    }
+    earlierResponses.put(endpoint, response);
+    if (earlierResponses.size() - dissenting.size() < quorum) {
+      return Optional.empty();
+    }
+    dissenting.forEach(onOutvoted);
+    return Optional.of(common);
+  }
+}

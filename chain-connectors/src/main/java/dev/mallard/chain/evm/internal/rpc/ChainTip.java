@@ -1,0 +1,67 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.ChainUnavailableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The height of the newest block that this node has seen. Reads of the newest state compare their
+ * own block with it, so that a lagging endpoint, or one lagging backend of a load balancer, cannot
+ * take the node back in time. Thread-safe.
+ */
+public final class ChainTip {
+
+  private final AtomicLong height = new AtomicLong();
+
+  /** A read of the newest state. */
+  @FunctionalInterface
+  public interface Read<T> {
+    T run() throws ChainUnavailableException;
+  }
+
+  /** Fails if a response comes from a block below the highest one seen so far. */
+  public void requireNotBehind(long block) throws EndpointFaultException {
+    long known = height.get();
+    if (block < known) {
+      throw new EndpointFaultException.Behind(
+          "stale: its newest block is " + block + ", and " + known + " was seen already");
+    }
+  }
+
+  /**
+   * Sends calls that read the newest state, and fails if the backend that serves them is behind the
+   * known height.
+   */
+  public List<RpcResponse> send(RpcEndpoint endpoint, List<RpcCall> calls)
+      throws EndpointFaultException {
+    if (height.get() == 0) {
+      return endpoint.send(calls);
+    }
+    List<RpcCall> all = new ArrayList<>(List.of(new RpcCall("eth_blockNumber", List.of())));
+    all.addAll(calls);
+    List<RpcResponse> responses = endpoint.send(all);
+    requireNotBehind(responses.getFirst().object("the newest block").asNumber());
+    return responses.subList(1, responses.size());
+  }
+
+  public void raise(long block) {
+    height.accumulateAndGet(block, Math::max);
+  }
+
+  /**
+   * Runs a read that calls {@link #requireNotBehind}. If no endpoint reaches the known height, the
+   * chain has become shorter or the height was wrong, so the height is reset and the read is
+   * repeated.
+   */
+  public <T> T readFresh(Read<T> read) throws ChainUnavailableException {
+    try {
+      return read.run();
+    } catch (ChainUnavailableException e) {
+      if (e.getCause() instanceof EndpointFaultException.Behind && height.getAndSet(0) > 0) {
+        return read.run();
+      }
+      throw e;
+    }
+  }
+}

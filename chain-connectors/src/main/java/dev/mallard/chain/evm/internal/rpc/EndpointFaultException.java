@@ -1,0 +1,121 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.OutboxRead;
+import java.io.IOException;
+
+/**
+ * Signals that one endpoint gave no usable response, although another endpoint may. It stays inside
+ * this package: callers see a {@code ChainUnavailableException} that names all endpoints.
+ */
+public sealed class EndpointFaultException extends IOException {
+  public EndpointFaultException(String message) {
+    super(message);
+  }
+
+  public EndpointFaultException(String message, Throwable cause) {
+    super(message, cause);
+  }
+
+  /** Returns whether a retry at the same endpoint is likely to succeed shortly. */
+  boolean isTransient() {
+    return this instanceof BlockUnknown || this instanceof Behind || this instanceof Suspect;
+  }
+
+  /**
+   * Returns whether this fault alone proves that the endpoint is faulty, regardless of the request.
+   */
+  boolean isConclusive() {
+    return this instanceof Unreachable || this instanceof WrongChain || this instanceof Forked;
+  }
+
+  /** Returns the state of an endpoint that keeps showing this fault. */
+  EndpointStatus.State state() {
+    return switch (this) {
+      case WrongChain _ -> EndpointStatus.State.WRONG_CHAIN;
+      case Forked _ -> EndpointStatus.State.FORKED;
+      case Suspect _ -> EndpointStatus.State.INCONSISTENT;
+      case Behind _ -> EndpointStatus.State.BEHIND;
+      default -> EndpointStatus.State.FAILING;
+    };
+  }
+
+  /**
+   * The endpoint's responses are well-formed but inconsistent, for example through missing logs or
+   * a head that is stale or from another chain.
+   */
+  public static final class Suspect extends EndpointFaultException {
+    public Suspect(String message) {
+      super(message);
+    }
+  }
+
+  /** The endpoint does not know a block. Another endpoint may know it, and this one may shortly. */
+  public static final class BlockUnknown extends EndpointFaultException {
+    public BlockUnknown(String message) {
+      super(message);
+    }
+  }
+
+  /** The endpoint has pruned the logs or blocks that were requested. */
+  public static final class Pruned extends EndpointFaultException {
+    Pruned(String message) {
+      super(message);
+    }
+  }
+
+  /** The endpoint responded, but refused the request as a whole. */
+  public static final class Refused extends EndpointFaultException {
+    Refused(String message) {
+      super(message);
+    }
+  }
+
+  /** The endpoint's newest or finalized block is older than one that this node has seen. */
+  public static final class Behind extends EndpointFaultException {
+    public Behind(String message) {
+      super(message);
+    }
+  }
+
+  /** No response arrived. */
+  static final class Unreachable extends EndpointFaultException {
+    Unreachable(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  /** The endpoint reports another chain id. */
+  static final class WrongChain extends EndpointFaultException {
+    WrongChain(String message) {
+      super(message);
+    }
+  }
+
+  /**
+   * A log query or its response exceeded the endpoint's limit or this node's response size limit.
+   */
+  public static final class LimitExceeded extends EndpointFaultException {
+    LimitExceeded(String message) {
+      super(message);
+    }
+  }
+
+  /**
+   * The endpoint reports that a finalized block was replaced, and has confirmed that in a second
+   * request.
+   */
+  public static final class Forked extends EndpointFaultException {
+    private final transient OutboxRead.FinalityBroken fork;
+
+    public Forked(BlockRef expected, BlockRef found) {
+      super("finalized block " + expected + " was replaced by " + found);
+      this.fork = new OutboxRead.FinalityBroken(expected, found);
+    }
+
+    public OutboxRead.FinalityBroken fork() {
+      return fork;
+    }
+  }
+}

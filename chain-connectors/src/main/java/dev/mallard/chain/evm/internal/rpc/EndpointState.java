@@ -1,0 +1,268 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.EndpointStatus.State;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.evm.internal.read.EndpointCheck;
+import dev.mallard.stake.RsmId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks the health of one endpoint. Endpoint selection, failover and status reports all derive
+ * from its {@link State}.
+ *
+ * <p>A read that proves a fault sets the state immediately. Any other failed read only schedules an
+ * {@link EndpointCheck}, whose result decides. Only a passed check makes a faulty endpoint healthy
+ * again, and checks never stop, so no state outlasts its cause. Thread-safe.
+ */
+public final class EndpointState {
+
+  /** The time between two checks of a healthy endpoint. */
+  static final Duration CHECK_INTERVAL = Duration.ofSeconds(20);
+
+  private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(5);
+
+  /** How long a fault that checks cannot reproduce stays in effect, unless it recurs. */
+  private static final Duration FAULT_HOLD_TIME = Duration.ofSeconds(30);
+
+  /**
+   * The minimum time between two logged faults, so that a flapping endpoint does not fill the log.
+   */
+  private static final Duration FAULT_LOG_INTERVAL = Duration.ofMinutes(10);
+
+  private static final Logger LOG = LoggerFactory.getLogger(EndpointState.class);
+
+  private final RpcEndpoint endpoint;
+  private final RsmId chain;
+  private final RpcLimits limits;
+  private final InstantSource clock;
+
+  private volatile boolean isChainIdChecked;
+  private State state = State.UNCHECKED;
+  private String detail = "";
+  private Instant heldUntil = Instant.MIN;
+  private Instant checkDueAt;
+  private boolean isChecking;
+
+  /**
+   * The number of faults since the endpoint last stayed healthy from one check to the next. It sets
+   * the back-off between checks.
+   */
+  private int faultsInARow;
+
+  private long failures;
+  private String lastError = "";
+  private Instant quietUntil = Instant.MIN;
+  private boolean isFaultLogged;
+  private OutboxRead.@Nullable FinalityBroken fork;
+  private boolean isForkOverruled;
+
+  EndpointState(RpcEndpoint endpoint, RsmId chain, RpcLimits limits, InstantSource clock) {
+    this.endpoint = endpoint;
+    this.chain = chain;
+    this.limits = limits;
+    this.clock = clock;
+    this.checkDueAt = clock.instant().plus(FIRST_CHECK_DELAY);
+  }
+
+  public String name() {
+    return endpoint.name();
+  }
+
+  /**
+   * Runs a read at this endpoint, after verifying the chain id if necessary. A URL may start to
+   * serve another chain at any time, so a forked, stale or inconsistent response causes the chain
+   * id to be verified again.
+   */
+  public <T> T read(RpcPool.Reading<T> reading) throws EndpointFaultException {
+    if (!isChainIdChecked) {
+      requireChainId(endpoint);
+    }
+    try {
+      return reading.from(endpoint);
+    } catch (EndpointFaultException.Forked
+        | EndpointFaultException.Behind
+        | EndpointFaultException.Suspect fault) {
+      requireChainId(endpoint);
+      if (fault instanceof EndpointFaultException.Forked forked) {
+        onFork(forked.fork());
+      }
+      throw fault;
+    }
+  }
+
+  private void requireChainId(RpcEndpoint rpc) throws EndpointFaultException {
+    isChainIdChecked = false;
+    RpcEndpoint.requireChainId(rpc.send(RpcCall.chainId()), chain);
+    isChainIdChecked = true;
+  }
+
+  synchronized State state() {
+    return state;
+  }
+
+  /**
+   * Returns whether the endpoint is on a fork or on another chain, which makes all its responses
+   * unusable.
+   */
+  synchronized boolean isForeign() {
+    return state == State.FORKED || state == State.WRONG_CHAIN;
+  }
+
+  /**
+   * Records that the given endpoints have finalized a further block on the node's chain, which
+   * overrules a fork that this endpoint reports, unless it is one of them. Confirming an old block
+   * again would not be enough, because a stalled endpoint does that after a real reorg.
+   */
+  public synchronized void onFinalityAdvanced(Set<RpcEndpoint> confirming) {
+    isForkOverruled = !confirming.contains(endpoint) && (isForkOverruled || state == State.FORKED);
+  }
+
+  /**
+   * Returns whether other endpoints have finalized further blocks on the node's chain since this
+   * endpoint reported its fork.
+   */
+  synchronized boolean isForkOverruled() {
+    return isForkOverruled;
+  }
+
+  /**
+   * Records a reported fork. A different block at the same height is a new fork, which no endpoint
+   * has overruled yet.
+   */
+  private synchronized void onFork(OutboxRead.FinalityBroken reported) {
+    if (fork != null && fork.expected().equals(reported.expected()) && !fork.equals(reported)) {
+      isForkOverruled = false;
+    }
+    fork = reported;
+  }
+
+  /**
+   * Returns whether the endpoint is fit for reads, so that they try it before the faulty endpoints.
+   */
+  public synchronized boolean servesReads() {
+    return state.isSound() || state == State.REFUSING;
+  }
+
+  synchronized boolean hasFailedLast() {
+    return !lastError.isEmpty();
+  }
+
+  // --- reads and transactions ---
+
+  synchronized void onSuccess() {
+    lastError = "";
+    if (state == State.UNCHECKED) {
+      state = State.HEALTHY;
+    }
+  }
+
+  /** Records that a read has failed at this endpoint and will not retry it. */
+  synchronized void onFailure(EndpointFaultException fault) {
+    isChainIdChecked = false;
+    failures++;
+    lastError = String.valueOf(fault.getMessage());
+    if (!servesReads()) {
+      return; // Checks of a faulty endpoint are already scheduled, and diagnose it better.
+    }
+    if (fault.isConclusive()) {
+      onFault(fault.state(), lastError);
+    } else {
+      checkSoon();
+    }
+  }
+
+  /** Brings the next check forward, because a fault is suspected. */
+  public synchronized void checkSoon() {
+    Instant soon = clock.instant().plus(limits.backoffMin());
+    checkDueAt = soon.isBefore(checkDueAt) ? soon : checkDueAt;
+  }
+
+  /**
+   * Marks the endpoint as inconsistent, because its response differs from that of a quorum of
+   * endpoints.
+   */
+  synchronized void onOutvoted(String description) {
+    if (!isForeign()) {
+      onFault(State.INCONSISTENT, "a quorum of endpoints contradicts it about " + description);
+      heldUntil = clock.instant().plus(FAULT_HOLD_TIME);
+    }
+  }
+
+  /** Records that the endpoint refused a transaction that another endpoint accepted. */
+  public synchronized void onRefusal(String response) {
+    if (servesReads()) {
+      enter(State.REFUSING, "it refused a transaction that another endpoint accepted: " + response);
+      heldUntil = clock.instant().plus(FAULT_HOLD_TIME);
+    }
+  }
+
+  // --- checks ---
+
+  /**
+   * Starts a check and returns true if one is due. The caller must then call {@link #onChecked}.
+   */
+  public synchronized boolean beginCheck() {
+    if (isChecking || clock.instant().isBefore(checkDueAt)) {
+      return false;
+    }
+    isChecking = true;
+    isChainIdChecked = false;
+    return true;
+  }
+
+  public synchronized void onChecked(Optional<EndpointFaultException> fault) {
+    isChecking = false;
+    Instant now = clock.instant();
+    if (fault.isPresent()) {
+      onFault(fault.get().state(), String.valueOf(fault.get().getMessage()));
+    } else if (now.isBefore(heldUntil)) {
+      checkDueAt = heldUntil;
+    } else {
+      faultsInARow = state.isSound() ? 0 : faultsInARow;
+      lastError = "";
+      enter(State.HEALTHY, "");
+      checkDueAt = now.plus(CHECK_INTERVAL);
+    }
+  }
+
+  private void onFault(State next, String reason) {
+    enter(next, reason);
+    heldUntil = Instant.MIN;
+    checkDueAt = clock.instant().plus(RpcBackoff.delay(limits, faultsInARow++));
+  }
+
+  private void enter(State next, String reason) {
+    Instant now = clock.instant();
+    if (next.isSound() && isFaultLogged) {
+      isFaultLogged = false;
+      LOG.info("chain {}: {} has recovered", chain, name());
+    } else if (!next.isSound() && next != state && !now.isBefore(quietUntil)) {
+      isFaultLogged = true;
+      quietUntil = now.plus(FAULT_LOG_INTERVAL);
+      LOG.info("chain {}: {} has a fault: {}", chain, name(), reason);
+    }
+    isForkOverruled &= !next.isSound();
+    state = next;
+    detail = reason;
+  }
+
+  // --- views ---
+
+  synchronized ChainHealth.Endpoint health(boolean isInUse) {
+    return new ChainHealth.Endpoint(name(), isInUse, failures, lastError);
+  }
+
+  synchronized EndpointStatus status(boolean isInUse) {
+    return new EndpointStatus(name(), state, isInUse, detail);
+  }
+}

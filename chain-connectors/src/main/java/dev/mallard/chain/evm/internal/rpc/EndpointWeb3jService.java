@@ -1,0 +1,54 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.web3j.protocol.Service;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A web3j service that sends its requests through an {@link RpcEndpoint}, like all other requests
+ * of the connector.
+ */
+abstract class EndpointWeb3jService extends Service {
+  EndpointWeb3jService() {
+    super(false);
+  }
+
+  /**
+   * Sends one call and returns its response. The message of a thrown exception names the endpoint.
+   */
+  abstract RpcResponse dispatch(RpcCall call) throws IOException;
+
+  @Override
+  protected InputStream performIO(String payload) throws IOException {
+    JsonNode request = objectMapper.readTree(payload);
+    List<Map<String, Object>> responses = new ArrayList<>();
+    for (JsonNode call : request.isArray() ? request : List.of(request)) {
+      List<Object> params = new ArrayList<>();
+      call.path("params")
+          .forEach(param -> params.add(param.isString() ? param.stringValue() : param));
+      responses.add(
+          json(call.path("id"), dispatch(new RpcCall(call.path("method").asString(""), params))));
+    }
+    return new ByteArrayInputStream(
+        objectMapper.writeValueAsBytes(request.isArray() ? responses : responses.getFirst()));
+  }
+
+  private static Map<String, Object> json(JsonNode id, RpcResponse response) {
+    return switch (response) {
+      case RpcResponse.Result result -> Map.of("id", id, "result", result.value());
+      case RpcResponse.Failure failure -> {
+        int code = Math.clamp(failure.code(), Integer.MIN_VALUE, Integer.MAX_VALUE);
+        yield Map.of(
+            "id",
+            id,
+            "error",
+            Map.of("code", code, "message", failure.message(), "data", failure.data()));
+      }
+    };
+  }
+}

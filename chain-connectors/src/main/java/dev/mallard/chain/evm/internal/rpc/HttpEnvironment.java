@@ -1,0 +1,118 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.evm.RpcEnvironment;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The production {@link RpcEnvironment}, with the JDK's HTTP client and real threads. */
+public final class HttpEnvironment implements RpcEnvironment {
+
+  /**
+   * The maximum number of HTTP client threads ([G-4]). Callers wait for their responses, which
+   * keeps the number of tasks far below it.
+   */
+  private static final int THREADS_MAX = 64;
+
+  private static final long THREAD_IDLE_SECONDS = 60;
+
+  private final RpcLimits limits;
+  private final InstantSource clock;
+
+  /**
+   * The HTTP client's executor. It uses platform threads, because its tasks are short, numerous and
+   * mostly sequential.
+   */
+  private final ExecutorService executor =
+      new ThreadPoolExecutor(
+          0,
+          THREADS_MAX,
+          THREAD_IDLE_SECONDS,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          Thread.ofPlatform().name("rpc-", 0).daemon().factory(),
+          new ThreadPoolExecutor.CallerRunsPolicy());
+
+  private final HttpClient http;
+  private final List<NewHeadSubscription> subscriptions = new CopyOnWriteArrayList<>();
+
+  /**
+   * Creates an environment. A clock other than the system clock also serves as the steady clock, so
+   * that advancing it advances ages and deadlines.
+   */
+  public HttpEnvironment(RpcLimits limits, InstantSource clock) {
+    this.limits = limits;
+    this.clock = clock;
+    this.http = HttpEndpoint.client(limits.connectTimeout()).executor(executor).build();
+  }
+
+  static Transport transport(HttpEndpoint endpoint) {
+    return new Transport() {
+      @Override
+      public byte[] post(byte[] request) throws IOException {
+        return endpoint.post(request);
+      }
+
+      @Override
+      public String redact(String text) {
+        return endpoint.redact(text);
+      }
+    };
+  }
+
+  @Override
+  public Transport connect(URI url, Duration timeout, int responseBytesMax) {
+    return transport(new HttpEndpoint(url, http, timeout, responseBytesMax));
+  }
+
+  @Override
+  public Timer timer() {
+    return Timer.SYSTEM;
+  }
+
+  @Override
+  public InstantSource wallClock() {
+    return clock;
+  }
+
+  @Override
+  public InstantSource steadyClock() {
+    return clock.equals(InstantSource.system()) ? RpcEnvironment.super.steadyClock() : clock;
+  }
+
+  /**
+   * Runs the task on a new virtual thread. The HTTP client's pool is not used, because tasks that
+   * wait for responses could exhaust it.
+   */
+  @Override
+  public void execute(Runnable task) {
+    Thread.ofVirtual().name("rpc-background").start(task);
+  }
+
+  @Override
+  public void watchHeads(URI url, Consumer<Optional<Hash32>> listener) {
+    NewHeadSubscription subscription = new NewHeadSubscription(url, http, limits, listener);
+    subscriptions.add(subscription);
+    subscription.start();
+  }
+
+  @Override
+  public void close() {
+    subscriptions.forEach(NewHeadSubscription::close);
+    http.shutdownNow();
+    executor.shutdownNow();
+  }
+}

@@ -1,0 +1,207 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.Printable;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.filter.FilteringParserDelegate;
+import tools.jackson.core.filter.TokenFilter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Encodes JSON-RPC 2.0 requests and decodes their responses. The responses in a batch may arrive in
+ * any order, and are matched to their calls by id.
+ */
+public final class JsonRpcWire {
+  /** How many bytes of an unparsable response are quoted in the error message. */
+  private static final int SHOWN_BYTES = 40;
+
+  private static final int ERROR_CHARS_MAX = 300;
+
+  /**
+   * The maximum number of JSON tokens in a response ([G-4]), because each token takes memory beyond
+   * its bytes. Honest responses have about a tenth as many.
+   */
+  private static final int TOKENS_MAX = 1 << 18;
+
+  /**
+   * Fields that grow with a block's size and that a node never uses. The parser skips them, so they
+   * take no memory.
+   */
+  private static final Set<String> SKIPPED_FIELDS =
+      Set.of("transactions", "withdrawals", "uncles", "logs", "logsBloom");
+
+  private static final Pattern REVERT_DATA = Pattern.compile("(?i)(?:reverted:? *)?(0x[0-9a-f]*)");
+
+  private final JsonMapper json;
+  private final Set<String> skippedFields;
+
+  /**
+   * Creates a codec for a bridge node, which bounds the number of tokens and skips the contents of
+   * blocks and receipts.
+   */
+  public JsonRpcWire() {
+    this(TOKENS_MAX, SKIPPED_FIELDS);
+  }
+
+  private JsonRpcWire(long tokensMax, Set<String> skippedFields) {
+    this.skippedFields = skippedFields;
+    StreamReadConstraints bounds = StreamReadConstraints.builder().maxTokenCount(tokensMax).build();
+    this.json = new JsonMapper(JsonFactory.builder().streamReadConstraints(bounds).build());
+  }
+
+  /**
+   * Returns a codec without a token limit or skipped fields, for commands that read whole blocks
+   * and receipts.
+   */
+  public static JsonRpcWire unfiltered() {
+    return new JsonRpcWire(Long.MAX_VALUE, Set.of());
+  }
+
+  /**
+   * Returns the JSON-RPC error in the body of a response with an HTTP error status, or empty if the
+   * body has none.
+   */
+  Optional<RpcResponse.Failure> error(String body) {
+    try {
+      return Optional.ofNullable(parse(body.getBytes(StandardCharsets.UTF_8)).get("error"))
+          .map(JsonRpcWire::failure);
+    } catch (EndpointFaultException noJson) {
+      return Optional.empty();
+    }
+  }
+
+  private record Request(String jsonrpc, int id, String method, List<Object> params) {}
+
+  byte[] encode(List<RpcCall> calls) {
+    List<Request> batch = new ArrayList<>(calls.size());
+    for (RpcCall call : calls) {
+      batch.add(new Request("2.0", batch.size(), call.method(), call.params()));
+    }
+    return json.writeValueAsBytes(batch.size() == 1 ? batch.getFirst() : batch);
+  }
+
+  /** Decodes an HTTP response body into one response per call, in the order of the calls. */
+  public List<RpcResponse> decode(byte[] body, int calls) throws EndpointFaultException {
+    JsonNode root = parse(body);
+    if (calls == 1 && root.isObject()) {
+      return List.of(toResponse(root));
+    }
+    if (!root.isArray()) {
+      if (root.isObject() && root.has("error")) {
+        RpcResponse.Failure failure = failure(root.get("error"));
+        if (failure.isRateLimit()) {
+          return Collections.nCopies(calls, failure);
+        }
+        throw new EndpointFaultException("refused the batch: " + failure);
+      }
+      throw new EndpointFaultException("malformed response: not a JSON-RPC batch");
+    }
+    Map<Integer, RpcResponse> byId = new TreeMap<>();
+    for (JsonNode element : root) {
+      JsonNode id = element.get("id");
+      if (id == null || !id.isInt() || id.intValue() < 0 || id.intValue() >= calls) {
+        throw new EndpointFaultException("malformed response: an id that matches no request");
+      }
+      byId.put(id.intValue(), toResponse(element));
+    }
+    if (byId.size() < calls) {
+      throw new EndpointFaultException("responded to only some of " + calls + " calls");
+    }
+    return List.copyOf(byId.values());
+  }
+
+  private JsonNode parse(byte[] body) throws EndpointFaultException {
+    try (JsonParser all = json.createParser(body);
+        JsonParser filtered =
+            new FilteringParserDelegate(
+                all, new FieldFilter(), TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
+      @Nullable JsonNode root = json.readTree(filtered);
+      if (root == null || filtered.nextToken() != null) {
+        throw malformed(body);
+      }
+      return root;
+    } catch (JacksonException e) {
+      EndpointFaultException fault = malformed(body);
+      fault.addSuppressed(e);
+      throw fault;
+    }
+  }
+
+  private static EndpointFaultException malformed(byte[] body) {
+    return new EndpointFaultException(
+        "malformed response: "
+            + body.length
+            + " bytes that are not valid JSON, beginning with '"
+            + new String(body, 0, Math.min(SHOWN_BYTES, body.length), StandardCharsets.US_ASCII)
+                .replaceAll("[^ -~]", "?")
+            + "'");
+  }
+
+  private static RpcResponse toResponse(JsonNode element) throws EndpointFaultException {
+    JsonNode error = element.get("error");
+    if (error != null && !error.isNull()) {
+      return failure(error);
+    }
+    JsonNode result = element.get("result");
+    if (result == null) {
+      throw new EndpointFaultException("malformed response: neither result nor error");
+    }
+    return new RpcResponse.Result(result);
+  }
+
+  private static RpcResponse.Failure failure(JsonNode error) {
+    JsonNode code = error.get("code");
+    String message = (error.isString() ? error : error.path("message")).stringValue("");
+    // Nodes put revert data into "data" itself or one level deeper.
+    JsonNode outer = error.path("data");
+    String data = (outer.isObject() ? outer.path("data") : outer).stringValue("");
+    // Nethermind writes "Reverted 0x…" into "data", and some nodes describe the cause there in
+    // words.
+    Matcher hex = REVERT_DATA.matcher(data);
+    boolean isHex = hex.matches();
+    return new RpcResponse.Failure(
+        code != null && code.canConvertToLong() ? code.longValue() : 0,
+        sanitize(isHex || data.isEmpty() ? message : message + ": " + data),
+        isHex ? hex.group(1) : "");
+  }
+
+  /**
+   * Truncates text from an endpoint and replaces its control characters, so that it is safe for
+   * logs and terminals.
+   */
+  public static String sanitize(String text) {
+    return Printable.cut(text, ERROR_CHARS_MAX).replaceAll("[\\p{Cc}\\p{Cf}]", " ").strip();
+  }
+
+  /** A token filter that drops the skipped fields and keeps everything else. */
+  private final class FieldFilter extends TokenFilter {
+    @Override
+    public @Nullable TokenFilter includeProperty(String name) {
+      return skippedFields.contains(name) ? null : this;
+    }
+
+    @Override
+    public boolean includeEmptyArray(boolean contentsFiltered) {
+      return true;
+    }
+
+    @Override
+    public boolean includeEmptyObject(boolean contentsFiltered) {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import java.io.IOException;
+
+/**
+ * A web3j service for commands. It retries transient failures with {@link RpcRetry}, except for
+ * calls that send a transaction.
+ */
+public final class RetryingWeb3jService extends EndpointWeb3jService {
+  private final RpcEndpoint endpoint;
+
+  public RetryingWeb3jService(RpcEndpoint endpoint) {
+    this.endpoint = endpoint;
+  }
+
+  @Override
+  RpcResponse dispatch(RpcCall call) throws IOException {
+    try {
+      return call.method().startsWith("eth_send")
+          ? endpoint.send(call)
+          : RpcRetry.send(endpoint, call);
+    } catch (EndpointFaultException fault) {
+      throw new IOException(endpoint.name() + ": " + fault.getMessage(), fault);
+    }
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,19 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.stake.internal.Backoff;
+import java.time.Duration;
+
+/** Computes how long the connector waits before it tries a failed RPC endpoint again. */
+final class RpcBackoff {
+  private static final int DOUBLINGS_MAX = 16;
+
+  private RpcBackoff() {}
+
+  /** Returns the pause after a failure that follows the given number of consecutive failures. */
+  static Duration delay(RpcLimits limits, int earlierFailures) {
+    int doublings = Math.min(earlierFailures, DOUBLINGS_MAX);
+    return Duration.ofNanos(
+        Backoff.delay(limits.backoffMin().toNanos(), doublings, limits.backoffMax().toNanos()));
+  }
+}

@@ -1,0 +1,119 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/**
+ * One JSON-RPC call.
+ *
+ * @param params strings, booleans, maps and lists of them
+ */
+public record RpcCall(String method, List<Object> params) {
+  public static RpcCall chainId() {
+    return new RpcCall("eth_chainId", List.of());
+  }
+
+  /**
+   * Returns a call for the header of the block with a tag, such as {@code latest} or {@code
+   * finalized}.
+   */
+  public static RpcCall block(String tag) {
+    return new RpcCall("eth_getBlockByNumber", List.of(tag, false));
+  }
+
+  public static RpcCall block(long number) {
+    return block(quantity(number));
+  }
+
+  public static RpcCall block(Hash32 hash) {
+    return new RpcCall("eth_getBlockByHash", List.of(hash.toHex(), false));
+  }
+
+  /** Returns a call for a contract's code at a block, given as a tag or a hex number. */
+  public static RpcCall code(BridgeAddress contract, String block) {
+    return new RpcCall("eth_getCode", List.of(contract.toHex(), block));
+  }
+
+  /**
+   * Returns a call for an account's transaction count at a block, given as a tag or a hex number.
+   */
+  public static RpcCall nonce(BridgeAddress account, String block) {
+    return new RpcCall("eth_getTransactionCount", List.of(account.toHex(), block));
+  }
+
+  /** Returns a view call at a block, given as a tag or a hex number. */
+  public static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, String block) {
+    return call(contract, call.encodeFunctionCall(), block);
+  }
+
+  /** Returns a view call at a block that is identified by its hash. */
+  public static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, BlockRef block) {
+    return call(contract, call.encodeFunctionCall(), atBlockHash(block.hash()));
+  }
+
+  /**
+   * Returns an {@code eth_call} with the given call data. The block is a tag, a hex number, or a
+   * result of {@link #atBlockHash}.
+   */
+  public static RpcCall call(BridgeAddress contract, String data, Object block) {
+    return new RpcCall("eth_call", List.of(Map.of("to", contract.toHex(), "data", data), block));
+  }
+
+  /**
+   * Returns the block parameter that identifies a block by hash and requires it to be canonical
+   * (EIP-1898).
+   */
+  public static Object atBlockHash(Hash32 block) {
+    return Map.of("blockHash", block.toHex(), "requireCanonical", true);
+  }
+
+  /**
+   * Returns a query for a contract's logs in one block, which is identified by its hash.
+   *
+   * @param topics the topic filter of {@code eth_getLogs}: hex strings, or lists of alternatives
+   */
+  public static RpcCall logs(BridgeAddress contract, List<Object> topics, BlockRef block) {
+    return logs(
+        Map.of("address", contract.toHex(), "topics", topics, "blockHash", block.hash().toHex()));
+  }
+
+  /** Returns a query for a contract's logs in blocks {@code from..to}, both included. */
+  public static RpcCall logs(BridgeAddress contract, List<Object> topics, long from, long to) {
+    Map<String, Object> filter = filter(topics, from, to);
+    filter.put("address", contract.toHex());
+    return logs(filter);
+  }
+
+  /** Returns a query for the logs of all contracts in blocks {@code from..to}, both included. */
+  public static RpcCall logs(List<Object> topics, long from, long to) {
+    return logs(filter(topics, from, to));
+  }
+
+  private static RpcCall logs(Map<String, Object> filter) {
+    return new RpcCall("eth_getLogs", List.of(filter));
+  }
+
+  private static Map<String, Object> filter(List<Object> topics, long from, long to) {
+    return new HashMap<>(
+        Map.of("topics", topics, "fromBlock", quantity(from), "toBlock", quantity(to)));
+  }
+
+  public static String quantity(long number) {
+    return "0x" + Long.toHexString(number);
+  }
+
+  /**
+   * Returns this call with the tag {@code finalized} replaced by {@code latest}, for a chain with
+   * instant finality.
+   */
+  RpcCall finalizedAsLatest() {
+    return new RpcCall(
+        method,
+        params.stream().map(param -> "finalized".equals(param) ? "latest" : param).toList());
+  }
+}

@@ -1,0 +1,207 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.evm.RpcEnvironment;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A JSON-RPC client for one URL. It sends several calls as one batch, and splits batches that the
+ * endpoint refuses. It remembers the endpoint's limits, but caches no responses. Thread-safe.
+ */
+public final class RpcEndpoint {
+
+  /** The maximum number of calls in one HTTP request. Hosted nodes refuse more than 100. */
+  public static final int BATCH_CALLS_MAX = 64;
+
+  private final String name;
+  private final Optional<RsmId> chain;
+  private final RpcExchange exchange;
+  private final boolean isFinalityInstant;
+  private final AdaptiveLimit batchCalls;
+  private final LogReader logs;
+
+  /**
+   * Creates an endpoint for a command. It makes one attempt per request, because commands do their
+   * own retries.
+   *
+   * @param throttledMax how long one request waits for a rate limit to pass
+   */
+  public RpcEndpoint(
+      HttpEndpoint http, JsonRpcWire wire, Duration throttledMax, ChainProfile profile) {
+    this(
+        http.name(),
+        Optional.empty(),
+        new RpcExchange(
+            http.name(),
+            HttpEnvironment.transport(http),
+            wire,
+            RpcEnvironment.Timer.SYSTEM,
+            throttledMax,
+            1),
+        profile,
+        RpcLimits.DEFAULT);
+  }
+
+  public RpcEndpoint(
+      String name,
+      Optional<RsmId> chain,
+      RpcExchange exchange,
+      ChainProfile profile,
+      RpcLimits limits) {
+    this.chain = chain;
+    this.name = name;
+    this.exchange = exchange;
+    this.isFinalityInstant = profile.isFinalityInstant();
+    this.batchCalls =
+        new AdaptiveLimit(setting(profile, ProfileKey.BATCH_CALLS_MAX, BATCH_CALLS_MAX));
+    int logRange = setting(profile, ProfileKey.LOG_RANGE_BLOCKS_MAX, limits.logRangeBlocksMax());
+    this.logs = new LogReader(logRange, exchange.retriesFailures());
+  }
+
+  private static int setting(ChainProfile profile, ProfileKey key, int defaultValue) {
+    String value = profile.settings().get(key);
+    return value == null ? defaultValue : (int) Long.parseLong(value);
+  }
+
+  /** Returns an endpoint for a running bridge node, which retries failed requests. */
+  public static RpcEndpoint ofNode(
+      URI url, RsmId chain, RpcEnvironment environment, RpcLimits limits, ChainProfile profile) {
+    String name = HttpEndpoint.name(url);
+    RpcExchange exchange =
+        new RpcExchange(
+            name,
+            environment.connect(url, limits.requestTimeout(), limits.responseBytesMax()),
+            new JsonRpcWire(),
+            environment.timer(),
+            limits.requestTimeout(),
+            RpcExchange.NODE_ATTEMPTS);
+    return new RpcEndpoint(name, Optional.of(chain), exchange, profile, limits);
+  }
+
+  /** Returns the endpoint's URL without credentials. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the reader that splits log queries to fit this endpoint's limits. */
+  public LogReader logs() {
+    return logs;
+  }
+
+  /** Returns the current limit on the number of calls in a batch. */
+  public int batchCallsMax() {
+    return batchCalls.value();
+  }
+
+  /** Sends one call. */
+  public RpcResponse send(RpcCall call) throws EndpointFaultException {
+    return send(List.of(call)).getFirst();
+  }
+
+  /** Sends several calls at once, and returns their responses in order. */
+  public List<RpcResponse> send(List<RpcCall> calls) throws EndpointFaultException {
+    if (!isFinalityInstant) {
+      return sendInBatches(calls);
+    }
+    // Duplicate calls are merged. If the newest block were requested twice, the results could
+    // differ, and the finalized block could appear to be ahead of it.
+    List<RpcCall> atLatest = calls.stream().map(RpcCall::finalizedAsLatest).toList();
+    List<RpcCall> distinct = atLatest.stream().distinct().toList();
+    List<RpcResponse> responses = sendInBatches(distinct);
+    return atLatest.stream().map(call -> responses.get(distinct.indexOf(call))).toList();
+  }
+
+  /**
+   * Sends a batch of calls, and verifies the chain id in the same request. Behind a load balancer,
+   * a separate request could reach another backend.
+   */
+  public List<RpcResponse> sendCheckingChainId(List<RpcCall> calls) throws EndpointFaultException {
+    List<RpcResponse> responses =
+        send(Stream.concat(calls.stream(), Stream.of(RpcCall.chainId())).toList());
+    if (chain.isPresent()) {
+      requireChainId(responses.getLast(), chain.get());
+    }
+    return responses.subList(0, calls.size());
+  }
+
+  static void requireChainId(RpcResponse response, RsmId expected) throws EndpointFaultException {
+    BigInteger served = response.object("the chain id").asQuantity();
+    if (!served.equals(BigInteger.valueOf(expected.value()))) {
+      throw new EndpointFaultException.WrongChain(
+          "serves chain " + served + ", not " + expected + ": correct this RPC URL");
+    }
+  }
+
+  private List<RpcResponse> sendInBatches(List<RpcCall> calls) throws EndpointFaultException {
+    List<RpcResponse> responses = new ArrayList<>(calls.size());
+    while (responses.size() < calls.size()) {
+      int to = Math.min(calls.size(), responses.size() + batchCalls.value());
+      responses.addAll(sendPrefix(calls.subList(responses.size(), to)));
+    }
+    return responses;
+  }
+
+  /**
+   * Returns the responses to all calls, or only to the first few if the endpoint refuses them as
+   * one batch.
+   */
+  private List<RpcResponse> sendPrefix(List<RpcCall> calls) throws EndpointFaultException {
+    Optional<List<RpcResponse>> all = trySendBatch(calls);
+    if (all.isPresent()) {
+      return all.get();
+    }
+    List<RpcResponse> first = sendPrefix(calls.subList(0, (calls.size() + 1) / 2));
+    // An outage may have ended between the two requests, which says nothing about batches.
+    if (exchange.retriesFailures() && 2 * first.size() >= calls.size()) {
+      all = trySendBatch(calls);
+    }
+    if (all.isEmpty()) {
+      batchCalls.onRefused(calls.size());
+    }
+    return all.orElse(first);
+  }
+
+  /**
+   * Sends the calls as one batch. Returns empty if the batch has several calls and the endpoint
+   * refuses or truncates it.
+   */
+  private Optional<List<RpcResponse>> trySendBatch(List<RpcCall> calls)
+      throws EndpointFaultException {
+    try {
+      List<RpcResponse> responses = exchange.send(calls);
+      if (!isTruncated(calls, responses)) {
+        batchCalls.onServed(calls.size());
+        return Optional.of(responses);
+      }
+    } catch (EndpointFaultException.LimitExceeded | EndpointFaultException.Refused refusal) {
+      if (calls.size() == 1) {
+        throw refusal;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether the endpoint truncated a batch. Some endpoints fail each call beyond their
+   * limit individually, which is detected by sending the last call alone and getting a different
+   * response.
+   */
+  private boolean isTruncated(List<RpcCall> calls, List<RpcResponse> responses)
+      throws EndpointFaultException {
+    return calls.size() > 1
+        && responses.getLast() instanceof RpcResponse.Failure failure
+        && (failure.isUnexplained() || failure.message().toLowerCase(Locale.ROOT).contains("batch"))
+        && !exchange.send(List.of(calls.getLast())).getFirst().equals(failure);
+  }
+}

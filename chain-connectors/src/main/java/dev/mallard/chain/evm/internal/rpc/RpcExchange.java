@@ -1,0 +1,200 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.evm.RpcEnvironment;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.stake.internal.Backoff;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends single HTTP requests to one endpoint, and waits out its rate limits. For a bridge node it
+ * also retries requests that fail quickly, so that only a reproducible failure counts against the
+ * endpoint or lowers a learned limit. Thread-safe.
+ */
+public final class RpcExchange {
+
+  /**
+   * The number of attempts that a bridge node makes per request. If 20 % of requests fail at
+   * random, all attempts fail for only 0.03 % of them.
+   */
+  static final int NODE_ATTEMPTS = 5;
+
+  /**
+   * The number of attempts for a block that the endpoint does not know. A load balancer may have
+   * another backend that knows it.
+   */
+  private static final int UNKNOWN_BLOCK_ATTEMPTS = 3;
+
+  /**
+   * Batches of up to this many calls are at first retried as a whole. Their callers compare the
+   * responses with each other, and behind a load balancer a partial retry could mix backends on
+   * different chains.
+   */
+  private static final int WHOLE_CALLS_MAX = 8;
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
+
+  /** HTTP statuses from this value up come from a gateway, and say nothing about the call. */
+  private static final int BAD_GATEWAY = 502;
+
+  private final RpcEnvironment.Transport transport;
+  private final JsonRpcWire wire;
+  private final RpcEnvironment.Timer timer;
+  private final Duration throttledMax;
+  private final int attempts;
+  private final RpcThrottle throttle;
+
+  /**
+   * Creates an exchange; sends nothing yet.
+   *
+   * @param throttledMax how long one request waits for a rate limit to pass; no retry of a failure
+   *     begins after a quarter of this time
+   */
+  public RpcExchange(
+      String name,
+      RpcEnvironment.Transport transport,
+      JsonRpcWire wire,
+      RpcEnvironment.Timer timer,
+      Duration throttledMax,
+      int attempts) {
+    this.transport = transport;
+    this.wire = wire;
+    this.timer = timer;
+    this.throttledMax = throttledMax;
+    this.attempts = attempts;
+    this.throttle = new RpcThrottle(name, timer);
+  }
+
+  boolean retriesFailures() {
+    return attempts > 1;
+  }
+
+  /**
+   * Sends the calls and returns one response for each. In a large batch, only the failed calls are
+   * retried.
+   */
+  List<RpcResponse> send(List<RpcCall> calls) throws EndpointFaultException {
+    long lastAttemptAt = timer.nanoTime() + throttledMax.toNanos() / 4;
+    Map<Integer, RpcResponse> responses = new TreeMap<>();
+    List<Integer> open = IntStream.range(0, calls.size()).boxed().toList();
+    for (int attempt = 1; ; attempt++) {
+      @Nullable EndpointFaultException failure = null;
+      try {
+        List<RpcResponse> received = sendThrottled(open.stream().map(calls::get).toList());
+        List<Integer> failed = new ArrayList<>();
+        for (int i = 0; i < open.size(); i++) {
+          responses.put(open.get(i), received.get(i));
+          if (isRetryable(calls.get(open.get(i)), received.get(i), attempt)) {
+            failed.add(open.get(i));
+          }
+        }
+        boolean isWhole =
+            !failed.isEmpty()
+                && calls.size() <= WHOLE_CALLS_MAX
+                && attempt < UNKNOWN_BLOCK_ATTEMPTS;
+        open = isWhole ? open : failed;
+      } catch (EndpointFaultException.Refused | EndpointFaultException.Unreachable fault) {
+        failure = fault;
+      }
+      if (open.isEmpty() || attempt == attempts || timer.nanoTime() - lastAttemptAt > 0) {
+        if (failure != null && responses.isEmpty()) {
+          throw failure;
+        }
+        return List.copyOf(responses.values());
+      }
+      RpcThrottle.pause(timer, Duration.ofNanos(Backoff.delay(RETRY_PAUSE.toNanos(), attempt)));
+    }
+  }
+
+  private static boolean isRetryable(RpcCall call, RpcResponse response, int attempt) {
+    boolean isEarly = attempt < UNKNOWN_BLOCK_ATTEMPTS;
+    return switch (response) {
+      case RpcResponse.Result result ->
+          isEarly && result.value().isNull() && call.method().startsWith("eth_getBlockBy");
+      case RpcResponse.Failure failure -> {
+        String text = failure.message().toLowerCase(Locale.ROOT);
+        boolean isBlockUnknown = text.contains("not found") || text.contains("unknown block");
+        boolean isAboutTheCall =
+            text.contains("gas") || SendVerdict.of(failure) != SendVerdict.UNKNOWN;
+        yield failure.isUnexplained()
+            ? !isAboutTheCall
+            : isEarly && isBlockUnknown && failure.code() != RpcResponse.NO_SUCH_METHOD;
+      }
+    };
+  }
+
+  private List<RpcResponse> sendThrottled(List<RpcCall> calls) throws EndpointFaultException {
+    long deadline = timer.nanoTime() + throttledMax.toNanos();
+    byte[] request = wire.encode(calls);
+    for (int attempt = 1; ; attempt++) {
+      throttle.await(deadline);
+      Optional<List<RpcResponse>> responses = post(request, calls.size()).filter(this::isServed);
+      if (responses.isPresent()) {
+        return responses.get();
+      }
+      if (attempt > 1 && calls.size() > 1) { // The rate limit may count calls instead of requests.
+        throttle.await(deadline);
+        throttle.resetBackoff();
+        throw new EndpointFaultException.Refused("the batch exceeds a rate limit");
+      }
+    }
+  }
+
+  private boolean isServed(List<RpcResponse> responses) {
+    for (RpcResponse response : responses) {
+      if (response instanceof RpcResponse.Failure failure && failure.isRateLimit()) {
+        throttle.onLimited(Duration.ZERO, failure.toString());
+        return false;
+      }
+    }
+    throttle.resetBackoff();
+    return true;
+  }
+
+  /**
+   * Posts one request and decodes its responses. Returns empty if the HTTP response signals a rate
+   * limit.
+   */
+  private Optional<List<RpcResponse>> post(byte[] request, int calls)
+      throws EndpointFaultException {
+    try {
+      return Optional.of(wire.decode(transport.post(request), calls));
+    } catch (HttpStatusException status) {
+      return onStatus(status, calls);
+    } catch (HttpEndpoint.TooLongException e) {
+      throw new EndpointFaultException.LimitExceeded(String.valueOf(e.getMessage()));
+    } catch (EndpointFaultException malformed) {
+      throw new EndpointFaultException.Refused(String.valueOf(malformed.getMessage()));
+    } catch (IOException e) {
+      throw new EndpointFaultException.Unreachable(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private Optional<List<RpcResponse>> onStatus(HttpStatusException status, int calls)
+      throws EndpointFaultException {
+    String body = transport.redact(status.body());
+    Optional<RpcResponse.Failure> error = wire.error(body);
+    String quoted =
+        error.map(RpcResponse.Failure::toString).orElseGet(() -> JsonRpcWire.sanitize(body));
+    String shown = status.getMessage() + (quoted.isEmpty() ? "" : ": " + quoted);
+    Optional<Duration> retryAfter = status.retryAfter(Instant.now());
+    if (status.status() == RpcThrottle.TOO_MANY_REQUESTS || retryAfter.isPresent()) {
+      throttle.onLimited(retryAfter.orElse(Duration.ZERO), shown);
+      return Optional.empty();
+    }
+    if (calls == 1 && error.isPresent() && status.status() < BAD_GATEWAY) {
+      return Optional.of(List.of(error.get()));
+    }
+    throw new EndpointFaultException.Refused(shown);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+
+/** An endpoint's response to one JSON-RPC call. Its content is untrusted. */
+public sealed interface RpcResponse {
+  /**
+   * Phrases in the error messages with which chain nodes report that they lack a block or its
+   * state.
+   */
+  List<String> UNKNOWN_BLOCK =
+      List.of(
+          "not found",
+          "unknown block",
+          "not available",
+          "missing trie node",
+          "canonical",
+          "state unavailable",
+          "no state",
+          "state at block",
+          "unfinalized data",
+          "after last accepted block");
+
+  /** Matches the error messages for history expiry (EIP-4444) and for pruning under CometBFT. */
+  Pattern PRUNED = Pattern.compile("(?i)^(?!.*\\bstate\\b).*(pruned|lowest height is)");
+
+  /** Matches the rate limit errors that hosted endpoints send with HTTP status 200. */
+  Pattern RATE_LIMITED =
+      Pattern.compile(
+          "(?i)rate.?limit|request rate|too many requests|(per |a |/)(second|minute)|throttl");
+
+  /** JSON-RPC's code for a method that the endpoint does not have. */
+  long NO_SUCH_METHOD = -32601;
+
+  /** A successful response, whose value may be JSON null. */
+  record Result(JsonNode value) implements RpcResponse {}
+
+  /**
+   * An error response.
+   *
+   * @param data a contract's revert data in hex, or empty
+   */
+  record Failure(long code, String message, String data) implements RpcResponse {
+    /**
+     * Converts this error to an endpoint fault. It is classified by its message, because codes
+     * differ between clients.
+     */
+    public EndpointFaultException fault() {
+      String text = message.toLowerCase(Locale.ROOT);
+      String shown = toString();
+      if (PRUNED.matcher(message).find()) {
+        return new EndpointFaultException.Pruned(shown);
+      }
+      boolean unknown = UNKNOWN_BLOCK.stream().anyMatch(text::contains);
+      return unknown && code != NO_SUCH_METHOD
+          ? new EndpointFaultException.BlockUnknown(shown)
+          : new EndpointFaultException(shown);
+    }
+
+    /**
+     * Returns whether a contract reverted. A revert reason is free text, and says nothing about the
+     * endpoint.
+     */
+    public boolean isRevert() {
+      return data.startsWith("0x") || message.toLowerCase(Locale.ROOT).contains("revert");
+    }
+
+    /** Returns the name of the error with which the contract reverted. */
+    public String errorName() {
+      return KnownErrors.describe(data);
+    }
+
+    boolean isRateLimit() {
+      return !isRevert()
+          && (code == RpcThrottle.TOO_MANY_REQUESTS || RATE_LIMITED.matcher(message).find());
+    }
+
+    /**
+     * Returns whether the error matches no known cause, so that it may be a limit in unfamiliar
+     * wording.
+     */
+    public boolean isUnexplained() {
+      return !isRevert()
+          && code != NO_SUCH_METHOD
+          && fault().getClass() == EndpointFaultException.class;
+    }
+
+    @Override
+    public String toString() {
+      return "error " + code + ": " + message;
+    }
+  }
+
+  /** Returns the result, or throws the corresponding endpoint fault if the call failed. */
+  default JsonNode value() throws EndpointFaultException {
+    return switch (this) {
+      case Result result -> result.value();
+      case Failure failure -> throw failure.fault();
+    };
+  }
+
+  /**
+   * Returns the result, and reports a JSON null as an unknown block.
+   *
+   * @param description names the result in the error message
+   */
+  default RpcObject object(String description) throws EndpointFaultException {
+    JsonNode value = value();
+    if (value.isNull()) {
+      throw new EndpointFaultException.BlockUnknown(description + " is not known to this endpoint");
+    }
+    return new RpcObject(value);
+  }
+
+  /** Returns a reader for the ABI-encoded result of a contract call. */
+  default AbiReader abi(String description) throws EndpointFaultException {
+    return new AbiReader(object(description).asData());
+  }
+
+  /**
+   * Returns a reader for the ABI-encoded result of a contract call, and fails if the result is
+   * empty.
+   *
+   * @param where completes the error message "no contract at …"
+   */
+  default AbiReader abi(String description, String where) throws EndpointFaultException {
+    byte[] data = object(description).asData();
+    if (data.length == 0) {
+      throw new EndpointFaultException("no contract at " + where);
+    }
+    return new AbiReader(data);
+  }
+}

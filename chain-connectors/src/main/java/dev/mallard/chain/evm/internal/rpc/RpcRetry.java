@@ -1,0 +1,62 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.stake.internal.Backoff;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/**
+ * Retries a command's requests with back-off if the failure may be transient, such as a gateway
+ * error or a limit in unfamiliar wording. A running node does not need this, because its own loops
+ * retry.
+ */
+public final class RpcRetry {
+  private static final Duration BACKOFF_MIN = Duration.ofMillis(100);
+
+  /** The maximum number of retries, whose pauses add up to 3.1 seconds. */
+  private static final int RETRIES_MAX = 5;
+
+  private RpcRetry() {}
+
+  /** One or more requests that are safe to repeat. */
+  @FunctionalInterface
+  public interface Requests<T> {
+    T run() throws EndpointFaultException;
+  }
+
+  /** Sends a call with retries and returns the last response, which may be an error. */
+  public static RpcResponse send(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
+    return run(() -> endpoint.send(call), RpcRetry::isTransient);
+  }
+
+  public static <T> T run(Requests<T> requests) throws EndpointFaultException {
+    return run(requests, result -> false);
+  }
+
+  private static <T> T run(Requests<T> requests, Predicate<T> isRefusal)
+      throws EndpointFaultException {
+    for (int retry = 0; retry < RETRIES_MAX; retry++) {
+      try {
+        T result = requests.run();
+        if (!isRefusal.test(result)) {
+          return result;
+        }
+      } catch (EndpointFaultException fault) {
+        if (fault.getCause() != null) {
+          // The endpoint is unreachable, or the request has already waited for it.
+          throw fault;
+        }
+      }
+      RpcThrottle.pause(Duration.ofNanos(Backoff.delay(BACKOFF_MIN.toNanos(), retry)));
+    }
+    return requests.run();
+  }
+
+  /**
+   * Returns whether an error response may be transient. CometBFT nodes, for example, expose a block
+   * shortly before they have indexed its transactions.
+   */
+  private static boolean isTransient(RpcResponse response) {
+    return response instanceof RpcResponse.Failure failure
+        && (failure.isUnexplained() || failure.message().contains("from comet block"));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.mallard.chain.evm.internal.rpc;
+
+import dev.mallard.chain.evm.RpcEnvironment;
+import dev.mallard.stake.internal.Backoff;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Delays all requests to an endpoint that has signalled a rate limit. Thread-safe. */
+final class RpcThrottle {
+  /** The HTTP status of a rate limit, which some providers also use as a JSON-RPC error code. */
+  static final int TOO_MANY_REQUESTS = 429;
+
+  private static final long BACKOFF_MILLIS_MIN = 250;
+  private static final int DOUBLINGS_MAX = 6;
+
+  /**
+   * The longest pause, so that one wrong {@code Retry-After} header cannot disable an endpoint
+   * until the next restart.
+   */
+  private static final long PAUSE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
+
+  /** The shortest pause that is logged at info level. Shorter pauses are routine. */
+  private static final long LOGGED_MILLIS_MIN = 4_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RpcThrottle.class);
+
+  private final String name;
+  private final RpcEnvironment.Timer timer;
+  private long openAtNanos;
+  private int limitedInARow;
+  private String reason = "";
+
+  RpcThrottle(String name, RpcEnvironment.Timer timer) {
+    this.name = name;
+    this.timer = timer;
+    this.openAtNanos = timer.nanoTime();
+  }
+
+  /** Blocks until a request may be sent. Throws immediately if that would be after the deadline. */
+  void await(long deadlineNanos) throws EndpointFaultException {
+    for (long left = remainingNanos(deadlineNanos);
+        left > 0;
+        left = remainingNanos(deadlineNanos)) {
+      pause(timer, Duration.ofNanos(left));
+    }
+  }
+
+  private synchronized long remainingNanos(long deadlineNanos) throws EndpointFaultException {
+    long left = openAtNanos - timer.nanoTime();
+    if (left > 0 && openAtNanos - deadlineNanos > 0) {
+      throw new EndpointFaultException.Unreachable(
+          "rate limited for another "
+              + (TimeUnit.NANOSECONDS.toSeconds(left) + 1)
+              + " s: "
+              + reason,
+          new TimeoutException());
+    }
+    return left;
+  }
+
+  /**
+   * Starts a pause of at least the time that the endpoint asks for, with exponential back-off for
+   * consecutive refusals.
+   */
+  synchronized void onLimited(Duration retryAfter, String why) {
+    long now = timer.nanoTime();
+    // Concurrent requests are refused together, and count only once.
+    boolean isNew = now - openAtNanos >= 0;
+    limitedInARow += isNew ? 1 : 0;
+    long backoff = Backoff.delay(BACKOFF_MILLIS_MIN, Math.min(limitedInARow - 1, DOUBLINGS_MAX));
+    long millis = Math.clamp(retryAfter.toMillis(), backoff, PAUSE_MILLIS_MAX);
+    openAtNanos = now + Math.max(openAtNanos - now, TimeUnit.MILLISECONDS.toNanos(millis));
+    reason = why;
+    LOG.atLevel(isNew && millis >= LOGGED_MILLIS_MIN ? Level.INFO : Level.DEBUG)
+        .log("{} limits the request rate, waiting {} ms: {}", name, millis, why);
+  }
+
+  synchronized void resetBackoff() {
+    limitedInARow = 0;
+  }
+
+  static void pause(Duration time) throws EndpointFaultException {
+    pause(RpcEnvironment.Timer.SYSTEM, time);
+  }
+
+  static void pause(RpcEnvironment.Timer timer, Duration time) throws EndpointFaultException {
+    try {
+      timer.sleep(time);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new EndpointFaultException("interrupted", stopped);
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.EndpointState;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import dev.mallard.stake.Hash32;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Sends ("offers") signed transactions to all RPC endpoints, because an endpoint can accept a
+ * transaction and never relay it. The caller normally waits only for the first endpoint that
+ * accepts. Thread-safe.
+ */
+final class Broadcaster {
+
+  /**
+   * The number of transactions for which the responding endpoints are remembered. It exceeds the
+   * number that can be pending ([G-4]).
+   */
+  private static final int REMEMBERED_MAX = 128;
+
+  /**
+   * The maximum number of concurrent background transmissions to one endpoint. Further ones are
+   * dropped ([G-4]).
+   */
+  private static final int BACKGROUND_MAX = 8;
+
+  private final RpcPool pool;
+  private final SequencedMap<Hash32, Set<EndpointState>> responded = new LinkedHashMap<>();
+  private final Map<EndpointState, Semaphore> background = new ConcurrentHashMap<>();
+
+  /**
+   * The combined result of offering a transaction to the endpoints.
+   *
+   * @param response the response that the caller should act on
+   * @param isPooled whether any endpoint accepted the transaction
+   */
+  record Outcome(RpcResponse response, boolean isPooled) {}
+
+  Broadcaster(RpcPool pool) {
+    this.pool = pool;
+  }
+
+  /**
+   * Offers a transaction to the endpoints in turn until one accepts it, and to the rest in the
+   * background.
+   *
+   * @param isStrict whether to wait for all healthy endpoints, and to report a refusal that a
+   *     different fee or size would overcome even if another endpoint accepted. A stalled {@link
+   *     NonceQueue} sets this, because its transactions were accepted before and still not mined
+   * @throws ChainUnavailableException if no endpoint responded
+   */
+  Outcome offer(SenderAccount.Signed signed, boolean isStrict) throws ChainUnavailableException {
+    Map<EndpointState, RpcResponse> responses = new LinkedHashMap<>();
+    List<EndpointState> later = new ArrayList<>(pool.candidates());
+    RpcResponse _ =
+        pool.collect(
+            "the response to eth_sendRawTransaction",
+            endpoint -> send(endpoint, signed),
+            new RpcPool.Collector<RpcResponse, RpcResponse>() {
+              @Override
+              public Optional<RpcResponse> add(EndpointState endpoint, RpcResponse response) {
+                onResponse(signed, endpoint);
+                responses.put(endpoint, response);
+                return Optional.of(response).filter(it -> !isStrict && isAccepted(it));
+              }
+
+              @Override
+              public Optional<RpcResponse> conclude() {
+                return responses.values().stream().findFirst();
+              }
+            });
+    later.removeAll(responses.keySet());
+    later.forEach(endpoint -> offerInBackground(endpoint, signed));
+    return outcome(responses, isStrict);
+  }
+
+  /**
+   * Offers a pending transaction to the healthy endpoints that have not responded to it yet.
+   * Returns whether any of them accepts it, in which case the caller should wait longer before a
+   * fee bump.
+   */
+  boolean offerToRemaining(SenderAccount.Signed signed) {
+    boolean isAccepted = false;
+    for (EndpointState endpoint : pool.candidates()) {
+      if (endpoint.servesReads() && !hasResponded(signed, endpoint)) {
+        isAccepted |= offerTo(endpoint, signed);
+      }
+    }
+    return isAccepted;
+  }
+
+  private void offerInBackground(EndpointState endpoint, SenderAccount.Signed signed) {
+    Semaphore slots = background.computeIfAbsent(endpoint, _ -> new Semaphore(BACKGROUND_MAX));
+    if (slots.tryAcquire()) {
+      pool.inBackground(() -> {
+        try {
+          boolean _ = offerTo(endpoint, signed);
+        } finally {
+          slots.release();
+        }
+      });
+    }
+  }
+
+  private boolean offerTo(EndpointState endpoint, SenderAccount.Signed signed) {
+    try {
+      boolean isAccepted = isAccepted(endpoint.read(rpc -> send(rpc, signed)));
+      if (isAccepted) {
+        // A refusal is not recorded: the endpoint may not have seen the preceding nonce yet.
+        onResponse(signed, endpoint);
+      }
+      return isAccepted;
+    } catch (EndpointFaultException fault) {
+      endpoint.checkSoon();
+      return false;
+    }
+  }
+
+  private static Outcome outcome(Map<EndpointState, RpcResponse> responses, boolean isStrict) {
+    Optional<RpcResponse> accepted =
+        responses.values().stream().filter(Broadcaster::isAccepted).findFirst();
+    if (accepted.isEmpty()) {
+      RpcResponse mostSpecific =
+          responses.values().stream()
+              .min(Comparator.comparingInt(response -> rank(SendVerdict.of(response))))
+              .orElseThrow();
+      return new Outcome(mostSpecific, false);
+    }
+    responses.forEach((endpoint, response) -> {
+      SendVerdict verdict = SendVerdict.of(response);
+      if (verdict.isRejection() || verdict == SendVerdict.UNKNOWN) {
+        endpoint.onRefusal(response.toString());
+      }
+    });
+    Optional<RpcResponse> correctableRefusal =
+        responses.values().stream()
+            .filter(it -> isStrict && isCorrectable(SendVerdict.of(it)))
+            .findFirst();
+    return new Outcome(correctableRefusal.orElseGet(accepted::get), true);
+  }
+
+  /**
+   * Returns the sort rank of a refusal. Refusals that the sender can act on come first, and
+   * unrecognized ones last.
+   */
+  private static int rank(SendVerdict verdict) {
+    if (verdict == SendVerdict.OUTBID || isCorrectable(verdict)) {
+      return 0;
+    }
+    return verdict == SendVerdict.UNKNOWN ? 2 : 1;
+  }
+
+  private static boolean isCorrectable(SendVerdict verdict) {
+    return verdict.isRejection() && verdict != SendVerdict.CANNOT_PAY;
+  }
+
+  private static boolean isAccepted(RpcResponse response) {
+    return SendVerdict.of(response) == SendVerdict.ACCEPTED;
+  }
+
+  private synchronized void onResponse(SenderAccount.Signed signed, EndpointState endpoint) {
+    responded.computeIfAbsent(signed.hash(), _ -> new HashSet<>()).add(endpoint);
+    if (responded.size() > REMEMBERED_MAX) {
+      responded.pollFirstEntry();
+    }
+  }
+
+  private synchronized boolean hasResponded(SenderAccount.Signed signed, EndpointState endpoint) {
+    return responded.getOrDefault(signed.hash(), Set.of()).contains(endpoint);
+  }
+
+  /**
+   * Sends a raw transaction. A gateway may forward it and still report an error, so after such an
+   * error the transaction is looked up by hash.
+   */
+  private static RpcResponse send(RpcEndpoint endpoint, SenderAccount.Signed signed)
+      throws EndpointFaultException {
+    try {
+      return endpoint.send(new RpcCall("eth_sendRawTransaction", List.of(signed.raw())));
+    } catch (EndpointFaultException.Refused gatewayError) {
+      RpcResponse known =
+          endpoint.send(new RpcCall("eth_getTransactionByHash", List.of(signed.hash().toHex())));
+      if (known instanceof RpcResponse.Result result && result.value().isObject()) {
+        return known;
+      }
+      throw gatewayError;
+    }
+  }
+}

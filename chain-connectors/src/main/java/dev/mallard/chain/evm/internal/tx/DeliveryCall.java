@@ -1,0 +1,27 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.evm.TransactionTemplate;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * The contract call that all transactions of one delivery share, regardless of their nonce and fee.
+ *
+ * @param to the contract that is called
+ * @param stream the delivery's stream; empty for a validator's other calls, such as a heartbeat
+ * @param firstIndex the index of the delivery's first entry
+ * @param data the call data, in hex
+ * @param gas the gas limit
+ */
+public record DeliveryCall(
+    BridgeAddress to, Optional<StreamId> stream, long firstIndex, String data, long gas) {
+  DeliveryCall withGasAtMost(long gasMax) {
+    return new DeliveryCall(to, stream, firstIndex, data, Math.min(gas, gasMax));
+  }
+
+  TransactionTemplate template() {
+    return new TransactionTemplate(to.toHex(), BigInteger.ZERO, data, gas);
+  }
+}

@@ -1,0 +1,183 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliveryBudget;
+import dev.mallard.chain.DeliveryCost;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.evm.internal.probe.EvmTrial;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.stake.BridgeAddress;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Submits one stream's deliveries to the Inbox, with several in flight at a time ([DLV-2]). Each
+ * delivery is simulated as if its predecessors were accepted, and then handed to the account's
+ * {@link NonceQueue}. A duplicate submission is harmless, because the Inbox rejects entries that it
+ * already has ([DLV-3]).
+ */
+public final class EvmSubmitter implements DeliverySubmitter {
+  private static final int ATTEMPTS_MAX = 4;
+  private static final Logger LOG = LoggerFactory.getLogger(EvmSubmitter.class);
+
+  private final RpcPool pool;
+  private final BridgeAddress inbox;
+  private final NonceQueue queue;
+  private final BooleanSupplier hasEmptyBlocks;
+  private final long transactionBytesMax;
+  private final GasLimitPolicy gasLimitPolicy;
+  private final RecoveryProbe probe;
+
+  /** The first entry index of the last delivery that no endpoint simulated in time, or -1. */
+  private volatile long failedSimulationIndex = -1;
+
+  private final DeliverySimulation simulation;
+  private final AtomicBoolean isNoOverridesLogged = new AtomicBoolean();
+
+  public EvmSubmitter(
+      RpcPool pool,
+      BridgeAddress inbox,
+      BridgeAddress payer,
+      NonceQueue queue,
+      long gasMax,
+      long transactionBytesMax,
+      BooleanSupplier hasEmptyBlocks) {
+    this.transactionBytesMax =
+        Math.min(transactionBytesMax, DeliveryBudget.TRANSACTION_BYTES_USUAL);
+    this.pool = pool;
+    this.inbox = inbox;
+    this.queue = queue;
+    this.hasEmptyBlocks = hasEmptyBlocks;
+    this.gasLimitPolicy = new GasLimitPolicy(gasMax);
+    this.probe = new RecoveryProbe(pool, queue, payer);
+    this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
+  }
+
+  @Override
+  public synchronized Submission submit(Delivery delivery) throws ChainUnavailableException {
+    queue.abandonFrom(delivery.stream(), delivery.firstIndex());
+    String data = InboxCalls.deliver(delivery);
+    long worstCaseGas = DeliveryCost.gas(delivery);
+    long gasMax = queue.gasMax();
+    // A single bundle cannot be split, so it may use a transaction's full gas limit. It then still
+    // gets through if the chain has repriced its opcodes.
+    boolean isOneBundle = delivery.sequence() - delivery.previousSequence() == 1;
+    long gasCap = isOneBundle ? gasMax : Math.min(worstCaseGas, gasMax);
+    String refused = "";
+    boolean isMarginRefused = false;
+    for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+      DeliverySimulation.Verdict verdict = simulate(delivery, data, worstCaseGas, gasCap);
+      if (verdict.refusal().isPresent()) {
+        return verdict.refusal().get();
+      }
+      long first = delivery.firstIndex();
+      long needed = verdict.gas();
+      if (needed > gasCap
+          && isOneBundle
+          && worstCaseGas <= gasMax
+          && isSimulationCapped(worstCaseGas)) {
+        needed = worstCaseGas;
+      }
+      long wanted = gasLimitPolicy.limit(first, needed, worstCaseGas);
+      if (needed > gasCap || (wanted > gasMax && !isOneBundle)) {
+        return new Submission.TooLarge(wanted, gasMax);
+      }
+      long gas = isMarginRefused ? needed : Math.min(wanted, gasMax);
+      NonceQueue.Attempt sent =
+          probe.send(
+              new DeliveryCall(inbox, Optional.of(delivery.stream()), first, data, gas),
+              needed,
+              !isOneBundle);
+      if (sent.submission().isPresent()) {
+        if (sent.submission().get() instanceof Submission.Sent) {
+          gasLimitPolicy.onSent(delivery.lastIndex());
+        }
+        return sent.submission().get();
+      }
+      if (sent.isTooLarge() && !isOneBundle) {
+        return new Submission.TooLarge(gas, gas - 1);
+      }
+      isMarginRefused |= sent.isTooLarge();
+      refused = sent.reason();
+    }
+    throw new ChainUnavailableException("the chain rejects the transaction: " + refused);
+  }
+
+  /**
+   * Returns whether the endpoint caps simulations below the given gas. Such a cap may be lower than
+   * the block gas limit, and the cost model then sets the gas.
+   */
+  private boolean isSimulationCapped(long gas) throws ChainUnavailableException {
+    return pool.read("the RPC's gas cap", endpoint -> EvmTrial.isGasCapped(endpoint, gas));
+  }
+
+  @Override
+  public synchronized boolean hasRecovered() throws ChainUnavailableException {
+    probe.run();
+    return true;
+  }
+
+  @Override
+  public long entriesBytesMax() {
+    return DeliveryCost.ENTRIES_BYTES_MAX
+        * transactionBytesMax
+        / DeliveryBudget.TRANSACTION_BYTES_USUAL;
+  }
+
+  @Override
+  public boolean hasEmptyBlocks() {
+    return hasEmptyBlocks.getAsBoolean();
+  }
+
+  private DeliverySimulation.Verdict simulate(
+      Delivery delivery, String data, long worstCaseGas, long gasCap)
+      throws ChainUnavailableException {
+    OptionalLong precedingNonce = queue.lastNonce(delivery.stream());
+    long guess = Math.min(gasLimitPolicy.guess(delivery, worstCaseGas), gasCap);
+    DeliverySimulation.Verdict verdict;
+    try {
+      RpcPool.Reading<DeliverySimulation.Verdict> reading =
+          endpoint -> simulation.simulate(endpoint, delivery, data, guess, gasCap, precedingNonce);
+      probe.onSimulating(reading);
+      verdict =
+          pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
+
+    } catch (ChainUnavailableException unavailable) {
+      if (worstCaseGas > gasCap || failedSimulationIndex != delivery.firstIndex()) {
+        failedSimulationIndex = delivery.firstIndex();
+        throw unavailable;
+      }
+      // The simulation has failed twice, but the worst-case gas fits. Using that value keeps a
+      // recipient that is slow to simulate from blocking the delivery.
+      return new DeliverySimulation.Verdict(Optional.empty(), worstCaseGas);
+    }
+    if (verdict.refusal().isEmpty() && verdict.gas() != guess) {
+      gasLimitPolicy.onEstimated(delivery, verdict.gas(), worstCaseGas);
+    }
+    if (verdict.lacksStateOverrides() && !isNoOverridesLogged.getAndSet(true)) {
+      LOG.info(
+          "stream {}: the chain's RPC does not support state overrides, so only one delivery is in"
+              + " flight at a time; a chain node that supports them gives higher throughput",
+          delivery.stream());
+    }
+    return verdict;
+  }
+
+  @Override
+  public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
+    Optional<DeliveryCall> call = queue.callOf(sent);
+    SubmissionStatus status = queue.check(sent);
+    if (status instanceof SubmissionStatus.Mined mined && !mined.success()) {
+      call.ifPresent(reverted -> gasLimitPolicy.onFailed(reverted.firstIndex()));
+    }
+    return status;
+  }
+}

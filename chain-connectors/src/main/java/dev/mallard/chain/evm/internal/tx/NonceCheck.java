@@ -1,0 +1,97 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcObject;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds out which transaction used one nonce of an account. A missing receipt proves nothing,
+ * because an index may lag and a gateway may use a different backend each time. Only finalized
+ * blocks are conclusive.
+ *
+ * <p>The check searches the blocks' transactions, so it needs no historical state: geth keeps the
+ * state of only 128 blocks, and Ethereum's finalized block is already 64 to 95 blocks old. Not
+ * thread-safe.
+ */
+public final class NonceCheck {
+  /** The maximum number of blocks that one search reads. Ethereum finalizes 32 at a time. */
+  private static final int BLOCKS_MAX = 128;
+
+  private final RpcPool pool;
+  private final BridgeAddress account;
+  private final long nonce;
+
+  /** The highest block that has been searched. Later searches read only newer blocks. */
+  private long searchedUpTo;
+
+  /** The finalized transaction with the nonce, once it is found. */
+  private Optional<Hash32> finalized = Optional.empty();
+
+  public NonceCheck(RpcPool pool, BridgeAddress account, long nonce) {
+    this.pool = pool;
+    this.account = account;
+    this.nonce = nonce;
+  }
+
+  /**
+   * Returns whether a recent finalized block holds a transaction with the nonce that is not in
+   * {@code own}. Newer blocks do not count, because a reorg may replace them with a block that
+   * holds one of the caller's transactions.
+   */
+  boolean isTakenByAnother(Set<Hash32> own) throws ChainUnavailableException {
+    if (finalized.isEmpty()) {
+      finalized = pool.read("the transaction that used a nonce", this::search);
+    }
+    return finalized.filter(hash -> !own.contains(hash)).isPresent();
+  }
+
+  private Optional<Hash32> search(RpcEndpoint endpoint) throws EndpointFaultException {
+    long newest =
+        endpoint.send(RpcCall.block("finalized")).object("block finalized").number("number");
+    if (newest <= searchedUpTo || !mayBeUsed(endpoint, newest)) {
+      return Optional.empty();
+    }
+    for (long block = newest; block > Math.max(searchedUpTo, newest - BLOCKS_MAX); block--) {
+      Optional<Hash32> found = find(endpoint, block);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    searchedUpTo = newest;
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether the nonce may have been used by the given block, to avoid a search that would
+   * find nothing. If that block's state is pruned, the newest state is used instead.
+   */
+  private boolean mayBeUsed(RpcEndpoint endpoint, long block) throws EndpointFaultException {
+    RpcResponse count = endpoint.send(RpcCall.nonce(account, RpcCall.quantity(block)));
+    if (count instanceof RpcResponse.Failure) {
+      count = endpoint.send(RpcCall.nonce(account, "latest"));
+    }
+    return count.object("the nonce").asNumber() > nonce;
+  }
+
+  private Optional<Hash32> find(RpcEndpoint endpoint, long block) throws EndpointFaultException {
+    RpcCall withTransactions =
+        new RpcCall("eth_getBlockByNumber", List.of(RpcCall.quantity(block), true));
+    for (RpcObject transaction :
+        endpoint.send(withTransactions).object("block " + block).field("transactions").elements()) {
+      if (transaction.field("from").asAddress().equals(account)
+          && transaction.number("nonce") == nonce) {
+        return Optional.of(transaction.hash("hash"));
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,582 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Funds;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Manages the paying account's transactions in nonce order. All streams into one chain share the
+ * queue. Only blocks are authoritative: a transaction is never considered lost while its nonce is
+ * unused, because some chains do not expose their pool.
+ *
+ * <p>If the queue stalls, its transactions are sent again with bumped fees, starting at the first
+ * unused nonce. This single remedy covers every cause: a fee that is too low, a transaction that a
+ * pool has dropped, a gap in the nonces, or a transaction left by an earlier run.
+ */
+public final class NonceQueue {
+  /** The maximum number of unmined transactions. Pools accept about 64 per account. */
+  private static final int UNMINED_MAX = 32;
+
+  /**
+   * If a used nonce has no receipt for this many blocks, another transaction is assumed to have
+   * used it.
+   */
+  private static final int RECEIPT_WAIT_BLOCKS = 2;
+
+  /**
+   * The time limit on every wait that is counted in blocks, because some chains produce no block
+   * unless a transaction arrives.
+   */
+  static final Duration BLOCKS_TIMEOUT = Duration.ofSeconds(20);
+
+  /** The time without progress after which the queue reports a health problem. */
+  static final Duration STALLED_AFTER = Duration.ofMinutes(2);
+
+  private static final Logger LOG = LoggerFactory.getLogger(NonceQueue.class);
+
+  private final RpcPool pool;
+  private final SenderAccount account;
+  private final FeeOptions options;
+  private final TransactionSender sender;
+  private final InstantSource clock;
+  private final SendingHealth health;
+  private final TransactionLookup lookup;
+  private final StreamBudgets budgets = new StreamBudgets();
+
+  /**
+   * The tracked transactions, sorted by nonce. Some may be mined already without having been
+   * checked yet.
+   */
+  private final List<PendingDelivery> deliveries = new ArrayList<>();
+
+  /**
+   * The transaction last broadcast under each nonce, which transaction pools may still hold. A
+   * nonce without a pending delivery is free for reuse, because its delivery was abandoned.
+   */
+  private final NavigableMap<Long, Offer> offers = new TreeMap<>();
+
+  /** Whether transactions had to be sent again since the last one was mined. */
+  private boolean isStalled;
+
+  private long minedCount;
+  private long lastProgressBlock;
+  private Instant lastProgressAt;
+  private Instant sentAt;
+
+  /** The highest gas limit of one transaction, derived from the last block that was read. */
+  private volatile long gasMax;
+
+  /**
+   * The last nonce that was logged as stalled. Further fee bumps for it are logged at debug level.
+   */
+  private long loggedStalledNonce = -1;
+
+  /**
+   * A call with its fees, as last broadcast under a nonce.
+   *
+   * @param isTooLow whether the next transaction with this nonce must outbid this one, normally
+   *     because a pool has refused it as an underpriced replacement
+   */
+  private record Offer(DeliveryCall call, Fees fees, boolean isTooLow) {}
+
+  /**
+   * The result of an attempt to send a transaction.
+   *
+   * @param submission the outcome; empty if the chain refused the transaction, so that the caller
+   *     should simulate it and try again
+   * @param reason why the chain refused the transaction
+   * @param isTooLarge whether a smaller transaction may be accepted
+   */
+  public record Attempt(Optional<Submission> submission, String reason, boolean isTooLarge) {
+    private static Attempt ended(Submission submission) {
+      return new Attempt(Optional.of(submission), "", false);
+    }
+  }
+
+  public NonceQueue(
+      RpcPool pool,
+      SenderAccount account,
+      FeeOptions options,
+      ChainProfile profile,
+      InstantSource clock) {
+    this.pool = pool;
+    this.account = account;
+    this.options = options;
+    this.sender = new TransactionSender(pool, options, profile);
+    this.clock = clock;
+    this.health = new SendingHealth(clock);
+    this.lastProgressAt = clock.instant();
+    this.sentAt = lastProgressAt;
+    this.lookup = new TransactionLookup(pool);
+  }
+
+  /**
+   * Registers a stream whose deliveries this account pays for, which gives it a share of the
+   * balance.
+   */
+  public synchronized void connect(StreamId stream) {
+    budgets.connect(stream);
+  }
+
+  public SendingHealth health() {
+    return health;
+  }
+
+  /**
+   * Broadcasts a refused delivery again under the same nonce, so that at most one version is mined.
+   * The queue does not track it, and the next delivery may replace it. Returns empty if the nonce
+   * has been used meanwhile.
+   */
+  synchronized Optional<TransactionSender.Broadcast> offerAgain(DeliveryCall call, long nonce)
+      throws ChainUnavailableException {
+    AccountState state = refreshAccount();
+    if (nonce < minedCount || deliveries.stream().anyMatch(delivery -> delivery.nonce() == nonce)) {
+      return Optional.empty();
+    }
+    Offer offer = offer(call, offers.get(nonce), state.price());
+    return Optional.of(broadcast(offer.call(), nonce, offer.fees(), state.price(), signed -> {}));
+  }
+
+  /**
+   * Returns the highest gas limit of a transaction. While the block gas limit keeps it below the
+   * configured maximum, each call reads it from the chain again.
+   */
+  public long gasMax() throws ChainUnavailableException {
+    if (gasMax < options.gasMax()) {
+      onPrice(sender.price());
+    }
+    return gasMax;
+  }
+
+  /**
+   * Returns an account's balance, together with the cost of the largest delivery at the current gas
+   * price.
+   */
+  public Funds funds(BridgeAddress payer, int chains) throws ChainUnavailableException {
+    List<RpcCall> calls = new ArrayList<>(GasPrice.calls());
+    calls.add(new RpcCall("eth_getBalance", List.of(payer.toHex(), "latest")));
+    return pool.read(
+        "the balance of " + payer,
+        endpoint -> {
+          List<RpcResponse> responses = endpoint.send(calls);
+          GasPrice price = GasPrice.read(endpoint, responses);
+          onPrice(price);
+          return new Funds(
+              payer,
+              chains,
+              responses.getLast().object("the balance").asQuantity(),
+              largestDelivery(price));
+        });
+  }
+
+  private void onPrice(GasPrice price) {
+    gasMax = sender.gasMax(price);
+    health.onPrice(sender.boundProblem(price));
+  }
+
+  // --- pending transactions ---
+
+  /**
+   * Abandons a stream's deliveries that begin at or after the given entry, which frees their
+   * nonces.
+   */
+  synchronized void abandonFrom(StreamId stream, long firstIndex) {
+    deliveries.removeIf(
+        delivery -> belongsTo(delivery, stream) && delivery.call().firstIndex() >= firstIndex);
+  }
+
+  /**
+   * Returns the highest nonce among a stream's tracked deliveries, which its next delivery must
+   * follow.
+   */
+  synchronized OptionalLong lastNonce(StreamId stream) {
+    return deliveries.stream()
+        .filter(delivery -> belongsTo(delivery, stream))
+        .mapToLong(PendingDelivery::nonce)
+        .max();
+  }
+
+  private static boolean belongsTo(PendingDelivery delivery, StreamId stream) {
+    return delivery.call().stream().equals(Optional.of(stream));
+  }
+
+  /**
+   * Returns the call that a transaction carries, or empty if it was abandoned or sent by an earlier
+   * run.
+   */
+  synchronized Optional<DeliveryCall> callOf(Submission.Sent sent) {
+    return findDelivery(sent).map(PendingDelivery::call);
+  }
+
+  private Optional<PendingDelivery> findDelivery(Submission.Sent sent) {
+    return deliveries.stream().filter(delivery -> delivery.hasHash(sent.transaction())).findFirst();
+  }
+
+  private List<PendingDelivery> unmined() {
+    return deliveries.stream().filter(delivery -> delivery.nonce() >= minedCount).toList();
+  }
+
+  private AccountState refreshAccount() throws ChainUnavailableException {
+    AccountState state = AccountState.read(pool, account.address());
+
+    onPrice(state.price());
+    if (state.mined() != minedCount || state.block() < lastProgressBlock) {
+      minedCount = state.mined();
+      resetStallTimer(state);
+      isStalled = false;
+      health.onProgress();
+    }
+    Map<Long, Offer> done = offers.headMap(minedCount);
+    for (Offer offer : done.values()) {
+      offer.call().stream().ifPresent(stream -> budgets.onMined(stream, cost(offer)));
+    }
+    done.clear();
+    return state;
+  }
+
+  private void resetStallTimer(AccountState state) {
+    lastProgressBlock = state.block();
+    lastProgressAt = clock.instant();
+    sentAt = lastProgressAt;
+  }
+
+  // --- sending ---
+
+  /** Assigns a nonce to a call, then signs and broadcasts it. */
+  public Attempt send(DeliveryCall call) throws ChainUnavailableException {
+    return send(call, nonce -> {});
+  }
+
+  /**
+   * Assigns a nonce to a call, then signs and broadcasts it.
+   *
+   * @param beforeOffer receives the nonce just before the transaction is offered to an endpoint
+   */
+  synchronized Attempt send(DeliveryCall call, LongConsumer beforeOffer)
+      throws ChainUnavailableException {
+    AccountState state = refreshAccount();
+    // Callers may no longer be checking the transactions that block the queue.
+    resendIfStalled(state);
+    List<PendingDelivery> before = unmined();
+    if (before.size() >= UNMINED_MAX) {
+      return Attempt.ended(
+          new Submission.NotYet(before.size() + " transactions of the account are pending"));
+    }
+    long nonce = nonceFor(call, state);
+    Offer offer = offer(call, offers.get(nonce), state.price());
+    Optional<Submission> refusal = refusal(offer, before, state);
+    if (refusal.isPresent()) {
+      return Attempt.ended(refusal.get());
+    }
+    TransactionSender.Broadcast sent =
+        broadcast(
+            offer.call(), nonce, offer.fees(), state.price(), signed -> beforeOffer.accept(nonce));
+    health.onBroadcast(sent);
+    return switch (sent.verdict()) {
+      case ACCEPTED -> {
+        if (before.isEmpty()) {
+          resetStallTimer(state);
+        }
+        yield Attempt.ended(add(new PendingDelivery(offer.call(), sent.signed())));
+      }
+      case CANNOT_PAY -> Attempt.ended(cannotPay(sent.response().toString(), before));
+      default -> new Attempt(Optional.empty(), sent.refusal(), sent.verdict().isTooLarge());
+    };
+  }
+
+  /**
+   * Broadcasts a transaction and records it in {@link #offers}. The record stays after an ambiguous
+   * error, because a pool may have accepted the transaction before the error.
+   */
+  private TransactionSender.Broadcast broadcast(
+      DeliveryCall call,
+      long nonce,
+      Fees fees,
+      GasPrice price,
+      Consumer<SenderAccount.Signed> beforeSending)
+      throws ChainUnavailableException {
+
+    @Nullable Offer last = offers.get(nonce);
+    TransactionSender.Broadcast sent =
+        sender.send(
+            account,
+            call.template(),
+            nonce,
+            fees,
+            price,
+            beforeSending.andThen(
+                signed -> offers.put(nonce, new Offer(call, signed.fees(), false))),
+            isStalled);
+    // An offer that got no response and now proves too large may be in another pool, so it must be
+    // outbid too.
+    boolean isRepeat = last != null && last.call().equals(call) && !last.isTooLow();
+    if (sent.verdict() == SendVerdict.OUTBID || (isRepeat && sent.verdict().isTooLarge())) {
+      offers.put(nonce, new Offer(call, sent.signed().fees(), true));
+    } else if (sent.verdict().isRejection() && !sent.isPooled()) {
+      offers.compute(nonce, (same, rejected) -> last);
+    }
+    return sent;
+  }
+
+  /**
+   * Returns the lowest free nonce after those of the stream's other deliveries, so that no gap
+   * remains. A nonce that a pool may hold is reused only if its fee can still be outbid.
+   */
+  private long nonceFor(DeliveryCall call, AccountState state) {
+    OptionalLong last = call.stream().map(this::lastNonce).orElse(OptionalLong.empty());
+    long from = Math.max(minedCount, last.orElse(-1) + 1);
+    for (Map.Entry<Long, Offer> offer : offers.tailMap(from).entrySet()) {
+      boolean isFree =
+          deliveries.stream().noneMatch(delivery -> delivery.nonce() == offer.getKey());
+      boolean isPooled = offer.getKey() < state.pending() || offer.getValue().isTooLow();
+      if (isFree
+          && (!isPooled || sender.raise(offer.getValue().fees(), state.price()).isPresent())) {
+        return offer.getKey();
+      }
+    }
+    long behind = offers.isEmpty() ? from : Math.max(from, offers.lastKey() + 1);
+    return Math.max(behind, state.pending());
+  }
+
+  /**
+   * Returns the call and fees to broadcast under a nonce. Where possible, the fees outbid {@code
+   * last}, the previous broadcast under that nonce. A delivery whose last broadcast got no response
+   * is repeated unchanged.
+   */
+  private Offer offer(DeliveryCall call, @Nullable Offer last, GasPrice price) {
+    if (last == null) {
+      return new Offer(call, sender.suggest(price), false);
+    }
+    boolean isSame =
+        last.call().data().equals(call.data())
+            && !last.isTooLow()
+            && last.call().gas() <= gasMax
+            && last.fees().feePerGas().compareTo(price.total()) >= 0;
+    // Failures alone must not drive the fee up, so the bump is capped unless a pool has reported
+    // that it holds the last offer.
+    Optional<Fees> raised =
+        last.isTooLow()
+            ? sender.raise(last.fees(), price)
+            : sender.raiseAfterTimeout(last.fees(), price);
+    return isSame ? last : new Offer(call, raised.orElse(last.fees()), false);
+  }
+
+  private Submission add(PendingDelivery delivery) {
+    // No caller checks such old transactions any longer.
+    deliveries.removeIf(old -> old.nonce() < minedCount - UNMINED_MAX);
+    deliveries.add(delivery);
+    deliveries.sort(Comparator.comparingLong(PendingDelivery::nonce));
+    return delivery.current();
+  }
+
+  /**
+   * Returns why the account cannot pay for a transaction, from its balance or from the stream's
+   * share of it, or empty if it can.
+   */
+  private Optional<Submission> refusal(
+      Offer offer, List<PendingDelivery> before, AccountState state) {
+    BigInteger all = cost(offer).add(cost(before));
+    BigInteger left = state.balance().subtract(all);
+    if (left.signum() < 0) {
+      return Optional.of(
+          cannotPay("it has " + state.balance() + " wei, and this may cost " + all, before));
+    }
+    Optional<StreamId> stream = offer.call().stream();
+    if (stream.isEmpty()) {
+      return Optional.empty();
+    }
+    List<PendingDelivery> own =
+        before.stream().filter(delivery -> belongsTo(delivery, stream.get())).toList();
+    BigInteger largestDeliveryCost = largestDelivery(state.price());
+    return budgets.allows(
+            stream.get(), cost(offer).add(cost(own)), left, state.balance(), largestDeliveryCost)
+        ? Optional.empty()
+        : Optional.of(
+            cannotPay(
+                "its remaining balance is reserved for chains other than "
+                    + stream.get().source()
+                    + ", which the Inbox's guardian can pause if its messages are unwanted",
+                own));
+  }
+
+  /**
+   * Returns the result for an insufficient balance. It is {@code NotYet} while transactions are
+   * pending, because they cost less than they reserve and so release funds when mined.
+   */
+  private Submission cannotPay(String cause, List<PendingDelivery> inFlight) {
+    String reason =
+        "fund account " + account.address() + ", it cannot pay for a delivery: " + cause;
+    return inFlight.isEmpty() ? new Submission.CannotPay(reason) : new Submission.NotYet(reason);
+  }
+
+  private static BigInteger cost(List<PendingDelivery> deliveries) {
+    return deliveries.stream()
+        .map(delivery -> cost(delivery.call(), delivery.fees()))
+        .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  private static BigInteger cost(Offer offer) {
+    return cost(offer.call(), offer.fees());
+  }
+
+  private static BigInteger cost(DeliveryCall call, Fees fees) {
+    return fees.feePerGas().multiply(BigInteger.valueOf(call.gas()));
+  }
+
+  private BigInteger largestDelivery(GasPrice price) {
+    return sender.suggest(price).feePerGas().multiply(BigInteger.valueOf(sender.gasMax(price)));
+  }
+
+  // --- status checks and fee bumps ---
+
+  /**
+   * Returns the status of a transaction, and resends the queue if it has stalled. Implements {@link
+   * dev.mallard.chain.DeliverySubmitter#check}.
+   */
+  public synchronized SubmissionStatus check(Submission.Sent sent)
+      throws ChainUnavailableException {
+    Optional<PendingDelivery> found = findDelivery(sent);
+    if (found.isEmpty()) {
+      return checkUntracked(sent);
+    }
+    AccountState state = refreshAccount();
+    PendingDelivery delivery = found.get();
+    if (delivery.nonce() < minedCount) {
+      return checkUsedNonce(delivery, state.block());
+    }
+    resendIfStalled(state);
+    if (delivery.isTooLarge()) {
+      deliveries.remove(delivery); // A smaller delivery will reuse its nonce.
+      return new SubmissionStatus.Dropped();
+    }
+    return new SubmissionStatus.Pending(delivery.current());
+  }
+
+  /**
+   * Looks up the status of a transaction that the queue does not track, because it was abandoned or
+   * sent by an earlier run.
+   */
+  private SubmissionStatus checkUntracked(Submission.Sent sent) throws ChainUnavailableException {
+    TransactionLookup.Status lookupResult = lookup.find(List.of(sent.transaction()));
+    if (lookupResult.mined().isPresent()) {
+      return lookupResult.mined().get();
+    }
+    return lookupResult.isPooled()
+        ? new SubmissionStatus.Pending(sent)
+        : new SubmissionStatus.Dropped();
+  }
+
+  private SubmissionStatus checkUsedNonce(PendingDelivery delivery, long block)
+      throws ChainUnavailableException {
+    Optional<SubmissionStatus.Mined> receipt = lookup.find(delivery.hashes()).mined();
+    if (receipt.isEmpty()
+        && delivery.onReceiptMissing(block) < RECEIPT_WAIT_BLOCKS
+        && delivery.onReceiptMissing(clock.instant()).compareTo(BLOCKS_TIMEOUT) < 0) {
+      return new SubmissionStatus.Pending(delivery.current());
+    }
+    deliveries.remove(delivery);
+    return receipt.isPresent() ? receipt.get() : new SubmissionStatus.Dropped();
+  }
+
+  private void resendIfStalled(AccountState state) throws ChainUnavailableException {
+    List<PendingDelivery> waiting = unmined();
+    Instant now = clock.instant();
+    boolean isPassedOver = state.block() - lastProgressBlock >= options.bumpAfterBlocks();
+    boolean isTimedOut = Duration.between(sentAt, now).abs().compareTo(BLOCKS_TIMEOUT) >= 0;
+    if (waiting.isEmpty() || !(isPassedOver || isTimedOut)) {
+      return;
+    }
+    lastProgressBlock = isPassedOver ? state.block() : lastProgressBlock;
+    sentAt = now;
+    isStalled = true;
+    boolean isNewlyAccepted = false;
+    for (PendingDelivery delivery : waiting) {
+      isNewlyAccepted |= sender.offerToRemaining(delivery.signed());
+    }
+    if (isNewlyAccepted) {
+      return; // fees rise only after every usable endpoint has had the transactions
+    }
+    LOG.atLevel(minedCount == loggedStalledNonce ? Level.DEBUG : Level.INFO)
+        .log(
+            "account {}: nonce {} is still pending, so {} transactions are sent again with a fee"
+                + " bump",
+            account.address(),
+            minedCount,
+            waiting.size());
+    loggedStalledNonce = minedCount;
+    long nonce = minedCount;
+    for (PendingDelivery pending : waiting) {
+      if (!tryResend(pending, nonce, state.price(), isPassedOver)) {
+        return;
+      }
+      nonce++;
+    }
+  }
+
+  /**
+   * Resends a delivery under the given nonce, and returns whether it was accepted. Within the fee
+   * bounds, it outbids both the delivery's previous transaction and the previous one with that
+   * nonce.
+   *
+   * @param isPassedOver whether blocks were produced without the transaction, as opposed to a mere
+   *     timeout
+   */
+  private boolean tryResend(
+      PendingDelivery delivery, long nonce, GasPrice price, boolean isPassedOver)
+      throws ChainUnavailableException {
+    @Nullable Offer last = offers.get(nonce);
+    Fees before = last == null ? delivery.fees() : delivery.fees().max(last.fees());
+    Optional<Fees> raised =
+        isPassedOver || (last != null && last.isTooLow())
+            ? sender.raise(before, price)
+            : sender.raiseAfterTimeout(before, price);
+    TransactionSender.Broadcast sent =
+        broadcast(delivery.call(), nonce, raised.orElse(before), price, delivery::onOffered);
+    Duration pending = Duration.between(lastProgressAt, clock.instant());
+    if (nonce == minedCount && pending.compareTo(STALLED_AFTER) >= 0) {
+      health.onStalled(sent, pending, sender.raise(before, price).isEmpty());
+    }
+    if (sent.isPooled()) {
+      delivery.onAccepted(sent.signed());
+    }
+    if (sent.verdict() == SendVerdict.ACCEPTED) {
+      return true;
+    }
+    LOG.debug(
+        "transaction {} could not be replaced: {}",
+        delivery.current().transaction(),
+        sent.response());
+    if (sent.verdict().isTooLarge()) {
+      delivery.onTooLarge();
+    }
+    return false;
+  }
+}

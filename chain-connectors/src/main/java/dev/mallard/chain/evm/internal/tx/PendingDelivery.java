@@ -1,0 +1,119 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.Submission;
+import dev.mallard.stake.Hash32;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A submitted delivery, or another contract call, that awaits inclusion in a block. Each fee bump
+ * or change of nonce adds another transaction hash to it.
+ */
+final class PendingDelivery {
+  /**
+   * The maximum number of hashes kept for one delivery. Eviction removes the oldest hash, except
+   * for the first one and the one that a pool accepted last.
+   */
+  static final int TRANSACTIONS_MAX = 60;
+
+  private final DeliveryCall call;
+  private final Set<Hash32> hashes = new LinkedHashSet<>();
+  private Submission.Sent current;
+  private SenderAccount.Signed signed;
+  private long receiptMissingSinceBlock = Long.MAX_VALUE;
+  private Instant receiptMissingSince = Instant.MAX;
+  private boolean isTooLarge;
+
+  /** Creates a pending delivery from the first transaction that a pool accepted. */
+  PendingDelivery(DeliveryCall call, SenderAccount.Signed signed) {
+    this.call = call;
+    this.current = new Submission.Sent(signed.hash(), signed.nonce());
+    this.signed = signed;
+    hashes.add(signed.hash());
+  }
+
+  /**
+   * Records a replacement transaction before it is sent, because it may be mined regardless of the
+   * response.
+   */
+  void onOffered(SenderAccount.Signed signed) {
+    hashes.add(signed.hash());
+    if (hashes.size() > TRANSACTIONS_MAX) {
+      // Never evict the current hash, or the first one, because callers may still identify the
+      // delivery by it.
+      hashes.stream()
+          .skip(1)
+          .filter(hash -> !hash.equals(current.transaction()))
+          .findFirst()
+          .ifPresent(hashes::remove);
+    }
+  }
+
+  /** Records that a pool has accepted this transaction, which becomes the current version. */
+  void onAccepted(SenderAccount.Signed signed) {
+    current = new Submission.Sent(signed.hash(), signed.nonce());
+    this.signed = signed;
+  }
+
+  /**
+   * Records that the nonce is used but no receipt was found, and returns the number of blocks since
+   * that was first observed.
+   */
+  long onReceiptMissing(long block) {
+    receiptMissingSinceBlock = Math.min(receiptMissingSinceBlock, block);
+    return block - receiptMissingSinceBlock;
+  }
+
+  /**
+   * Records that the nonce is used but no receipt was found, and returns the time since that was
+   * first observed.
+   */
+  Duration onReceiptMissing(Instant now) {
+    receiptMissingSince = now.isBefore(receiptMissingSince) ? now : receiptMissingSince;
+    return Duration.between(receiptMissingSince, now);
+  }
+
+  /**
+   * Records that pools now refuse the transaction as too large, because a limit has fallen or the
+   * gas price has risen.
+   */
+  void onTooLarge() {
+    isTooLarge = true;
+  }
+
+  boolean isTooLarge() {
+    return isTooLarge;
+  }
+
+  boolean hasHash(Hash32 transaction) {
+    return hashes.contains(transaction);
+  }
+
+  DeliveryCall call() {
+    return call;
+  }
+
+  List<Hash32> hashes() {
+    return List.copyOf(hashes);
+  }
+
+  Submission.Sent current() {
+    return current;
+  }
+
+  Fees fees() {
+    return signed.fees();
+  }
+
+  /** Returns the transaction that a pool accepted last. */
+  SenderAccount.Signed signed() {
+    return signed;
+  }
+
+  long nonce() {
+    return current.nonce();
+  }
+}

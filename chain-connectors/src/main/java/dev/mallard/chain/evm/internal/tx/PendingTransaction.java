@@ -1,0 +1,175 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.NonceTakenException;
+import dev.mallard.chain.evm.TransactionClient;
+import dev.mallard.chain.evm.TransactionTemplate;
+import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks one transaction of a command from its first broadcast to its receipt. Unlike a delivery,
+ * it must not execute twice, so it never moves to another nonce.
+ */
+public final class PendingTransaction {
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+  /**
+   * The number of refusals after which the wait ends, if no pool is known to hold the transaction.
+   */
+  private static final int REFUSALS_MAX = 5;
+
+  private final TransactionSender sender;
+  private final SenderAccount account;
+  private final long nonce;
+  private final TransactionTemplate template;
+  private final Consumer<Hash32> beforeSending;
+
+  /** The hashes of all versions of the transaction. The timeout bounds their number. */
+  private final Set<Hash32> hashes = new LinkedHashSet<>();
+
+  private GasPrice price;
+  private Fees fees;
+  private State state = State.UNSENT;
+  private int refusals;
+  private String status = "";
+
+  /** The chain node's refusal, once it has reported another transaction with the same nonce. */
+  private @Nullable String nonceRefusal;
+
+  private enum State {
+    /** No version has been sent yet. */
+    UNSENT,
+    /** A version has been sent, but no pool is known to hold it. */
+    IN_DOUBT,
+    /** A pool has accepted one of the versions. */
+    ACCEPTED
+  }
+
+  public PendingTransaction(
+      TransactionSender sender,
+      SenderAccount account,
+      long nonce,
+      TransactionTemplate template,
+      GasPrice price,
+      Consumer<Hash32> beforeSending) {
+    this.sender = sender;
+    this.account = account;
+    this.nonce = nonce;
+    this.template = template;
+    this.price = price;
+    this.fees = sender.suggest(price);
+    this.beforeSending = beforeSending;
+  }
+
+  /**
+   * Broadcasts the transaction and waits until it is mined, resending it with fee bumps as needed.
+   * See {@link TransactionClient#transact} for the exceptions.
+   */
+  public SubmissionStatus.Mined await(TransactionLookup lookup, NonceCheck nonces, TimedWait wait)
+      throws IOException {
+    Duration sentAt = Duration.ZERO;
+    do {
+      Duration interval = state == State.ACCEPTED ? NonceQueue.BLOCKS_TIMEOUT : RETRY_INTERVAL;
+      Optional<IOException> rejection = Optional.empty();
+      if (state == State.UNSENT || wait.elapsed().minus(sentAt).compareTo(interval) >= 0) {
+        rejection = broadcast();
+        sentAt = wait.elapsed();
+      }
+      try {
+        TransactionLookup.Status lookupResult = lookup.find(List.copyOf(hashes));
+        if (lookupResult.mined().isPresent()) {
+          return lookupResult.mined().get();
+        }
+        state = lookupResult.isPooled() ? State.ACCEPTED : state;
+        if (rejection.isPresent() && !lookupResult.isPooled()) {
+          throw rejection.get();
+        }
+        if (nonceRefusal != null && nonces.isTakenByAnother(hashes)) {
+          throw new NonceTakenException(nonceRefusal);
+        }
+      } catch (ChainUnavailableException unreachable) {
+        status = String.valueOf(unreachable.getMessage());
+      }
+    } while (isWorthWaiting() && wait.pause(status));
+    if (hashes.isEmpty()) {
+      throw new IOException(status);
+    }
+    throw new UnconfirmedException(names(hashes), status);
+  }
+
+  /**
+   * Returns the exception for a refused broadcast: an {@link UnconfirmedException} unless the
+   * refusal is final. A refusal of the last version says nothing about earlier versions.
+   *
+   * @param versions the hashes of all versions that were broadcast
+   */
+  public static IOException refusal(TransactionSender.Broadcast sent, Set<Hash32> versions) {
+    if (versions.size() == 1 && SendVerdict.isFinalRejection(sent.response())) {
+      return new IOException(sent.refusal());
+    }
+    return new UnconfirmedException(
+        names(versions), sent.refusal() + ". Some chain nodes retry a refused transaction");
+  }
+
+  private static String names(Set<Hash32> versions) {
+    return versions.stream().map(Hash32::toHex).collect(Collectors.joining(" or "));
+  }
+
+  private boolean isWorthWaiting() {
+    return state == State.ACCEPTED || nonceRefusal != null || refusals < REFUSALS_MAX;
+  }
+
+  /**
+   * Broadcasts the transaction. Returns an exception if the pool rejects the very first broadcast,
+   * which makes waiting pointless.
+   */
+  private Optional<IOException> broadcast() {
+    boolean isFirst = state == State.UNSENT;
+    try {
+      if (state == State.ACCEPTED) {
+        price = sender.price();
+        fees = sender.raiseAfterTimeout(fees, price).orElse(fees);
+      }
+      TransactionSender.Broadcast sent =
+          sender.send(account, template, nonce, fees, price, this::onSigned);
+      if (sent.verdict() == SendVerdict.ACCEPTED) {
+        state = State.ACCEPTED;
+        status = "waiting for a block to include it";
+        return Optional.empty();
+      }
+      refusals++;
+      status = "the chain node says " + sent.response();
+      if (sent.verdict() == SendVerdict.NONCE_USED || sent.verdict() == SendVerdict.OUTBID) {
+        nonceRefusal = sent.refusal();
+      }
+      return isFirst && sent.verdict().isRejection()
+          ? Optional.of(refusal(sent, hashes))
+          : Optional.empty();
+    } catch (ChainUnavailableException noResponse) {
+      status = String.valueOf(noResponse.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private void onSigned(SenderAccount.Signed signed) {
+    fees = signed.fees();
+    state = state == State.UNSENT ? State.IN_DOUBT : state;
+    if (hashes.add(signed.hash())) {
+      beforeSending.accept(signed.hash());
+    }
+  }
+}

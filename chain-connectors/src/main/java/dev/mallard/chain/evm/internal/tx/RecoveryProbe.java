@@ -1,0 +1,102 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import dev.mallard.stake.BridgeAddress;
+import java.util.Optional;
+
+/**
+ * Finds out whether the fault behind a failed submission has ended, by repeating the step that
+ * failed. No cheaper request is conclusive, because a pool may refuse a transaction for its nonce,
+ * size, recipient or fee. Not thread-safe.
+ */
+final class RecoveryProbe {
+  private final RpcPool pool;
+  private final NonceQueue queue;
+  private final BridgeAddress payer;
+  private Optional<RpcPool.Reading<?>> simulation = Optional.empty();
+  private Optional<Refused> refused = Optional.empty();
+
+  /**
+   * The last delivery that was offered to the endpoints and not accepted.
+   *
+   * @param gasMin the gas limit without its margin
+   * @param isSplittable whether a delivery of fewer bundles can take its place
+   */
+  private record Refused(DeliveryCall call, long nonce, long gasMin, boolean isSplittable) {
+    Refused withoutMargin() {
+      return new Refused(call.withGasAtMost(gasMin), nonce, gasMin, isSplittable);
+    }
+  }
+
+  RecoveryProbe(RpcPool pool, NonceQueue queue, BridgeAddress payer) {
+    this.pool = pool;
+    this.queue = queue;
+    this.payer = payer;
+  }
+
+  /** Remembers the latest simulation, so that {@link #run} can repeat it. */
+  void onSimulating(RpcPool.Reading<?> reading) {
+    simulation = Optional.of(reading);
+  }
+
+  /** Sends a delivery, and remembers it if it is offered to the endpoints but not accepted. */
+  NonceQueue.Attempt send(DeliveryCall call, long gasMin, boolean isSplittable)
+      throws ChainUnavailableException {
+    NonceQueue.Attempt attempt =
+        queue.send(
+            call, nonce -> refused = Optional.of(new Refused(call, nonce, gasMin, isSplittable)));
+    if (attempt.submission().filter(Submission.Sent.class::isInstance).isPresent()) {
+      refused = Optional.empty();
+    }
+    return attempt;
+  }
+
+  /**
+   * Repeats the last simulation, and offers a refused delivery again. If another validator has made
+   * that delivery meanwhile, the accepted transaction reverts, so a recovery costs at most one
+   * duplicate.
+   *
+   * @throws ChainUnavailableException with the current reason, if a step still fails
+   */
+  void run() throws ChainUnavailableException {
+    if (simulation.isPresent()) {
+      RpcPool.Reading<?> reading = simulation.get();
+      Object _ =
+          pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
+    }
+    if (refused.isEmpty()) {
+      AccountState _ = AccountState.read(pool, payer);
+      return;
+    }
+    Refused last = refused.get();
+    Optional<TransactionSender.Broadcast> refusal =
+        queue
+            .offerAgain(last.call().withGasAtMost(queue.gasMax()), last.nonce())
+            .filter(sent -> blocksNextDelivery(sent.verdict(), last));
+    if (refusal.isPresent()) {
+      queue.health().onBroadcast(refusal.get());
+      if (refusal.get().verdict().isTooLarge()) {
+        refused = Optional.of(last.withoutMargin());
+      }
+      throw new ChainUnavailableException(
+          "the chain rejects the transaction: " + refusal.get().refusal());
+    }
+    refused = Optional.empty();
+    queue.health().onAccepted();
+  }
+
+  /**
+   * Returns whether the verdict means that the next delivery would fail too, even with fewer
+   * bundles.
+   */
+  private static boolean blocksNextDelivery(SendVerdict verdict, Refused delivery) {
+    return switch (verdict) {
+      case ACCEPTED -> false;
+      case TOO_LARGE, OVER_FEE_CAP, CANNOT_PAY -> !delivery.isSplittable();
+      case NONCE_USED, OUTBID, UNDERPRICED, WRONG_TYPE, UNKNOWN -> true;
+    };
+  }
+}

@@ -1,0 +1,116 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Tracks the problem, if any, that keeps this node's transactions out of blocks. Health checks read
+ * it without waiting for an RPC request.
+ */
+public final class SendingHealth {
+  /**
+   * The number of consecutive rejections that counts as a problem. Fewer are handled by a retry or
+   * a smaller delivery.
+   */
+  private static final int REFUSALS_MIN = 4;
+
+  /**
+   * How long a problem is reported. It must expire, because once another validator has delivered,
+   * this node sends no transaction that could clear it.
+   */
+  private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(5);
+
+  private final InstantSource clock;
+  private Optional<SendingProblem> feeBoundProblem = Optional.empty();
+  private Optional<SendingProblem> lastProblem = Optional.empty();
+  private Instant lastProblemExpiry = Instant.MIN;
+  private int refusals;
+
+  SendingHealth(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  public synchronized Optional<SendingProblem> problem() {
+    return feeBoundProblem.or(
+        () -> clock.instant().isBefore(lastProblemExpiry) ? lastProblem : Optional.empty());
+  }
+
+  /**
+   * Records whether the latest gas price exceeds the configured maximum fee.
+   *
+   * @param boundProblem the resulting problem, or empty if the price is within the maximum
+   */
+  synchronized void onPrice(Optional<SendingProblem> boundProblem) {
+    feeBoundProblem = boundProblem;
+  }
+
+  /** Records the response to a new transaction. */
+  synchronized void onBroadcast(TransactionSender.Broadcast broadcast) {
+    switch (broadcast.verdict()) {
+      case ACCEPTED -> onAccepted();
+      // Nonce races are normal, and the balance has its own check.
+      case NONCE_USED, OUTBID, CANNOT_PAY -> {}
+      default -> {
+        refusals = Math.min(REFUSALS_MIN, refusals + 1);
+        if (refusals == REFUSALS_MIN) {
+          onProblem(
+              "the chain node refuses transactions: " + broadcast.response(), broadcast.remedy());
+        }
+      }
+    }
+  }
+
+  /**
+   * Records a problem for a transaction that was resent after it had been pending for a long time.
+   */
+  void onStalled(TransactionSender.Broadcast broadcast, Duration pending, boolean isAtBound) {
+    String detail =
+        "nonce "
+            + broadcast.signed().nonce()
+            + " has been pending for "
+            + pending.toSeconds()
+            + " s and offers "
+            + broadcast.signed().fees().feePerGas()
+            + " wei per gas";
+    if (broadcast.verdict() != SendVerdict.ACCEPTED) {
+      onProblem(detail + "; the chain node says " + broadcast.response(), broadcast.remedy());
+    } else if (isAtBound) {
+      onProblem(
+          detail + ", which cannot be bumped",
+          "if the chain produces blocks, raise fee-wei-max and tip-wei-min");
+    } else {
+      onProblem(detail, "check that the chain produces blocks and that the chain node has peers");
+    }
+  }
+
+  /**
+   * Resets the count of rejections, and the problem reported with them, because a transaction pool
+   * has accepted a transaction.
+   */
+  synchronized void onAccepted() {
+    if (refusals > 0) {
+      refusals = 0;
+      lastProblem = Optional.empty();
+    }
+  }
+
+  /**
+   * Clears the last problem because a block has included a transaction. Persistent rejections stay
+   * on record: inclusion does not show that the pool accepts new transactions.
+   */
+  synchronized void onProgress() {
+    if (refusals < REFUSALS_MIN) {
+      refusals = 0;
+      lastProblem = Optional.empty();
+    }
+  }
+
+  private synchronized void onProblem(String detail, String remedy) {
+    lastProblem = Optional.of(new SendingProblem(detail, remedy));
+    lastProblemExpiry = clock.instant().plus(PROBLEM_LIFETIME);
+  }
+}

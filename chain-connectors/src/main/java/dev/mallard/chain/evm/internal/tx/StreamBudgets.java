@@ -1,0 +1,61 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.Funds;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Limits how much each incoming stream may spend from the account that pays for all deliveries.
+ * While the balance is sufficient for all streams, any stream may spend it. Below that level, the
+ * remainder is divided equally among the streams until the balance is sufficient again. So a
+ * Byzantine source chain, whose validators can certify anything, cannot block other chains'
+ * messages by draining the account.
+ *
+ * <p>The fees that entries declare are ignored, because such a chain can declare any fee, in a
+ * native token that it mints itself.
+ */
+final class StreamBudgets {
+  /** The wei that each connected stream has spent since the balance was last sufficient for all. */
+  private final Map<StreamId, BigInteger> spent = new HashMap<>();
+
+  /** Registers a stream, which has a share from now on. */
+  void connect(StreamId stream) {
+    spent.putIfAbsent(stream, BigInteger.ZERO);
+  }
+
+  /**
+   * Charges a mined delivery to its stream. The cost is the maximum that the transaction offered,
+   * which exceeds the fee actually paid.
+   */
+  void onMined(StreamId stream, BigInteger cost) {
+    spent.merge(stream, cost, BigInteger::add);
+  }
+
+  /**
+   * Returns whether the stream may send one more transaction.
+   *
+   * @param pendingCost the maximum cost of the stream's pending transactions, including the new one
+   * @param remainingBalance the balance that remains after paying for all pending transactions,
+   *     including the new one
+   * @param maxDeliveryCost the cost of the largest delivery at the current gas price, in wei
+   */
+  boolean allows(
+      StreamId stream,
+      BigInteger pendingCost,
+      BigInteger remainingBalance,
+      BigInteger balance,
+      BigInteger maxDeliveryCost) {
+    BigInteger streams = BigInteger.valueOf(spent.size());
+    BigInteger sufficientBalance =
+        maxDeliveryCost.multiply(BigInteger.valueOf(Funds.DELIVERIES_MIN)).multiply(streams);
+    if (balance.compareTo(sufficientBalance) >= 0) {
+      spent.replaceAll((any, before) -> BigInteger.ZERO);
+    }
+    BigInteger totalBudget = spent.values().stream().reduce(balance, BigInteger::add);
+    BigInteger used = spent.getOrDefault(stream, BigInteger.ZERO).add(pendingCost);
+    return remainingBalance.compareTo(sufficientBalance) >= 0
+        || used.multiply(streams).compareTo(totalBudget) <= 0;
+  }
+}

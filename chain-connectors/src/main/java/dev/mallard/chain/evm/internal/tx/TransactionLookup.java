@@ -1,0 +1,97 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcObject;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.Hash32;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Looks up whether a delivery's transactions are mined, pending in the transaction pool, or
+ * unknown.
+ */
+public record TransactionLookup(RpcPool pool) {
+  /**
+   * The status of the transactions according to one endpoint.
+   *
+   * @param mined the mined transaction, if any; the successful one if several were mined under
+   *     different nonces
+   * @param isPooled whether a transaction is known but not yet mined; always false on chains that
+   *     do not expose their pool
+   */
+  record Status(Optional<SubmissionStatus.Mined> mined, boolean isPooled) {}
+
+  Status find(List<Hash32> hashes) throws ChainUnavailableException {
+    return pool.tip()
+        .readFresh(
+            () -> pool.read("the status of a transaction", endpoint -> find(endpoint, hashes)));
+  }
+
+  /**
+   * Looks up the transactions on one endpoint. Receipts are requested only for mined transactions,
+   * because some chain nodes take up to a minute to report that a receipt does not exist.
+   */
+  private Status find(RpcEndpoint endpoint, List<Hash32> hashes) throws EndpointFaultException {
+    List<RpcResponse> known = pool.tip().send(endpoint, calls("eth_getTransactionByHash", hashes));
+    List<Hash32> inBlocks = new ArrayList<>();
+    boolean isPooled = false;
+    for (int i = 0; i < hashes.size(); i++) {
+      if (!isUnknown(known.get(i))) {
+        boolean isMined = known.get(i).object("a transaction").has("blockNumber");
+        isPooled |= !isMined;
+        if (isMined) {
+          inBlocks.add(hashes.get(i));
+        }
+      }
+    }
+    return new Status(receipt(endpoint, inBlocks), isPooled);
+  }
+
+  /**
+   * Returns whether the endpoint does not know the transaction. Until geth has indexed all old
+   * blocks, it reports an unknown hash as an error.
+   */
+  private static boolean isUnknown(RpcResponse response) throws EndpointFaultException {
+    return (response instanceof RpcResponse.Failure failure
+            && failure.message().contains("indexing"))
+        || response.value().isNull();
+  }
+
+  private static Optional<SubmissionStatus.Mined> receipt(RpcEndpoint endpoint, List<Hash32> hashes)
+      throws EndpointFaultException {
+    if (hashes.isEmpty()) {
+      return Optional.empty();
+    }
+    List<RpcResponse> receipts = endpoint.send(calls("eth_getTransactionReceipt", hashes));
+    Optional<SubmissionStatus.Mined> mined = Optional.empty();
+    for (int i = 0; i < hashes.size(); i++) {
+      SubmissionStatus.Mined found = mined(receipts.get(i).object("a receipt"), hashes.get(i));
+      mined = mined.isEmpty() || found.success() ? Optional.of(found) : mined;
+    }
+    return mined;
+  }
+
+  private static List<RpcCall> calls(String method, List<Hash32> hashes) {
+    return hashes.stream().map(hash -> new RpcCall(method, List.of(hash.toHex()))).toList();
+  }
+
+  private static SubmissionStatus.Mined mined(RpcObject receipt, Hash32 hash)
+      throws EndpointFaultException {
+    if (!receipt.hash("transactionHash").equals(hash)) {
+      throw new EndpointFaultException.Suspect("returned the receipt of another transaction");
+    }
+    return new SubmissionStatus.Mined(
+        hash,
+        new BlockRef(receipt.number("blockNumber"), receipt.hash("blockHash")),
+        receipt.number("status") == 1,
+        receipt.number("gasUsed"));
+  }
+}

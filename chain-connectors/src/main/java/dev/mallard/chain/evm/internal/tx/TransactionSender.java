@@ -1,0 +1,207 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.TransactionTemplate;
+import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.SendVerdict;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Prices, signs and broadcasts transactions, for both nodes and CLI commands. If another fee or
+ * transaction type can overcome a rejection, it retries under the same nonce. The caller chooses
+ * nonces. Thread-safe.
+ */
+public final class TransactionSender {
+  /**
+   * The most attempts for one transaction: enough to double the tip from its minimum to 500 gwei.
+   */
+  private static final int ATTEMPTS_MAX = 22;
+
+  /**
+   * A transaction stays 1/128 below the block gas limit, because validators can move that limit by
+   * up to 1/1024 in each block.
+   */
+  private static final int GAS_LIMIT_MARGIN_DIVISOR = 128;
+
+  private final RpcPool pool;
+  private final Broadcaster broadcaster;
+  private final FeePolicy policy;
+  private final Optional<Boolean> isLegacyConfigured;
+  private volatile boolean isTypedRefused;
+
+  public TransactionSender(RpcPool pool, FeeOptions options, ChainProfile profile) {
+    this.pool = pool;
+    this.broadcaster = new Broadcaster(pool);
+    this.policy = new FeePolicy(options);
+    this.isLegacyConfigured = profile.isLegacy();
+  }
+
+  /**
+   * The result of a broadcast: the last version of the transaction that was sent, and the response
+   * to act on.
+   *
+   * @param isPooled whether any endpoint accepted the transaction, even if the verdict is another
+   *     endpoint's rejection
+   */
+  public record Broadcast(
+      SenderAccount.Signed signed, SendVerdict verdict, RpcResponse response, boolean isPooled) {
+    /** Returns an error message that quotes the endpoint's response and gives the remedy. */
+    String refusal() {
+      return "the chain node says " + response + "; " + remedy();
+    }
+
+    /** Returns advice for the operator on how to resolve the rejection. */
+    String remedy() {
+      return switch (verdict) {
+        case UNDERPRICED -> "raise fee-wei-max above " + signed.fees().feePerGas();
+        case OVER_FEE_CAP ->
+            "raise the chain node's fee cap (rpc.txfeecap, rpc-tx-feecap or rpc-tx-fee-cap)";
+        case TOO_LARGE -> "raise the chain node's limit, or set transaction-gas-max to it";
+        case WRONG_TYPE -> "correct or remove transaction-type";
+        case CANNOT_PAY -> "fund the account";
+        case NONCE_USED, OUTBID ->
+            "another program sends from this account, perhaps its own node: try again";
+        case ACCEPTED, UNKNOWN ->
+            "see the chain node's log; `mallard probe` shows the chain's profile";
+      };
+    }
+  }
+
+  GasPrice price() throws ChainUnavailableException {
+    return pool.read("the gas price", GasPrice::read);
+  }
+
+  /**
+   * Returns the highest gas limit of a transaction: the configured maximum, capped slightly below
+   * the block gas limit.
+   */
+  public long gasMax(GasPrice price) {
+    return Math.min(
+        policy.options().gasMax(),
+        price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_MARGIN_DIVISOR);
+  }
+
+  /** Returns the fees for a new transaction. */
+  public Fees suggest(GasPrice price) {
+    return isLegacy(price)
+        ? policy.suggestMinimal(price.baseFee(), price.tip())
+        : policy.suggest(price.baseFee(), price.tip());
+  }
+
+  /**
+   * Returns the bumped fees for a replacement transaction, or empty if the fee cannot be raised
+   * further.
+   */
+  Optional<Fees> raise(Fees before, GasPrice price) {
+    return policy.raise(before, suggest(price));
+  }
+
+  /**
+   * Returns bumped fees as {@link #raise} does, but only up to twice the fee of a new transaction,
+   * because no fee helps on a halted chain.
+   */
+  Optional<Fees> raiseAfterTimeout(Fees before, GasPrice price) {
+    BigInteger max = suggest(price).feePerGas().shiftLeft(1);
+    return raise(before, price).filter(fees -> fees.feePerGas().compareTo(max) <= 0);
+  }
+
+  /**
+   * Returns a problem if the base fee exceeds the configured maximum fee, so that no block can
+   * include a transaction.
+   */
+  public Optional<SendingProblem> boundProblem(GasPrice price) {
+    BigInteger max = policy.options().feePerGasMax();
+    return price.baseFee().compareTo(max) <= 0
+        ? Optional.empty()
+        : Optional.of(
+            new SendingProblem(
+                "the base fee of " + price.baseFee() + " wei per gas exceeds fee-wei-max = " + max,
+                "raise fee-wei-max, or wait until the price falls"));
+  }
+
+  private boolean isLegacy(GasPrice price) {
+    return isLegacyConfigured.orElse(isTypedRefused || !price.hasBaseFee());
+  }
+
+  /**
+   * Signs and broadcasts a transaction. After a rejection it retries with another fee or
+   * transaction type, until an endpoint accepts it or no alternative remains.
+   *
+   * @param beforeSending receives each version before it is broadcast; that version may be mined
+   *     even if this method throws
+   */
+  public Broadcast send(
+      SenderAccount account,
+      TransactionTemplate template,
+      long nonce,
+      Fees first,
+      GasPrice price,
+      Consumer<SenderAccount.Signed> beforeSending)
+      throws ChainUnavailableException {
+    return send(account, template, nonce, first, price, beforeSending, false);
+  }
+
+  /**
+   * Signs and broadcasts a transaction, and retries with another fee or transaction type after a
+   * rejection.
+   *
+   * @param isStrict whether to wait for all healthy endpoints, and to act on a recoverable
+   *     rejection even if another endpoint accepted; see {@link Broadcaster#offer}
+   */
+  Broadcast send(
+      SenderAccount account,
+      TransactionTemplate template,
+      long nonce,
+      Fees first,
+      GasPrice price,
+      Consumer<SenderAccount.Signed> beforeSending,
+      boolean isStrict)
+      throws ChainUnavailableException {
+    Fees fees = first;
+    for (int attempts = 1; ; attempts++) {
+      boolean isLegacy = isLegacy(price);
+      SenderAccount.Signed signed = account.sign(template, nonce, fees, isLegacy);
+      beforeSending.accept(signed);
+
+      Broadcaster.Outcome outcome = broadcaster.offer(signed, isStrict);
+      SendVerdict verdict = SendVerdict.of(outcome.response());
+
+      Optional<Fees> next =
+          switch (verdict) {
+            case UNDERPRICED -> policy.doubleTip(fees, suggest(price));
+            case OVER_FEE_CAP -> attempts == 1 ? reducedFees(fees, price) : Optional.empty();
+            case WRONG_TYPE -> isLegacy ? Optional.empty() : asLegacy(price);
+            default -> Optional.empty();
+          };
+      if (next.isEmpty() || attempts == ATTEMPTS_MAX) {
+        return new Broadcast(signed, verdict, outcome.response(), outcome.isPooled());
+      }
+      fees = next.get();
+    }
+  }
+
+  /**
+   * Sends a pending transaction to the healthy endpoints that have not responded to it, and returns
+   * whether any of them accepts it.
+   */
+  boolean offerToRemaining(SenderAccount.Signed signed) {
+    return broadcaster.offerToRemaining(signed);
+  }
+
+  private Optional<Fees> reducedFees(Fees refused, GasPrice price) {
+    return Optional.of(policy.suggestMinimal(price.baseFee(), price.tip()))
+        .filter(minimal -> minimal.feePerGas().compareTo(refused.feePerGas()) < 0);
+  }
+
+  private Optional<Fees> asLegacy(GasPrice price) {
+    isTypedRefused = true;
+    return isLegacy(price) ? Optional.of(suggest(price)) : Optional.empty();
+  }
+}

@@ -1,0 +1,164 @@
+package dev.mallard.testnet.bench.cluster;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TableUpdate;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.StakeTable;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.math.BigInteger;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Generates the source's data: numbered messages of one size, in batches that each fill a bundle,
+ * as in a replicated log. The content is deterministic, so a receiver that knows the size can
+ * verify every byte. A validator set update can take the place of a batch.
+ */
+public class Batches {
+  private static final int BATCH_BYTES = 256 << 10;
+
+  /** The size of the number that starts each message, and therefore the minimum message size. */
+  public static final int NUMBER_BYTES = Long.BYTES;
+
+  /** The size of the largest message that fits in a frame together with its overhead. */
+  public static final int MESSAGE_BYTES_MAX = 2_000_000;
+
+  private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
+
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+  private final int messageBytes;
+  private final int messages;
+
+  /** The template of a batch, with all message numbers set to 0. */
+  private final byte[] pattern;
+
+  /** The encoded validator set updates, by the number of the batch that each replaces. */
+  private final NavigableMap<Long, Bytes> tables = new ConcurrentSkipListMap<>();
+
+  /**
+   * Creates a generator whose batches hold as many messages as fit in 256 KiB, and at least one.
+   *
+   * @param messageBytes the size of each message; at least 8, to hold its number
+   */
+  public Batches(int messageBytes) {
+    this(checked(messageBytes), Math.max(1, BATCH_BYTES / messageBytes));
+  }
+
+  /** Creates a generator with the given number of messages in each batch. */
+  public Batches(int messageBytes, int messages) {
+    this.messageBytes = messageBytes;
+    this.messages = messages;
+    this.pattern = new byte[messages * messageBytes];
+    for (int i = 0; i < pattern.length; i++) {
+      pattern[i] = (byte) (i % messageBytes < NUMBER_BYTES ? 0 : 31 * i + 7);
+    }
+  }
+
+  private static int checked(int messageBytes) {
+    if (messageBytes < NUMBER_BYTES || messageBytes > MESSAGE_BYTES_MAX) {
+      String range = NUMBER_BYTES + " to " + MESSAGE_BYTES_MAX;
+      throw new IllegalArgumentException("a message has " + range + " bytes, not " + messageBytes);
+    }
+    return messageBytes;
+  }
+
+  /** Returns the number of messages in a batch. */
+  public int messages() {
+    return messages;
+  }
+
+  public int messageBytes() {
+    return messageBytes;
+  }
+
+  /** Replaces a batch with a validator set update. No replica may have read that batch yet. */
+  public void replace(long number, StakeTable next) {
+    tables.put(number, TableUpdate.write(next, Long.MAX_VALUE));
+  }
+
+  /** Returns the epoch that is in force after the given batch. */
+  public Epoch epoch(long number) {
+    return new Epoch(1L + tables.headMap(number, true).size());
+  }
+
+  /** Returns the number of messages in all batches up to and including the given one. */
+  public long messagesUpTo(long number) {
+    return (number - tablesUpTo(number)) * messages;
+  }
+
+  /**
+   * Returns how many batches up to and including the given one were replaced by validator set
+   * updates.
+   */
+  public final int tablesUpTo(long number) {
+    return tables.headMap(number, true).size();
+  }
+
+  /** Returns the number of log entries in all batches up to and including the given one. */
+  public long entriesUpTo(long number) {
+    return number;
+  }
+
+  /** Returns the log entries of the given batch. */
+  public List<OutboxEntry> entries(long number) {
+    Bytes table = tables.get(number);
+    return List.of(
+        table == null
+            ? entry(number, 0, batch(number))
+            : entry(entriesUpTo(number), OutboxEntry.SYSTEM, table));
+  }
+
+  /** Returns whether a validator set update replaces the given batch. */
+  public final boolean isTable(long number) {
+    return tables.containsKey(number);
+  }
+
+  /** Returns an entry with no gas limit and no fee. */
+  public static OutboxEntry entry(long index, int flags, Bytes payload) {
+    return new OutboxEntry(
+        index, ZERO_ADDRESS, ZERO_ADDRESS, 0, flags, 0, BigInteger.ZERO, payload);
+  }
+
+  /** Returns the bytes of the given batch. Batches are numbered from 1. */
+  public Bytes batch(long number) {
+    byte[] batch = pattern.clone();
+    long first = (number - 1) * messages;
+    for (int i = 0; i < messages; i++) {
+      LONG.set(batch, i * messageBytes, first + i + 1);
+    }
+    return Bytes.wrap(batch);
+  }
+
+  /**
+   * Returns whether the received bytes match the given batch.
+   *
+   * @param received bytes that end with the batch; a bundle's encoding puts a few bytes before it
+   */
+  public boolean matches(long number, Bytes received) {
+    Bytes table = tables.get(number);
+    if (table != null) {
+      return received.size() >= table.size()
+          && received.slice(received.size() - table.size()).equals(table);
+    }
+    byte[] batch = received.toArrayUnsafe();
+    long first = (number - 1) * messages;
+    int begin = batch.length - pattern.length;
+    boolean matches = begin >= 0;
+    for (int i = 0; matches && i < messages; i++) {
+      int at = begin + i * messageBytes;
+      int end = at + messageBytes;
+      matches =
+          (long) LONG.get(batch, at) == first + i + 1
+              && Arrays.equals(
+                  batch, at + NUMBER_BYTES, end, pattern, at - begin + NUMBER_BYTES, end - begin);
+    }
+    return matches;
+  }
+}

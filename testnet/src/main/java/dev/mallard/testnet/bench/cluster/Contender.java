@@ -1,0 +1,104 @@
+package dev.mallard.testnet.bench.cluster;
+
+import dev.mallard.certify.Protection;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * A protocol under test, which transfers the source cluster's messages to the destination cluster.
+ */
+public interface Contender {
+  /** Returns the contender's name in result tables. */
+  String title();
+
+  /** Returns a short summary of the contender's delivery guarantees. */
+  String guarantees();
+
+  /** Returns a short description of the contender's hash function and bundle limits. */
+  default String bundles() {
+    return "no hash, 256 KiB";
+  }
+
+  /** Returns a generator of source data with messages of the given size. */
+  default Batches batches(int messageBytes) {
+    return new Batches(messageBytes);
+  }
+
+  /** Returns whether every message arrives even if replicas have crashed. */
+  default boolean isLossless() {
+    return true;
+  }
+
+  /** Returns the protection level of the replicas' connections. */
+  Protection protection();
+
+  /**
+   * Returns the number of extra hosts that the contender needs. They are numbered after the
+   * replicas' hosts.
+   */
+  default int helpers() {
+    return 0;
+  }
+
+  /** Returns the warm-up time before measurement starts. */
+  default int warmUpMillis() {
+    return 1_500;
+  }
+
+  /**
+   * Returns whether the send window holds seconds of work, so that only a long, complete run gives
+   * a valid timing.
+   */
+  default boolean isSlowToSettle() {
+    return false;
+  }
+
+  /**
+   * Returns the number of delivered messages: by default, those that the median live replica has
+   * without a gap.
+   */
+  default long delivered(Clusters clusters) {
+    long[] messages =
+        Clusters.alive(clusters.destinations())
+            .mapToLong(replica -> replica.sink().messages())
+            .sorted()
+            .toArray();
+    return messages[(messages.length - 1) / 2];
+  }
+
+  /** A started contender, which transmits as fast as it can. */
+  interface Running extends AutoCloseable {
+    /**
+     * Verifies that the contender is still working.
+     *
+     * @throws IllegalStateException if a component has stopped, which would invalidate the results
+     */
+    void check();
+
+    /**
+     * Crashes a replica as a power loss would. The replica must be one whose failure is tolerated.
+     */
+    default void crash(Replica replica) {
+      throw new UnsupportedOperationException(
+          "this contender does not support crashes during a run");
+    }
+
+    /** Returns the CPU time of the helper processes, in nanoseconds. */
+    default long helperCpuNanos() {
+      return 0;
+    }
+
+    /** Stops transmitting, and waits until all work has ended. */
+    @Override
+    void close();
+  }
+
+  /**
+   * Starts transmitting.
+   *
+   * @param folder a temporary folder for the contender's files
+   */
+  Running start(
+      Clusters clusters, BenchScenario scenario, Batches batches, SourceLimit limit, Path folder)
+      throws IOException;
+}

@@ -1,0 +1,100 @@
+package dev.mallard.testnet.bench.cluster;
+
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.net.PeerNetwork;
+import dev.mallard.net.connection.PeerListener;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.wire.PeerMessage;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One replica of a benchmark cluster: its key, its peer network, and the listener for incoming
+ * messages.
+ */
+public final class Replica implements PeerListener {
+  /** A listener that ignores connection events. */
+  public interface Receiver extends PeerListener {
+    @Override
+    default void onConnected(ReplicaId peer) {}
+
+    @Override
+    default void onDisconnected(ReplicaId peer) {}
+  }
+
+  private static final Receiver DISCARDING = (from, messages, processed) -> processed.run();
+
+  private final ReplicaId id;
+  private final int index;
+  private final BridgeKey key;
+  private final Sink sink;
+  private final AtomicReference<PeerListener> listener = new AtomicReference<>(DISCARDING);
+  private final AtomicReference<@Nullable PeerNetwork> network = new AtomicReference<>();
+
+  Replica(ReplicaId id, int index, BridgeKey key, Sink sink) {
+    this.id = id;
+    this.index = index;
+    this.key = key;
+    this.sink = sink;
+  }
+
+  public ReplicaId id() {
+    return id;
+  }
+
+  /** Returns this replica's index in its cluster's validator set. */
+  public int index() {
+    return index;
+  }
+
+  public BridgeKey key() {
+    return key;
+  }
+
+  /** Returns the sink for received batches, which only destination replicas use. */
+  public Sink sink() {
+    return sink;
+  }
+
+  public PeerNetwork network() {
+    return Objects.requireNonNull(network.get());
+  }
+
+  boolean isAlive() {
+    return network.get() != null;
+  }
+
+  /** Closes all of this replica's connections permanently. */
+  public void crash() {
+    PeerNetwork ended = network.getAndSet(null);
+    if (ended != null) {
+      ended.close();
+    }
+  }
+
+  void bind(PeerNetwork peerNetwork) {
+    network.set(peerNetwork);
+  }
+
+  /** Replaces the listener for incoming messages and connection events. */
+  public void listen(PeerListener newListener) {
+    listener.set(newListener);
+  }
+
+  @Override
+  public void onMessages(ReplicaId from, List<PeerMessage> messages, Runnable processed) {
+    listener.get().onMessages(from, messages, processed);
+  }
+
+  @Override
+  public void onConnected(ReplicaId peer) {
+    listener.get().onConnected(peer);
+  }
+
+  @Override
+  public void onDisconnected(ReplicaId peer) {
+    listener.get().onDisconnected(peer);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.mallard.testnet.bench.contender;
+
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * A journal without persistence. It keeps only inbound bundles, which peers may fetch, in memory.
+ */
+final class MemoryJournal implements Journal {
+  private final ConcurrentSkipListMap<Long, CertifiedBundle> inbound =
+      new ConcurrentSkipListMap<>();
+
+  @Override
+  public CompletableFuture<Void> commit(List<StoreWrite> writes) {
+    for (StoreWrite write : writes) {
+      switch (write) {
+        case StoreWrite.Inbound(CertifiedBundle bundle) -> inbound.put(bundle.sequence(), bundle);
+        case StoreWrite.InboundDropped dropped -> inbound.headMap(dropped.sequence(), true).clear();
+        default -> {} // No other record is read back.
+      }
+    }
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public boolean hasCapacity(long bytes) {
+    return true;
+  }
+
+  @Override
+  public RecoveredSource loadSource(StreamId stream) {
+    return new RecoveredSource(Optional.empty(), 0, Optional.empty(), 0, Map.of(), List.of());
+  }
+
+  @Override
+  public RecoveredDestination loadDestination(StreamId stream) {
+    return new RecoveredDestination(0, 0, List.of());
+  }
+
+  @Override
+  public List<EpochStart> loadStakes(StreamId stream) {
+    return List.of();
+  }
+
+  @Override
+  public Optional<CertifiedBundle> readInbound(StreamId stream, long sequence) {
+    return Optional.ofNullable(inbound.get(sequence));
+  }
+
+  @Override
+  public Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.mallard.testnet.bench.network;
+
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.CommandResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Links two Linux network bridges with an artificial delay. It uses the programs of Debian's vde2
+ * package, because many kernels lack support for delaying packets.
+ */
+final class DelayedLink implements AutoCloseable {
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
+
+  private final List<Process> processes = new ArrayList<>();
+
+  /**
+   * Links two existing bridges.
+   *
+   * @param roundTripMillis the added round-trip time, half of which applies in each direction
+   * @param folder the folder for the programs' control sockets
+   */
+  DelayedLink(String near, String far, int roundTripMillis, Path folder) throws IOException {
+    try {
+      for (String bridge : List.of(near, far)) {
+        String socket = folder.resolve(bridge).toString();
+        String port = bridge + "w";
+        start("vde_switch", "-s", socket, "-t", port);
+        if (!Await.until(START_TIMEOUT, () -> Files.exists(Path.of(socket, "ctl")))) {
+          throw new IOException("vde_switch did not start");
+        }
+        CommandResult.runOrThrow("ip", "link", "set", port, "master", bridge, "up");
+      }
+      start(
+          "wirefilter",
+          "-v",
+          folder.resolve(near) + ":" + folder.resolve(far),
+          "-d",
+          Integer.toString(roundTripMillis / 2));
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Returns why this machine cannot provide a delayed link, or empty if it can. */
+  static Optional<String> unavailableReason() {
+    return CommandResult.run(List.of("sh", "-c", "command -v vde_switch && command -v wirefilter"))
+            .isSuccess()
+        ? Optional.empty()
+        : Optional.of("WAN emulation needs vde_switch and wirefilter (Debian's package vde2)");
+  }
+
+  /** Starts a program, which runs for as long as its standard input stays open. */
+  private void start(String... command) throws IOException {
+    processes.add(
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start());
+  }
+
+  @Override
+  public void close() {
+    processes.reversed().forEach(Process::destroyForcibly);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.mallard.testnet.bench.network;
+
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import java.io.IOException;
+
+/** Runs all replicas on the loopback interface, where the CPU is the bottleneck. */
+final class LoopbackHosts implements Hosts {
+  private final Vertx vertx =
+      Vertx.vertx(
+          new VertxOptions().setEventLoopPoolSize(Runtime.getRuntime().availableProcessors()));
+
+  @Override
+  public String address(int number) {
+    return "127.0.0.1";
+  }
+
+  @Override
+  public Vertx vertx(int number) {
+    return vertx;
+  }
+
+  @Override
+  public void run(int number, Work work) throws IOException {
+    work.run();
+  }
+
+  @Override
+  public void close() {
+    var _ = vertx.close();
+  }
+}

@@ -1,0 +1,73 @@
+package dev.mallard.testnet.bench.network;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The network conditions between the benchmark's replicas. */
+public sealed interface Network {
+  /** The unrestricted loopback interface, on which the CPU is the bottleneck. */
+  record Loopback() implements Network {}
+
+  /**
+   * A network in which each replica's interface has limited bandwidth.
+   *
+   * @param rate the bandwidth in {@code tc} syntax, such as {@code 50mbit}
+   */
+  record Interfaces(String rate) implements Network {}
+
+  /**
+   * A wide-area network between the clusters. Traffic within a cluster is unrestricted.
+   *
+   * @param rate the bandwidth for each pair of replicas and each direction, in {@code tc} syntax
+   */
+  record Wan(String rate, int roundTripMillis) implements Network {
+    /** A hundredth of the Picsou paper's bandwidth of 170 Mbit/s, with the same round-trip time. */
+    public static final Network SMALL = new Wan("1.7mbit", 133);
+  }
+
+  /** Returns a human-readable description. */
+  default String title() {
+    return switch (this) {
+      case Loopback here -> "over loopback";
+      case Interfaces(String rate) -> "interfaces of " + rate;
+      case Wan(String rate, int roundTripMillis) ->
+          "far from each other: " + rate + " a pair, " + roundTripMillis + " ms there and back";
+    };
+  }
+
+  /** Returns whether bandwidth is limited, so that few messages arrive each second. */
+  default boolean isSlow() {
+    return !(this instanceof Loopback);
+  }
+
+  /**
+   * Returns the time until messages arrive as fast as they are sent. On a slow network of 19
+   * replicas, the first 1 MB message takes six seconds to reach them all.
+   */
+  default int fillMillis() {
+    return isSlow() ? 10_000 : 0;
+  }
+
+  /** Returns why this machine cannot provide this network, or empty if it can. */
+  default Optional<String> unavailableReason() {
+    return switch (this) {
+      case Loopback here -> Optional.empty();
+      case Interfaces limited -> NamespaceHosts.unavailableReason();
+      case Wan far -> NamespaceHosts.unavailableReason().or(DelayedLink::unavailableReason);
+    };
+  }
+
+  /**
+   * Creates the hosts for two clusters.
+   *
+   * @param replicas the number of replicas in each cluster
+   * @param helpers the number of extra hosts, which are placed on the destination's side
+   * @param folder a folder for the hosts' temporary files
+   */
+  default Hosts hosts(int replicas, int helpers, Path folder) throws IOException {
+    return isSlow()
+        ? new NamespaceHosts(this, replicas, replicas + helpers, folder)
+        : new LoopbackHosts();
+  }
+}

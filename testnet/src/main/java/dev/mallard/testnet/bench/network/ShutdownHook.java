@@ -1,0 +1,21 @@
+package dev.mallard.testnet.bench.network;
+
+/** Runs a cleanup task if the JVM shuts down before this object is closed. */
+public final class ShutdownHook implements AutoCloseable {
+  private final Thread hook;
+
+  /** Registers the task as a shutdown hook. */
+  public ShutdownHook(Runnable cleanup) {
+    this.hook = new Thread(cleanup, "bench-exit");
+    Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  @Override
+  public void close() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException ending) {
+      // The JVM is shutting down, so the hook is already running.
+    }
+  }
+}

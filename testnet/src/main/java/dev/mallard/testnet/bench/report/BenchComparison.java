@@ -1,0 +1,71 @@
+package dev.mallard.testnet.bench.report;
+
+import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Compares the throughput and CPU cost of two reports, and marks differences that may be noise. */
+public final class BenchComparison {
+  /** Identifies a row across reports. */
+  private record Key(String experiment, String step, String contender) {}
+
+  private BenchComparison() {}
+
+  /**
+   * Prints after/before ratios for the rows that both reports have. A ratio above 1 means that the
+   * second run is faster, or uses more CPU.
+   */
+  public static void print(BenchReport before, BenchReport after, PrintWriter out) {
+    Map<Key, BenchReport.Row> known = rows(before);
+    out.printf(Locale.ROOT, "%-58s %-24s %10s %12s%n", "after / before", "", "messages/s", "CPU");
+    for (BenchReport.ExperimentResult result : after.answers()) {
+      for (BenchReport.Row now : result.rows()) {
+        BenchReport.Row then = known.get(new Key(result.title(), now.step(), now.contender()));
+        if (then != null) {
+          out.printf(
+              Locale.ROOT,
+              "%-58s %-24s %9.2fx %11.2fx%s%n",
+              result.title() + ", " + now.step(),
+              now.contender(),
+              now.messagesASecond() / then.messagesASecond(),
+              now.cpuMicros() / then.cpuMicros(),
+              noise(then, now));
+        }
+      }
+    }
+    before.realPath().ifPresent(then -> after.realPath().ifPresent(now -> print(then, now, out)));
+    out.flush();
+  }
+
+  private static void print(
+      BenchReport.RealPath before, BenchReport.RealPath after, PrintWriter out) {
+    out.printf(
+        Locale.ROOT,
+        "%-83s %9.2fx %11.2fx  single round: may be noise%n",
+        "two real chains, transfers",
+        after.transfersASecond() / before.transfersASecond(),
+        after.nodeMillis() / before.nodeMillis());
+  }
+
+  private static Map<Key, BenchReport.Row> rows(BenchReport report) {
+    Map<Key, BenchReport.Row> rows = new HashMap<>();
+    for (BenchReport.ExperimentResult result : report.answers()) {
+      List<BenchReport.Row> all = result.rows();
+      all.forEach(row -> rows.put(new Key(result.title(), row.step(), row.contender()), row));
+    }
+    return rows;
+  }
+
+  /**
+   * Returns a remark if the difference may be noise: the rows' throughput ranges overlap, or a row
+   * has only one round.
+   */
+  private static String noise(BenchReport.Row a, BenchReport.Row b) {
+    if (a.slowest() == a.fastest() || b.slowest() == b.fastest()) {
+      return "  single round: may be noise";
+    }
+    return a.slowest() <= b.fastest() && b.slowest() <= a.fastest() ? "  within the noise" : "";
+  }
+}

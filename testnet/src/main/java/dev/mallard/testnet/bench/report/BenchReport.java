@@ -1,0 +1,174 @@
+package dev.mallard.testnet.bench.report;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The results of a benchmark run, as stored in a file.
+ *
+ * @param machine a description of the machine and the JVM
+ * @param measuredAt the time of the run, in ISO 8601
+ * @param answers the result of each experiment
+ * @param crashes the throughput over time while replicas crashed
+ * @param turnovers the throughput over time while the validator set changed
+ * @param realPath the results of real nodes between real chains; empty unless measured
+ */
+public record BenchReport(
+    String machine,
+    String measuredAt,
+    List<ExperimentResult> answers,
+    List<TimeSeries> crashes,
+    List<TimeSeries> turnovers,
+    Optional<RealPath> realPath) {
+
+  /**
+   * Maps titles in reports of version 0.1.0 to their current wording, because runs are compared by
+   * title.
+   */
+  private static final Map<String, String> RENAMED =
+      Map.of(
+          "nobody lies", "all honest",
+          "a third lies about what it holds", "a third sends false acknowledgements");
+
+  /**
+   * The results of a burst of transfers in both directions between real chains.
+   *
+   * @param transfersASecond the rate at which the chains executed transfers
+   * @param chainsAlone that rate when the chains get the same transactions without a bridge
+   * @param nodeMillis the CPU time of all nodes for each transfer
+   * @param gas the destination's gas for each transfer
+   * @param promptMillis the time from finality to execution of isolated transfers; the maximum of
+   *     several dozen
+   * @param harmedMillis that time while as much stake is offline as the chains tolerate
+   */
+  public record RealPath(
+      double transfersASecond,
+      double chainsAlone,
+      double nodeMillis,
+      double gas,
+      long promptMillis,
+      long harmedMillis) {
+    /** Returns the results as human-readable lines. */
+    public List<String> lines() {
+      return List.of(
+          String.format(
+              Locale.ROOT,
+              "%.0f transfers/s executed; %.0f when the chains get the same transactions"
+                  + " without a bridge",
+              transfersASecond,
+              chainsAlone),
+          String.format(
+              Locale.ROOT,
+              "per transfer: %.1f ms of CPU time across all nodes, and %,.0f gas",
+              nodeMillis,
+              gas),
+          String.format(
+              Locale.ROOT,
+              "isolated transfers: at most %.1f s from finalized to executed; %.1f s with a"
+                  + " validator down on each side",
+              promptMillis / 1e3,
+              harmedMillis / 1e3));
+    }
+  }
+
+  /** Returns a copy of this report with the given results for real chains. */
+  public BenchReport with(RealPath measured) {
+    return new BenchReport(machine, measuredAt, answers, crashes, turnovers, Optional.of(measured));
+  }
+
+  /**
+   * One contender's throughput over time.
+   *
+   * @param stepMillis the length of each interval
+   * @param messagesASecond the throughput in each interval
+   */
+  public record TimeSeries(String contender, int stepMillis, List<Double> messagesASecond) {
+    /**
+     * Returns a one-line summary for a run in which a third of each cluster crashed halfway
+     * through.
+     */
+    public String crashLine() {
+      int half = messagesASecond.size() / 2;
+      double before = mean(messagesASecond.subList(half / 2, half));
+      double after = mean(messagesASecond.subList(half + half / 2, messagesASecond.size()));
+      return String.format(
+          Locale.ROOT,
+          "%s: %,.0f messages/s before the crash, %,.0f after; below half of the latter for %.1f s",
+          contender,
+          before,
+          after,
+          secondsBelow(after / 2, messagesASecond.subList(half, messagesASecond.size())));
+    }
+
+    /** Returns a one-line summary for a run in which the validator set changed repeatedly. */
+    public String turnoverLine() {
+      double mean = mean(messagesASecond);
+      return String.format(
+          Locale.ROOT,
+          "%s: %,.0f messages/s; below half of that for %.1f of %.1f s",
+          contender,
+          mean,
+          secondsBelow(mean / 2, messagesASecond),
+          messagesASecond.size() * stepMillis / 1e3);
+    }
+
+    private double secondsBelow(double limit, List<Double> steps) {
+      return steps.stream().filter(now -> now < limit).count() * stepMillis / 1e3;
+    }
+
+    private static double mean(List<Double> values) {
+      return values.stream().mapToDouble(Double::doubleValue).average().orElse(0);
+    }
+  }
+
+  /**
+   * The result of one experiment.
+   *
+   * @param paper the corresponding result of the Picsou paper; empty if it has none
+   */
+  public record ExperimentResult(String title, String paper, List<Row> rows) {
+    public ExperimentResult {
+      title = RENAMED.getOrDefault(title, title);
+    }
+
+    /** Returns the names of the experiment's steps, in order. */
+    public List<String> steps() {
+      return rows.stream().map(Row::step).distinct().toList();
+    }
+
+    /** Returns the rows of the given step. */
+    List<Row> rowsOf(String step) {
+      return rows.stream().filter(row -> row.step().equals(step)).toList();
+    }
+  }
+
+  /**
+   * The result of one contender in one step of an experiment.
+   *
+   * @param bundles the contender's hash function and bundle limits; empty in reports of version
+   *     0.1.0
+   * @param guarantees a summary of the contender's delivery guarantees
+   * @param messagesASecond the median throughput of all rounds, between {@code slowest} and {@code
+   *     fastest}
+   * @param megabytesASecond the payload throughput
+   * @param cpuMicros the CPU time of all replicas together for each message
+   * @param wireBytes the bytes sent between the clusters for each byte of payload
+   */
+  public record Row(
+      String step,
+      String contender,
+      String bundles,
+      String guarantees,
+      double messagesASecond,
+      double slowest,
+      double fastest,
+      double megabytesASecond,
+      double cpuMicros,
+      double wireBytes) {
+    public Row {
+      step = RENAMED.getOrDefault(step, step);
+    }
+  }
+}

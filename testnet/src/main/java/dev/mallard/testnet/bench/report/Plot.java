@@ -1,0 +1,174 @@
+package dev.mallard.testnet.bench.report;
+
+import dev.mallard.testnet.sim.trace.view.Svg;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/**
+ * A line chart over a few steps, rendered as a self-contained SVG.
+ *
+ * @param unit the unit of the values
+ * @param steps the labels of the x-axis, some of which may be empty
+ * @param isLogarithmic whether the y-axis is logarithmic
+ */
+record Plot(
+    String title, String unit, List<String> steps, List<Line> lines, boolean isLogarithmic) {
+  /**
+   * One line of the chart.
+   *
+   * @param values the value at each step; NaN where there is none
+   */
+  record Line(String name, List<Double> values) {}
+
+  private static final int WIDTH = 880;
+  private static final int HEIGHT = 400;
+  private static final int LEFT = 64;
+  private static final int RIGHT = 170;
+  private static final int TOP = 52;
+  private static final int BOTTOM = 36;
+  private static final int LABEL_DISTANCE = 15;
+
+  private static final List<String> MALLARD_COLOURS =
+      List.of("#059669", "#0891b2", "#2563eb", "#4338ca");
+  private static final List<String> BASELINE_COLOURS =
+      List.of("#94a3b8", "#dc2626", "#d97706", "#a16207", "#be185d");
+
+  private static final String STYLE =
+      """
+      <style>
+      text{font:12px system-ui,'Segoe UI',Helvetica,Arial,sans-serif;fill:#64748b}
+      .title{font-size:16px;font-weight:600;fill:#0f172a}
+      .grid{stroke:#e2e8f0}.line{fill:none;stroke-width:2.2;stroke-linejoin:round}
+      </style>\
+      """;
+
+  /** Returns the chart as an SVG document. */
+  String svg() {
+    Svg svg = new Svg().begin(WIDTH, HEIGHT, /* isFixedSize= */ false, title).raw(STYLE);
+    svg.rect(0, 0, WIDTH, HEIGHT, "rx=\"8\" fill=\"#fff\"");
+    svg.text(LEFT, 24, "class=\"title\"", title);
+    svg.text(LEFT, 42, "", unit);
+    grid(svg);
+    List<String> colours = colours();
+    for (int i = 0; i < lines.size(); i++) {
+      line(svg, lines.get(i), colours.get(i));
+    }
+    labels(svg, colours);
+    return svg.end();
+  }
+
+  private List<String> colours() {
+    List<String> colours = new ArrayList<>();
+    int own = 0;
+    int others = 0;
+    for (Line line : lines) {
+      colours.add(
+          line.name().startsWith("mallard")
+              ? MALLARD_COLOURS.get(own++ % MALLARD_COLOURS.size())
+              : BASELINE_COLOURS.get(others++ % BASELINE_COLOURS.size()));
+    }
+    return colours;
+  }
+
+  private double highest() {
+    double highest = values().max().orElse(1);
+    return isLogarithmic ? Math.pow(10, Math.ceil(Math.log10(highest))) : 1.1 * highest;
+  }
+
+  private double lowest() {
+    return isLogarithmic
+        ? Math.pow(10, Math.floor(Math.log10(values().filter(v -> v > 0).min().orElse(1))))
+        : 0;
+  }
+
+  private DoubleStream values() {
+    return lines.stream()
+        .flatMap(line -> line.values().stream())
+        .mapToDouble(Double::doubleValue)
+        .filter(Double::isFinite);
+  }
+
+  private double x(int step) {
+    return LEFT + (double) step * (WIDTH - LEFT - RIGHT) / Math.max(1, steps.size() - 1);
+  }
+
+  private double y(double value) {
+    double low = lowest();
+    double high = highest();
+    double share =
+        isLogarithmic ? Math.log(value / low) / Math.log(high / low) : (value - low) / (high - low);
+    return HEIGHT - BOTTOM - share * (HEIGHT - TOP - BOTTOM);
+  }
+
+  private void grid(Svg svg) {
+    for (double tick : ticks()) {
+      svg.line(LEFT, y(tick), (double) WIDTH - RIGHT, y(tick), "class=\"grid\"");
+      svg.text(LEFT - 8.0, y(tick) + 4, "text-anchor=\"end\"", number(tick));
+    }
+    for (int step = 0; step < steps.size(); step++) {
+      svg.text(x(step), HEIGHT - 14.0, "text-anchor=\"middle\"", steps.get(step));
+    }
+  }
+
+  private List<Double> ticks() {
+    List<Double> ticks = new ArrayList<>();
+    if (isLogarithmic) {
+      for (double tick = lowest(); tick <= highest() * 1.01; tick *= 10) {
+        ticks.add(tick);
+      }
+    } else {
+      double step = Math.pow(10, Math.floor(Math.log10(highest())));
+      double spacing = highest() / step < 3 ? step / 2 : step;
+      for (double mark = 0; mark <= highest(); mark += spacing) {
+        ticks.add(mark);
+      }
+    }
+    return ticks;
+  }
+
+  private static String number(double value) {
+    return value >= 1e6
+        ? String.format(Locale.ROOT, "%.3g M", value / 1e6).replaceAll("\\.?0+ M", " M")
+        : value >= 1 || value == 0
+            ? String.format(Locale.ROOT, "%,.0f", value)
+            : Double.toString(value);
+  }
+
+  private void line(Svg svg, Line line, String colour) {
+    StringBuilder path = new StringBuilder();
+    for (int step = 0; step < line.values().size(); step++) {
+      double value = line.values().get(step);
+      if (Double.isFinite(value) && (value > 0 || !isLogarithmic)) {
+        path.append(path.isEmpty() ? "M" : "L")
+            .append(String.format(Locale.ROOT, "%.1f %.1f", x(step), y(value)));
+      }
+    }
+    svg.path(path.toString(), "class=\"line\" stroke=\"" + colour + "\"");
+  }
+
+  /** Draws each line's name beside its right end, and shifts names apart that would overlap. */
+  private void labels(Svg svg, List<String> colours) {
+    List<Integer> fromTop =
+        IntStream.range(0, lines.size())
+            .filter(i -> lastValue(lines.get(i)) > 0)
+            .boxed()
+            .sorted(Comparator.comparingDouble(i -> -lastValue(lines.get(i))))
+            .toList();
+    double free = TOP;
+    for (int i : fromTop) {
+      double y = Math.max(free, y(lastValue(lines.get(i))) + 4);
+      free = y + LABEL_DISTANCE;
+      svg.text(
+          WIDTH - RIGHT + 10.0, y, "style=\"fill:" + colours.get(i) + "\"", lines.get(i).name());
+    }
+  }
+
+  /** Returns the line's last finite value, or 0 if it has none. */
+  private static double lastValue(Line line) {
+    return line.values().stream().filter(Double::isFinite).reduce(0.0, (before, last) -> last);
+  }
+}

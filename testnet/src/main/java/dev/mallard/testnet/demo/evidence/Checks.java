@@ -1,0 +1,334 @@
+package dev.mallard.testnet.demo.evidence;
+
+import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
+import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
+import dev.mallard.testnet.demo.evidence.StreamEvidence.Execution;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** The checks that decide the demo's exit code. */
+public final class Checks {
+  private static final int VIOLATIONS_SHOWN = 5;
+
+  private final DemoEvidence evidence;
+
+  private Checks(DemoEvidence evidence) {
+    this.evidence = evidence;
+  }
+
+  /** Runs all checks and returns their results in report order. */
+  public static List<Check> of(DemoEvidence evidence) {
+    Checks checks = new Checks(evidence);
+    return List.of(
+        checks.nothingLost(),
+        checks.outcomesAsIntended(),
+        checks.nothingTwice(),
+        checks.orderKept(),
+        checks.supplyConserved(),
+        checks.oneDeliveryPerRange(),
+        checks.noFailedDeliveries(),
+        checks.crossedOnce(),
+        checks.killedCaughtUp(),
+        checks.validatorsChanged(),
+        checks.allReady());
+  }
+
+  /**
+   * Returns the ids of the entries that were sent but that the destination's Inbox has not
+   * accepted.
+   */
+  public static List<String> lost(DemoEvidence evidence) {
+    List<String> lost = new ArrayList<>();
+    for (StreamEvidence stream : evidence.streams()) {
+      Set<Long> arrived = new HashSet<>();
+      stream.executions().forEach(execution -> arrived.add(execution.index()));
+      stream.sent().stream()
+          .filter(index -> !arrived.contains(index))
+          .forEach(index -> lost.add(stream.stream() + "-" + index));
+    }
+    return lost;
+  }
+
+  /** Returns the ids of the entries that an Inbox accepted more than once, each with its count. */
+  public static List<String> duplicated(DemoEvidence evidence) {
+    List<String> duplicates = new ArrayList<>();
+    for (StreamEvidence stream : evidence.streams()) {
+      Map<Long, Integer> times = new HashMap<>();
+      stream.executions().forEach(execution -> times.merge(execution.index(), 1, Integer::sum));
+      times.forEach((index, count) -> {
+        if (count > 1) {
+          duplicates.add(stream.stream() + "-" + index + " (" + count + " times)");
+        }
+      });
+    }
+    return duplicates;
+  }
+
+  private Check nothingLost() {
+    List<String> violations = new ArrayList<>(lost(evidence));
+    for (TransferResult settled : evidence.transfers()) {
+      if (!settled.state().isSettled()) {
+        violations.add(settled.transfer().id() + " is " + settled.state());
+      }
+    }
+    long entries = evidence.streams().stream().mapToLong(s -> s.sent().size()).sum();
+    return check(
+        "nothing lost",
+        violations,
+        evidence.transfers().size() + " transfers settled, " + entries + " entries arrived");
+  }
+
+  private Check outcomesAsIntended() {
+    List<String> violations = new ArrayList<>();
+    int refunds = 0;
+    for (TransferResult settled : evidence.transfers()) {
+      TransferState expected = settled.transfer().purpose().expected(isLate(settled.transfer()));
+      if (settled.state() != expected) {
+        violations.add(
+            settled.transfer().id() + " is " + settled.state() + ", should be " + expected);
+      } else if (expected == TransferState.REFUNDED) {
+        refunds++;
+      }
+    }
+    return check(
+        "reverted and expired transfers were refunded, all others were executed",
+        violations,
+        refunds + " refunded by receipt");
+  }
+
+  /**
+   * Returns whether the transfer was delivered after its deadline, by the destination's block time.
+   */
+  private boolean isLate(DemoTransfer transfer) {
+    return transfer.deadlineSeconds() != 0
+        && evidence.streams().stream()
+            .filter(stream -> stream.stream().equals(transfer.stream()))
+            .flatMap(stream -> stream.deliveries().stream())
+            .filter(delivery ->
+                delivery.successful()
+                    && delivery.firstIndex() <= transfer.index()
+                    && delivery.lastIndex() >= transfer.index())
+            .anyMatch(delivery -> delivery.blockSeconds() > transfer.deadlineSeconds());
+  }
+
+  private Check nothingTwice() {
+    long executions = evidence.streams().stream().mapToLong(s -> s.executions().size()).sum();
+    return check(
+        "nothing executed twice", duplicated(evidence), executions + " entries, each once");
+  }
+
+  private Check orderKept() {
+    List<String> violations = new ArrayList<>();
+    for (StreamEvidence stream : evidence.streams()) {
+      ordered(stream.stream() + " sent ", stream.sent(), violations);
+      ordered(
+          stream.stream() + " executed ",
+          stream.executions().stream().map(Execution::index).toList(),
+          violations);
+    }
+    return check("order preserved per stream", violations, "indexes 1, 2, 3 … on both sides");
+  }
+
+  private static void ordered(String what, List<Long> indexes, List<String> violations) {
+    long expected = 1;
+    for (long index : indexes) {
+      if (index != expected) {
+        violations.add(what + index + " where " + expected + " was expected");
+      }
+      expected = index + 1;
+    }
+  }
+
+  private Check supplyConserved() {
+    List<String> violations = new ArrayList<>();
+    for (SupplyEvidence supply : evidence.supplies()) {
+      if (!supply.isConserved()) {
+        violations.add(
+            String.format(
+                Locale.ROOT,
+                "%s: %s before, %s after; %s locked, %s wrapped",
+                supply.token(),
+                supply.before(),
+                supply.circulating(),
+                supply.locked(),
+                supply.wrapped()));
+      }
+    }
+    if (evidence.supplies().isEmpty()) {
+      violations.add("no token was checked");
+    }
+    return check(
+        "total supply of every token over all chains unchanged",
+        violations,
+        evidence.supplies().size() + " tokens, each wrapped unit backed by a locked one");
+  }
+
+  private Check oneDeliveryPerRange() {
+    List<String> violations = new ArrayList<>();
+    int successful = 0;
+    for (StreamEvidence stream : evidence.streams()) {
+      long accepted = 0;
+      for (DeliveryTransaction delivery : stream.deliveries()) {
+        if (!delivery.successful()) {
+          continue;
+        }
+        successful++;
+        if (!isNextRange(delivery, accepted)) {
+          violations.add(
+              String.format(
+                  Locale.ROOT,
+                  "%s: %s carried entries %d to %d after %d",
+                  stream.stream(),
+                  delivery.hash(),
+                  delivery.firstIndex(),
+                  delivery.lastIndex(),
+                  accepted));
+        }
+        accepted = Math.max(accepted, delivery.lastIndex());
+      }
+      if (accepted < stream.executions().size()) {
+        violations.add(
+            String.format(
+                Locale.ROOT,
+                "%s: %d entries accepted, transactions carried %d",
+                stream.stream(),
+                stream.executions().size(),
+                accepted));
+      }
+    }
+    return check(
+        "exactly one successful delivery transaction per bundle range",
+        violations,
+        successful + " transactions");
+  }
+
+  /**
+   * Returns whether a delivery continues directly after the accepted entries. During faults it may
+   * also overlap them: a replica that takes over from a killed submitter may resubmit entries,
+   * which the Inbox skips.
+   */
+  private boolean isNextRange(DeliveryTransaction delivery, long accepted) {
+    return delivery.lastIndex() >= delivery.firstIndex()
+        && delivery.lastIndex() > accepted
+        && (delivery.firstIndex() == accepted + 1
+            || (delivery.firstIndex() <= accepted && isDuringFaults(delivery)));
+  }
+
+  /**
+   * Checks that no delivery failed, except by losing a race during faults. Each stream may have as
+   * many lost races as the network has nodes ([DLV-2]).
+   */
+  private Check noFailedDeliveries() {
+    List<String> violations = new ArrayList<>();
+    int lostInAll = 0;
+    for (StreamEvidence stream : evidence.streams()) {
+      List<DeliveryTransaction> lost =
+          stream.lostRaces().stream().filter(this::isDuringFaults).toList();
+      lostInAll += lost.size();
+      if (lost.size() > evidence.nodes().size()) {
+        violations.add(
+            String.format(
+                Locale.ROOT,
+                "%s: %d lost races, more than the %d allowed",
+                stream.stream(),
+                lost.size(),
+                evidence.nodes().size()));
+      }
+      for (DeliveryTransaction delivery : stream.deliveries()) {
+        if (!delivery.successful() && !lost.contains(delivery)) {
+          violations.add(
+              String.format(
+                  Locale.ROOT,
+                  "%s: %s of %s in block %d (%s)",
+                  stream.stream(),
+                  delivery.hash(),
+                  delivery.submitter(),
+                  delivery.block(),
+                  delivery.revertReason().orElseThrow()));
+        }
+      }
+    }
+    return check(
+        "no failed delivery transaction, except a few lost races during faults",
+        violations,
+        lostInAll == 0 ? "none failed" : "lost races: " + lostInAll);
+  }
+
+  private boolean isDuringFaults(DeliveryTransaction delivery) {
+    return evidence.faultWindow().contains(delivery.blockSeconds());
+  }
+
+  private Check crossedOnce() {
+    BundleCounts counts = evidence.faultFree();
+    String figures =
+        String.format(
+            Locale.ROOT,
+            "%d bundles, %d crossings, %d resends",
+            counts.count(),
+            counts.crossings(),
+            counts.resends());
+    boolean held = counts.isParsimonious() && counts.count() > 0;
+    return new Check("in the fault-free phase each bundle crossed exactly once", held, figures);
+  }
+
+  private Check killedCaughtUp() {
+    List<NodeEvidence> killed = evidence.nodes().stream().filter(NodeEvidence::killed).toList();
+    List<String> violations =
+        killed.stream().filter(node -> !node.caughtUp()).map(NodeEvidence::name).toList();
+    String figures =
+        killed.isEmpty()
+            ? "none was killed: every node's stake exceeds the fault threshold u"
+            : String.join(", ", killed.stream().map(NodeEvidence::name).toList());
+    return check("killed nodes caught up", violations, figures);
+  }
+
+  private Check validatorsChanged() {
+    ValidatorChange change = evidence.change();
+    List<String> violations = new ArrayList<>(change.failed());
+    if (change.epochs().isEmpty()) {
+      violations.add("no epoch has begun");
+    }
+    List<TransferResult> duringChange =
+        evidence.transfers().stream()
+            .filter(settled -> settled.transfer().phase() == Phase.VALIDATORS_CHANGE)
+            .toList();
+    duringChange.stream()
+        .filter(settled -> settled.state() != TransferState.EXECUTED)
+        .forEach(settled -> violations.add(settled.transfer().id() + " is " + settled.state()));
+    List<String> figures = new ArrayList<>();
+    figures.add(
+        change.epochs().size()
+            + " epochs, "
+            + duringChange.size()
+            + " transfers during the changes");
+    figures.addAll(change.skipped());
+    return check("validators changed, nothing lost", violations, String.join("; ", figures));
+  }
+
+  private Check allReady() {
+    List<String> violations =
+        evidence.nodes().stream()
+            .filter(node -> node.isValidator() && !node.ready())
+            .map(node -> node.name() + ": " + node.unreadyReason())
+            .toList();
+    long validating = evidence.nodes().stream().filter(NodeEvidence::isValidator).count();
+    return check("every validator's node is ready", violations, validating + " nodes");
+  }
+
+  private static Check check(String name, List<String> violations, String figures) {
+    if (violations.isEmpty()) {
+      return new Check(name, true, figures);
+    }
+    List<String> shown = violations.subList(0, Math.min(VIOLATIONS_SHOWN, violations.size()));
+    String more =
+        violations.size() > VIOLATIONS_SHOWN
+            ? " and " + (violations.size() - VIOLATIONS_SHOWN) + " more"
+            : "";
+    return new Check(name, false, String.join("; ", shown) + more);
+  }
+}

@@ -1,0 +1,170 @@
+package dev.mallard.testnet.demo.fault;
+
+import dev.mallard.testnet.demo.evidence.DemoEvidence.FaultWindow;
+import dev.mallard.testnet.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.demo.report.ProgressView;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/**
+ * Injects the demo's node kills and partitions, reverses them, and tracks the period in which
+ * faults were active.
+ */
+public final class Outages {
+  private final LocalNetwork network;
+  private final NodeMonitor monitor;
+  private final ProgressView view;
+  private final List<Victim> killed = new ArrayList<>();
+  private final Set<String> caughtUp = new HashSet<>();
+  private Optional<Victim> partition = Optional.empty();
+  private FaultWindow window = FaultWindow.NONE;
+
+  public Outages(LocalNetwork network, NodeMonitor monitor, ProgressView view) {
+    this.network = network;
+    this.monitor = monitor;
+    this.view = view;
+  }
+
+  private record Victim(int side, int index, NodeMonitor.MonitoredNode node) {
+    String name() {
+      return node.node().name();
+    }
+  }
+
+  /**
+   * Kills one validator of each chain that can spare one: its bridge node, and its chain node if it
+   * has its own.
+   */
+  public void killValidators() throws IOException {
+    for (int side = 0; side < network.state().sides().size(); side++) {
+      choose(side).ifPresent(killed::add);
+    }
+    if (!killed.isEmpty()) {
+      openFaultWindow();
+    }
+    for (Victim victim : killed) {
+      if (hasOwnChainNode(victim)) {
+        network.killChainNode(victim.side(), victim.index());
+      }
+      network.killNode(victim.side(), victim.index());
+      String chainNodeSuffix = hasOwnChainNode(victim) ? " and its chain node" : "";
+      view.onStep(
+          "kill -9 "
+              + victim.name()
+              + chainNodeSuffix
+              + " (stake "
+              + victim.node().node().stake()
+              + ")");
+    }
+  }
+
+  private boolean hasOwnChainNode(Victim victim) {
+    return network.state().sides().get(victim.side()).hasOwnChainNode(victim.index());
+  }
+
+  /** Restarts the processes that were killed. */
+  public void restartValidators() throws IOException {
+    for (Victim victim : killed) {
+      view.onStep("restarting " + victim.name());
+      if (hasOwnChainNode(victim)) {
+        network.restartChainNode(victim.side(), victim.index());
+      }
+      network.restartNode(victim.side(), victim.index());
+    }
+  }
+
+  /**
+   * Partitions one node of the given chain from its peers. The demo passes the chain that is not
+   * halted.
+   */
+  public void partition(int side) throws IOException {
+    openFaultWindow();
+    partition = choose(side);
+    if (partition.isPresent()) {
+      view.onStep("partitioning " + partition.get().name() + " from its peers");
+      network.partition(side, partition.get().index());
+    }
+  }
+
+  /** Returns whether {@link #partition} has partitioned a node. */
+  public boolean hasPartitionedNode() {
+    return partition.isPresent();
+  }
+
+  /** Ends the partition, if there is one. */
+  public void heal() throws IOException {
+    if (partition.isPresent()) {
+      view.onStep("reconnecting " + partition.get().name());
+      network.heal(partition.get().side(), partition.get().index());
+    }
+  }
+
+  /** Returns whether all nodes are ready and have caught up. */
+  public boolean hasRecovered() {
+    return monitor.nodes().stream().allMatch(monitor::isCaughtUp);
+  }
+
+  /**
+   * Records which killed nodes have caught up, and sets the end of the period with faults to now.
+   * Deliveries that fail later are not tolerated.
+   */
+  public void closeFaultWindow() {
+    killed.stream()
+        .filter(victim -> monitor.isCaughtUp(victim.node()))
+        .forEach(victim -> caughtUp.add(victim.name()));
+    if (!window.equals(FaultWindow.NONE)) {
+      window = new FaultWindow(window.fromSeconds(), nowSeconds());
+    }
+  }
+
+  private void openFaultWindow() {
+    if (window.equals(FaultWindow.NONE)) {
+      window = new FaultWindow(nowSeconds(), Long.MAX_VALUE);
+    }
+  }
+
+  /** Returns the period in which faults were active. */
+  public FaultWindow window() {
+    return window;
+  }
+
+  /** Returns whether the named node was killed and had caught up by the end of a fault phase. */
+  public boolean isCaughtUp(String name) {
+    return caughtUp.contains(name);
+  }
+
+  /** Returns the names of the nodes that were killed. */
+  public List<String> killed() {
+    return killed.stream().map(Victim::name).toList();
+  }
+
+  private Optional<Victim> choose(int side) {
+    NetworkState.Side chain = network.state().sides().get(side);
+    List<BigInteger> stakes = chain.stakes();
+    OptionalInt index = Victims.choose(stakes);
+    if (index.isEmpty()) {
+      view.onStep(
+          "chain "
+              + chain.chainId()
+              + ": every node's stake exceeds the fault threshold u, so no fault is injected");
+      return Optional.empty();
+    }
+    String name = chain.nodes().get(index.getAsInt()).name();
+    return monitor.nodes().stream()
+        .filter(watched -> watched.node().name().equals(name))
+        .map(watched -> new Victim(side, index.getAsInt(), watched))
+        .findFirst();
+  }
+
+  private static long nowSeconds() {
+    return System.currentTimeMillis() / 1000;
+  }
+}

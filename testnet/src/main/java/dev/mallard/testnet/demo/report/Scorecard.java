@@ -1,0 +1,92 @@
+package dev.mallard.testnet.demo.report;
+
+import dev.mallard.testnet.demo.evidence.Check;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A report of named figures and checks, which a scenario adds while it runs. */
+public final class Scorecard implements Report {
+  private final List<Figure> figures = new ArrayList<>();
+  private final List<Check> checks = new ArrayList<>();
+  private String section = "Figures";
+
+  private record Figure(String name, double value, String unit, String section) {}
+
+  /** Sets the heading of the figures that follow. */
+  public void section(String heading) {
+    section = heading;
+  }
+
+  /** Adds a figure to the current section. */
+  public void figure(String name, double value, String unit) {
+    figures.add(new Figure(name, value, unit, section));
+  }
+
+  /** Adds the p50 and p99 of a lag as two figures. */
+  public void lag(String when, Latencies lag) {
+    figure("lag " + when + ", p50", (double) lag.p50(), "ms");
+    figure("lag " + when + ", p99", (double) lag.p99(), "ms");
+  }
+
+  /** Adds the result of a check. */
+  public void check(String name, boolean isHeld, String detail) {
+    checks.add(new Check(name, isHeld, detail));
+  }
+
+  /**
+   * Adds a check that the changes that arrived equal the changes that were made, in order, and that
+   * at least one was made.
+   */
+  public <T> void checkSame(String label, List<T> made, List<T> arrived) {
+    int mismatchIndex = Arrays.mismatch(made.toArray(), arrived.toArray());
+    check(
+        label + ": nothing lost, nothing duplicated, order preserved",
+        mismatchIndex < 0 && !made.isEmpty(),
+        mismatchIndex < 0
+            ? made.size() + " changes"
+            : made.size()
+                + " made, "
+                + arrived.size()
+                + " arrived, first mismatch at index "
+                + mismatchIndex);
+  }
+
+  @Override
+  public boolean isHeld() {
+    return checks.stream().allMatch(Check::held);
+  }
+
+  @Override
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    String heading = "";
+    for (Figure figure : figures) {
+      if (!figure.section().equals(heading)) {
+        heading = figure.section();
+        lines.addAll(lines.isEmpty() ? List.of(heading) : List.of("", heading));
+      }
+      boolean isRound = figure.value() >= 100 || figure.value() == Math.rint(figure.value());
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "  %-54s %,8." + (isRound ? 0 : 2) + "f %s",
+              figure.name(),
+              figure.value(),
+              figure.unit()));
+    }
+    lines.addAll(List.of("", "Checks"));
+    checks.forEach(check -> lines.add(check.line()));
+    return lines;
+  }
+
+  @Override
+  public String toJson() {
+    return new JsonMapper()
+        .writerWithDefaultPrettyPrinter()
+        .writeValueAsString(Map.of("held", isHeld(), "figures", figures, "checks", checks));
+  }
+}

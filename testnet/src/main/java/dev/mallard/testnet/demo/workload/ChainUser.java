@@ -1,0 +1,143 @@
+package dev.mallard.testnet.demo.workload;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.testnet.demo.fault.Victims;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+import org.web3j.tx.Contract;
+import org.web3j.utils.Numeric;
+
+/**
+ * The test user's account on one EVM chain of a local network, with access to the bridge's
+ * contracts on that chain.
+ */
+public final class ChainUser implements AutoCloseable {
+  /** The maximum fee that a message may pay the Outbox, in wei. The Outbox refunds the excess. */
+  public static final BigInteger FEE_MAX = BigInteger.TEN.pow(17);
+
+  private static final long MESSAGE_GAS = 500_000;
+
+  private final Side side;
+  private final ChainClient chain;
+  private final Wallet wallet;
+  private final List<String> sent = new ArrayList<>();
+
+  /** Connects through a chain node that no demo kills. */
+  public ChainUser(Side side) throws IOException {
+    this.side = side;
+    this.chain =
+        ChainClient.open(side.chainId(), side.chainNodeOf(Victims.spared(side.stakes())).rpcUrl());
+    this.wallet = Wallet.open(chain, NetworkPlan.USER);
+  }
+
+  public Side side() {
+    return side;
+  }
+
+  public ChainClient chain() {
+    return chain;
+  }
+
+  public Wallet wallet() {
+    return wallet;
+  }
+
+  Outbox outbox() {
+    return chain.load(Outbox::load, side.deployed().outbox());
+  }
+
+  TokenBridge bridge() {
+    return chain.load(TokenBridge::load, side.deployed().bridge());
+  }
+
+  TestToken token(String address) {
+    return chain.load(TestToken::load, address);
+  }
+
+  /** Submits a transaction without waiting for its receipt, and returns its hash. */
+  String send(String to, BigInteger wei, String data, long gas) throws IOException {
+    String transaction = chain.send(wallet, to, wei, data, gas);
+    sent.add(transaction);
+    return transaction;
+  }
+
+  /**
+   * Submits a contract call that sends a message, with {@link #FEE_MAX} as its value, and returns
+   * the transaction hash without waiting.
+   */
+  public String sendWithFee(Contract to, RemoteFunctionCall<?> call) throws IOException {
+    return send(to.getContractAddress(), FEE_MAX, call.encodeFunctionCall(), MESSAGE_GAS);
+  }
+
+  /**
+   * Sends a message that requests a receipt directly through the Outbox, and returns the
+   * transaction hash without waiting.
+   */
+  public String sendMessage(long destination, String recipient, long gasLimit, byte[] payload)
+      throws IOException {
+    Outbox outbox = outbox();
+    BigInteger to = BigInteger.valueOf(destination);
+    BigInteger gas = BigInteger.valueOf(gasLimit);
+    BigInteger flags = BigInteger.valueOf(OutboxEntry.RECEIPT);
+    return sendWithFee(
+        outbox, outbox.send(to, recipient, gas, flags, BigInteger.ZERO, payload, FEE_MAX));
+  }
+
+  /** Returns whether receipts have released the fees of all messages to the given chain. */
+  public boolean hasAllReceipts(long destination) throws IOException {
+    return callView(outbox().feesHeld(BigInteger.valueOf(destination))).signum() == 0;
+  }
+
+  /** Returns all logs of the given event that the Inbox has emitted. */
+  public List<Log> inboxLogs(Event event) throws IOException {
+    return chain.logs(side.deployed().inbox(), event, 0);
+  }
+
+  /** Returns the epoch of the validator set that the Inbox adopted most recently. */
+  public long trustedEpoch() throws IOException {
+    return Inbox.getTableTakenUpEventFromLog(inboxLogs(Inbox.TABLETAKENUP_EVENT).getLast())
+        .epoch
+        .longValue();
+  }
+
+  /** Waits for a transaction's receipt and returns it, even if the transaction reverted. */
+  TransactionReceipt awaitMined(String transaction) throws IOException {
+    try {
+      return chain.awaitReceipt(transaction);
+    } catch (IOException failed) {
+      return chain.receipt(transaction).orElseThrow(() -> failed);
+    }
+  }
+
+  /** Returns the gas fees, in wei, of all transactions submitted with {@link #send}. */
+  BigInteger gasPaid() throws IOException {
+    BigInteger sum = BigInteger.ZERO;
+    for (String transaction : sent) {
+      TransactionReceipt receipt = awaitMined(transaction);
+      sum =
+          sum.add(receipt.getGasUsed().multiply(Numeric.toBigInt(receipt.getEffectiveGasPrice())));
+    }
+    return sum;
+  }
+
+  @Override
+  public void close() {
+    chain.close();
+  }
+}

@@ -1,0 +1,146 @@
+package dev.mallard.testnet.localnet.chain;
+
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.localnet.process.OnStarted;
+import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkState.ChainNode;
+import dev.mallard.testnet.localnet.state.NetworkState.Running;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A local EVM chain run by anvil, with one-second blocks and finality a few blocks deep.
+ * Transactions are mined instantly until {@link #startClock} is called.
+ */
+public final class AnvilChain extends ContractChain implements AutoCloseable {
+  /**
+   * How far the genesis block is backdated. Instantly mined blocks are stamped one second apart, so
+   * a chain that started now would be ahead of the wall clock once its contracts are deployed.
+   */
+  private static final Duration GENESIS_AGE = Duration.ofHours(1);
+
+  private final int port;
+  private final int slotsInAnEpoch;
+  private final int accounts;
+
+  /**
+   * Creates the chain without launching it.
+   *
+   * @param port the RPC port, or 0 to pick a free port at launch
+   * @param slotsInAnEpoch the number of blocks per consensus epoch; finality is two epochs behind
+   *     the head
+   * @param accounts the number of funded accounts, derived from anvil's well-known test mnemonic
+   */
+  public AnvilChain(
+      RsmId id,
+      int port,
+      int slotsInAnEpoch,
+      int accounts,
+      NetworkFolder folder,
+      OnStarted onStarted) {
+    super(id, folder, onStarted);
+    this.port = port;
+    this.slotsInAnEpoch = slotsInAnEpoch;
+    this.accounts = accounts;
+  }
+
+  /** Starts a standalone chain with its log under the given folder, and waits until it responds. */
+  public static AnvilChain start(RsmId id, int port, int slotsInAnEpoch, int accounts, Path parent)
+      throws IOException {
+    NetworkFolder folder = new NetworkFolder(parent.resolve("anvil"));
+    folder.create();
+    AnvilChain chain = new AnvilChain(id, port, slotsInAnEpoch, accounts, folder, process -> {});
+    chain.launch();
+    try {
+      chain.awaitUp();
+      return chain;
+    } catch (IOException failure) {
+      chain.close();
+      throw failure;
+    }
+  }
+
+  /** Starts the single anvil process, which keeps its blocks in memory. */
+  @Override
+  public void launch() throws IOException {
+    int rpc = port == 0 ? FreePorts.pick(1).getFirst() : port;
+    List<String> command =
+        List.of(
+            binary().toString(),
+            "--host=127.0.0.1",
+            "--port=" + rpc,
+            "--chain-id=" + id(),
+            "--slots-in-an-epoch=" + slotsInAnEpoch,
+            "--accounts=" + accounts,
+            "--balance=1000000",
+            "--timestamp=" + Instant.now().minus(GENESIS_AGE).getEpochSecond(),
+            "--quiet");
+    Running process = start("chain-" + id(), command, folder.chains());
+    nodes.add(
+        new ChainNode("http://" + LOOPBACK + rpc, "ws://" + LOOPBACK + rpc, List.of(), process));
+  }
+
+  @Override
+  public void awaitUp() throws IOException {
+    await("did not come up on port " + rpcUrl().getPort(), node -> node.blockNumber().isPresent());
+  }
+
+  /** Switches to mining one block per second, with or without transactions. */
+  @Override
+  public void startClock() throws IOException {
+    callRpc("evm_setTime", Instant.now().getEpochSecond());
+    callRpc("evm_setIntervalMining", 1);
+  }
+
+  /** Mines enough blocks to finalize all existing blocks. */
+  @Override
+  public void makeFinal() throws IOException {
+    callRpc("anvil_mine", 2 * slotsInAnEpoch + 1);
+  }
+
+  @Override
+  public void fund(List<String> recipients) throws IOException {
+    for (String account : recipients) {
+      callRpc("anvil_setBalance", account, "0x3635c9adc5dea00000");
+    }
+  }
+
+  private void callRpc(String method, Object... params) throws StartFailedException {
+    try {
+      new EvmNode(rpcUrl()).order(method, params);
+    } catch (IOException e) {
+      throw new StartFailedException("chain " + id() + ": " + method + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    nodes.forEach(node -> node.process().stop());
+  }
+
+  /**
+   * Returns the path of the anvil binary that npm installed for the contracts. The launcher
+   * provides the repository's location.
+   */
+  static Path binary() throws StartFailedException {
+    boolean isMac = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("mac");
+    boolean isArm = System.getProperty("os.arch", "").contains("aarch64");
+    String platform = (isMac ? "darwin" : "linux") + (isArm ? "-arm64" : "-amd64");
+    String remedy =
+        "run `./mvnw -DskipTests package` in the repository, it installs it from npm (for "
+            + platform
+            + ")";
+    return Checkout.find("contracts-abi/node_modules/@foundry-rs/anvil-" + platform + "/bin/anvil")
+        .orElseThrow(() ->
+            new StartFailedException(
+                "anvil is not installed below " + Checkout.home() + "; " + remedy));
+  }
+}

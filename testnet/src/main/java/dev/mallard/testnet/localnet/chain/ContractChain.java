@@ -1,0 +1,61 @@
+package dev.mallard.testnet.localnet.chain;
+
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.process.OnStarted;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A local chain with an EVM, on which the bridge's contracts are deployed. */
+public abstract class ContractChain extends LocalChain {
+  /** The index of the test account that funds other accounts and is used for nothing else. */
+  private static final int FUNDER = 19;
+
+  private static final BigInteger FUNDS = BigInteger.TEN.pow(21);
+  private static final long TRANSFER_GAS = 21_000;
+
+  ContractChain(RsmId id, NetworkFolder folder, OnStarted onStarted) {
+    super(id, folder, onStarted);
+  }
+
+  /** Sends each account 1,000 native tokens for gas. */
+  public void fund(List<String> accounts) throws IOException {
+    try (ChainClient chain = client()) {
+      Wallet payer = Wallet.open(chain, FUNDER);
+      List<String> transactions = new ArrayList<>();
+      for (String account : accounts) {
+        transactions.add(chain.send(payer, account, FUNDS, "0x", TRANSFER_GAS));
+      }
+      for (String transaction : transactions) {
+        chain.awaitReceipt(transaction);
+      }
+    }
+  }
+
+  /**
+   * Returns once all existing blocks are final. The default does nothing, which suits a chain with
+   * instant finality.
+   */
+  public void makeFinal() throws IOException {}
+
+  /**
+   * Called once the contracts are deployed. A chain that mined faster during the set-up switches to
+   * its regular block interval.
+   */
+  public void startClock() throws IOException {}
+
+  /** Returns the RPC URL for clients that have no chain node of their own. */
+  public URI rpcUrl() {
+    return URI.create(nodes.getFirst().rpcUrl());
+  }
+
+  /** Opens a new connection to the chain, which the caller must close. */
+  public ChainClient client() {
+    return ChainClient.open(id().value(), rpcUrl().toString());
+  }
+}

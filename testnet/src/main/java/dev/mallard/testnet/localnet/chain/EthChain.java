@@ -1,0 +1,177 @@
+package dev.mallard.testnet.localnet.chain;
+
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.localnet.process.OnStarted;
+import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkState.ChainNode;
+import dev.mallard.testnet.localnet.state.NetworkState.Running;
+import dev.mallard.testnet.localnet.toolchain.EthPrograms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A local Ethereum proof-of-stake chain: geth, a Lodestar beacon node, and two validator processes
+ * with half of the validators each. If one validator process is down, blocks are still produced but
+ * none is finalized.
+ *
+ * <p>geth and the beacon node can be halted but not killed, because they have no peer from which to
+ * recover their newest blocks.
+ */
+public final class EthChain extends ContractChain {
+  /**
+   * The time without a new finalized block after which this chain's bridge nodes report a problem.
+   * The usual interval is 8 to 16 s.
+   */
+  public static final int WAIT_SECONDS_MAX = 60;
+
+  private static final List<String> VALIDATOR_RANGES = List.of("0..3", "4..7");
+  private static final String HTTP = "http://" + LOOPBACK;
+
+  /**
+   * The options common to all Lodestar processes. Slots take two seconds, because a busy machine
+   * finalizes nothing with one-second slots.
+   */
+  private static final String LODESTAR_OPTIONS =
+      """
+      --network dev --params.SECONDS_PER_SLOT 2 --params.TERMINAL_TOTAL_DIFFICULTY 0
+      --params.ALTAIR_FORK_EPOCH 0 --params.BELLATRIX_FORK_EPOCH 0 --params.CAPELLA_FORK_EPOCH 0
+      --logFileLevel error
+      """;
+
+  private final EthPrograms programs;
+
+  public EthChain(EthPrograms programs, RsmId id, NetworkFolder folder, OnStarted onStarted) {
+    super(id, folder, onStarted);
+    this.programs = programs;
+  }
+
+  /**
+   * Starts all processes. Waits only for geth, because the beacon node needs the hash of its first
+   * block.
+   */
+  @Override
+  public void launch() throws IOException {
+    List<Integer> ports = FreePorts.pick(4);
+    startGeth(ports.get(0), ports.get(1));
+    startLodestar(ports.get(1), ports.get(2), ports.get(3));
+  }
+
+  private void startGeth(int rpcPort, int enginePort) throws IOException {
+    Path home = Files.createDirectories(home());
+    Path genesis = Files.writeString(home.resolve("genesis.json"), EthGenesis.json(id()));
+    // geth has no flag that stops it from listening for peers on all addresses.
+    Files.writeString(home.resolve("geth.toml"), "[Node.P2P]\nListenAddr = \"\"\n");
+    String program = programs.geth().toString();
+    CommandResult.runOrThrow(
+        program, "init", "--datadir=" + home, "--state.scheme=hash", genesis.toString());
+    // geth runs as an archive node, because bridge nodes read the state of the finalized block
+    // however old it is.
+    String arguments =
+        String.format(
+            Locale.ROOT,
+            """
+            --datadir . --state.scheme hash --gcmode archive --syncmode full --cache 64 --verbosity 2
+            --config geth.toml --nodiscover --maxpeers 0 --nat none --ipcdisable
+            --http --http.port %1$d --http.corsdomain * --ws --ws.port %1$d
+            --authrpc.addr 127.0.0.1 --authrpc.port %2$d --authrpc.jwtsecret jwt.hex
+            """,
+            rpcPort,
+            enginePort);
+    Running geth = start(name("geth"), command(List.of(program), arguments), home);
+    nodes.add(new ChainNode(HTTP + rpcPort, "ws://" + LOOPBACK + rpcPort, List.of(), geth));
+    await("does not respond", _ -> blockNumber("latest") >= 0);
+  }
+
+  private void startLodestar(int enginePort, int restPort, int peerPort) throws IOException {
+    String first = new EvmNode(rpcUrl()).block("latest").orElseThrow().ref().hash().toHex();
+    String beacon =
+        String.format(
+            Locale.ROOT,
+            """
+            dev --dataDir beacon --genesisValidators 8 --genesisEth1Hash %s
+            --execution.urls %s --jwt-secret jwt.hex --rest.port %d
+            --listenAddress 127.0.0.1 --port %d --discv5 false --chain.blsVerifyAllMainThread
+            """,
+            first,
+            HTTP + enginePort,
+            restPort,
+            peerPort);
+    startLodestarProcess(
+        "beacon", command(programs.lodestar(), beacon + LODESTAR_OPTIONS), List.of());
+    for (int half = 0; half < VALIDATOR_RANGES.size(); half++) {
+      String part = "validators-" + half;
+      String validators =
+          "validator --interopIndexes "
+              + VALIDATOR_RANGES.get(half)
+              + " --beaconNodes "
+              + HTTP
+              + restPort;
+      List<String> command = command(programs.lodestar(), validators + " " + LODESTAR_OPTIONS);
+      command.addAll(List.of("--dataDir", home().resolve(part).toString()));
+      startLodestarProcess(part, command, command);
+    }
+  }
+
+  private static List<String> command(List<String> program, String arguments) {
+    List<String> command = new ArrayList<>(program);
+    command.addAll(List.of(arguments.strip().split("\\s+", -1)));
+    return command;
+  }
+
+  /**
+   * Starts a Lodestar process and records it as a chain node with geth's URLs, since geth serves
+   * RPC for the whole chain.
+   */
+  private void startLodestarProcess(String part, List<String> command, List<String> restart)
+      throws IOException {
+    ChainNode geth = nodes.getFirst();
+    Running process = start(name(part), command, home());
+    nodes.add(new ChainNode(geth.rpcUrl(), geth.webSocketUrl(), restart, process));
+  }
+
+  @Override
+  public void awaitUp() throws IOException {
+    await("produces no blocks", _ -> blockNumber("latest") > 0);
+  }
+
+  @Override
+  public void makeFinal() throws IOException {
+    long newest = blockNumber("latest");
+    if (newest < 0) {
+      throw new StartFailedException(
+          "chain " + id() + " does not respond; its logs are in " + folder.logs());
+    }
+    await(
+        "does not finalize, perhaps the machine is too busy",
+        _ -> blockNumber("finalized") >= newest);
+  }
+
+  /**
+   * Waits until the contracts are finalized, because bridge nodes see them only then. The block
+   * interval does not change.
+   */
+  @Override
+  public void startClock() throws IOException {
+    makeFinal();
+  }
+
+  /**
+   * Returns the number of the block with the given tag, or -1 if geth has no such block or is
+   * unreachable.
+   */
+  private long blockNumber(String tag) {
+    try {
+      return new EvmNode(rpcUrl()).block(tag).map(block -> block.ref().number()).orElse(-1L);
+    } catch (IOException unreachable) {
+      return -1;
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.mallard.testnet.localnet.node;
+
+import dev.mallard.app.Mallard;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Builds the command lines that start a bridge node with this process's Java runtime and classes.
+ */
+public final class JavaCommand {
+  /** The main class of a local network's nodes. */
+  public static final String MAIN = LocalNode.class.getName();
+
+  /** The main class that operators run. It gets only the JVM options of the installed launcher. */
+  public static final String INSTALLED = Mallard.class.getName();
+
+  private JavaCommand() {}
+
+  /**
+   * Returns the command line of a node process.
+   *
+   * @param main the name of the main class
+   * @param temporary the node's temporary folder, into which it unpacks native libraries
+   */
+  public static List<String> node(String main, Path config, Path temporary) {
+    List<String> command = shippedJvm(temporary, skipsLauncherArguments(main));
+    if (main.equals(INSTALLED)) {
+      String extra = System.getenv().getOrDefault("MALLARD_JAVA_OPTIONS", "");
+      Stream.of(extra.split("\\s+", -1)).filter(word -> !word.isEmpty()).forEach(command::add);
+    } else {
+      // Many nodes share one machine and most are short-lived, so the optimizing compiler is not
+      // worth its cost.
+      command.add("-XX:TieredStopAtLevel=1");
+    }
+    command.addAll(List.of(main, "node", "--config", config.toString()));
+    return command;
+  }
+
+  /**
+   * Returns a {@code java} command with the JVM options of an operator's node, in a list that the
+   * caller completes.
+   */
+  public static List<String> shippedJvm(Path temporary) {
+    return shippedJvm(temporary, false);
+  }
+
+  private static List<String> shippedJvm(Path temporary, boolean skipsLauncherArguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    String launched = System.getProperty("mallard.args", "");
+    if (launched.isEmpty() || skipsLauncherArguments) {
+      command.add("--enable-native-access=ALL-UNNAMED");
+      command.add("--sun-misc-unsafe-memory-access=allow");
+      command.add("-XX:+UseSerialGC");
+      command.add("-cp");
+      command.add(
+          System.getProperty("java.class.path", "")
+              .replace(File.pathSeparator + File.pathSeparator, File.pathSeparator));
+    } else {
+      command.add("@" + launched);
+    }
+    command.addAll(nodeOptions());
+    command.add("-Djava.io.tmpdir=" + temporary);
+    // This selects the node's logging configuration even on a test class path.
+    command.add("-Dlogback.configurationFile=logback.xml");
+    return command;
+  }
+
+  /**
+   * Returns whether the main class must start without the launcher's argument file. The checkout's
+   * launcher lacks the test classes, and an installed launcher lacks the checkout's AOT cache.
+   */
+  private static boolean skipsLauncherArguments(String main) {
+    return !main.equals(MAIN);
+  }
+
+  /** Returns the JVM options with which operators run a node. */
+  private static List<String> nodeOptions() {
+    try (InputStream file = Mallard.class.getResourceAsStream("node.jvm")) {
+      return new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.startsWith("#"))
+          .toList();
+    } catch (IOException broken) {
+      throw new UncheckedIOException("the jar with node.jvm cannot be read", broken);
+    }
+  }
+}

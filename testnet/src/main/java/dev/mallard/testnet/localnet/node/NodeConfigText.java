@@ -1,0 +1,145 @@
+package dev.mallard.testnet.localnet.node;
+
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.chain.CometChain;
+import dev.mallard.testnet.localnet.chain.EthChain;
+import dev.mallard.testnet.localnet.state.ChainFamily;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * Generates the configuration file of a local network's node, with only the keys that differ from
+ * the defaults.
+ */
+public final class NodeConfigText {
+  private NodeConfigText() {}
+
+  /**
+   * Returns the configuration as TOML.
+   *
+   * @param local the node's own chain
+   * @param validator the index of the node's validator on that chain
+   * @param remotes the connected chains
+   * @param chainFiles the chain files of the chains that the node describes to dapps
+   */
+  public static String of(
+      NetworkState.Side local,
+      int validator,
+      List<Remote> remotes,
+      List<Path> chainFiles,
+      int peerPort,
+      int restPort)
+      throws IOException {
+    return String.format(
+            Locale.ROOT,
+            """
+            # A node of a local test network, written by `mallard testnet`.
+            data-folder = "data"
+
+            [identity]
+            keystore = "bridge-key.json"
+            password-file = "bridge-key.password"
+
+            [chain]
+            id = %d
+            %s
+            poll-millis = 1000
+
+            [net]
+            listen-host = "127.0.0.1"
+            port = %d
+            endpoint = "127.0.0.1:%d"
+
+            [api]
+            host = "127.0.0.1"
+            port = %d
+            """,
+            local.chainId(),
+            chainSettings(local, local.chainNodeOf(validator)),
+            peerPort,
+            peerPort,
+            restPort)
+        + (chainFiles.isEmpty() ? "" : dappSettings(chainFiles))
+        + (ChainFamily.ETH.containsChainId(local.chainId())
+            ? "\n[delivery]\nwait-seconds-max = " + EthChain.WAIT_SECONDS_MAX + "\n"
+            : "")
+        + remotes.stream().map(NodeConfigText::of).collect(Collectors.joining());
+  }
+
+  /** Returns the keys that tell the node how to read its own chain. */
+  private static String chainSettings(NetworkState.Side local, NetworkState.ChainNode chainNode)
+      throws IOException {
+    if (local.isComet()) {
+      return "abci-urls = [\""
+          + chainNode.rpcUrl()
+          + "\"]\ntrusted-block = \""
+          + CometChain.run(chainNode, "head")
+          + '"';
+    }
+    NetworkState.Contracts contracts = local.deployed();
+    return String.format(
+        Locale.ROOT,
+        """
+        rpc-urls = ["%s"]
+        web-socket-url = "%s"
+        outbox = "%s"
+        inbox = "%s"
+        registry = "%s"
+        bridge = "%s"
+        deployment-block = %d\
+        """,
+        chainNode.rpcUrl(),
+        chainNode.webSocketUrl(),
+        contracts.outbox(),
+        contracts.inbox(),
+        contracts.registry(),
+        contracts.bridge(),
+        contracts.deploymentBlock());
+  }
+
+  /**
+   * Returns the API keys for dapps. All origins are allowed, because a dapp's development server
+   * has another origin than the node.
+   */
+  private static String dappSettings(List<Path> chainFiles) {
+    return chainFiles.stream()
+        .map(file -> '"' + file.toString().replace("\\", "\\\\") + '"')
+        .collect(Collectors.joining(", ", "allowed-origins = [\"*\"]\nchain-files = [", "]\n"));
+  }
+
+  /**
+   * A connected remote chain.
+   *
+   * @param contact the endpoint of one of its bridge nodes. If the chain has contracts, this is the
+   *     only contact that the node is given
+   */
+  public record Remote(NetworkState.Side chain, Endpoint contact) {}
+
+  private static String of(Remote remote) {
+    if (!remote.chain().hasContracts()) {
+      return NodeFolder.remoteOf(
+          remote.chain().id(),
+          remote.chain().nodes().stream().map(NetworkState.Node::endpoint).toList());
+    }
+    NetworkState.Contracts contracts = remote.chain().deployed();
+    return String.format(
+        Locale.ROOT,
+        """
+
+        [[remote]]
+        id = %d
+        inbox = "%s"
+        bridge = "%s"
+        contacts = ["%s"]
+        """,
+        remote.chain().chainId(),
+        contracts.inbox(),
+        contracts.bridge(),
+        remote.contact());
+  }
+}

@@ -1,0 +1,19 @@
+package dev.mallard.testnet.localnet.process;
+
+import java.io.IOException;
+
+/**
+ * Thrown when a part of the network fails to start. The message names the part, the reason and the
+ * log file.
+ */
+public final class StartFailedException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  public StartFailedException(String message) {
+    super(message);
+  }
+
+  public StartFailedException(String message, Throwable cause) {
+    super(message, cause);
+  }
+}

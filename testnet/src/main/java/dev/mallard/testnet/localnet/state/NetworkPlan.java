@@ -1,0 +1,111 @@
+package dev.mallard.testnet.localnet.state;
+
+import dev.mallard.certify.Protection;
+import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The description of a local network to start. Every chain is connected to every other chain.
+ *
+ * @param chains the family of each chain
+ * @param notice the notice period before a remote validator set is replaced
+ * @param ledgers the options for chains without contracts
+ */
+public record NetworkPlan(
+    NetworkFolder folder,
+    StakeSpec stakes,
+    List<ChainFamily> chains,
+    Duration notice,
+    LedgerOptions ledgers) {
+  /** The maximum number of chains, which is small because they all run on one machine. */
+  public static final int CHAINS_MAX = 4;
+
+  /** The index of the test account that users send from. Account 0 is the administrator. */
+  public static final int USER = 1;
+
+  /**
+   * The options for chains without contracts.
+   *
+   * @param protection how the bridge nodes of these chains protect their streams
+   * @param hasLogin whether clients of these chains must authenticate
+   */
+  public record LedgerOptions(Protection protection, boolean hasLogin) {
+    /** The defaults of {@code mallard testnet up}. */
+    public static final LedgerOptions DEFAULT = new LedgerOptions(Protection.SIGNED, false);
+  }
+
+  /**
+   * Validates the plan.
+   *
+   * @throws IllegalArgumentException if the chain families cannot be combined, or a chain does not
+   *     support its stakes
+   */
+  public NetworkPlan {
+    chains = List.copyOf(chains);
+    if (chains.contains(ChainFamily.ETCD)
+        && (chains.size() > 2 || !List.of(ChainFamily.ETCD, ChainFamily.EVM).containsAll(chains))) {
+      throw new IllegalArgumentException("--chains: with etcd write etcd,etcd or etcd,evm");
+    }
+    if (chains.contains(ChainFamily.COMETBFT)) {
+      if (chains.size() > 2 || !chains.contains(ChainFamily.EVM)) {
+        throw new IllegalArgumentException("--chains: with cometbft write cometbft,evm");
+      }
+      LocalStakeLimits.checkComet(stakes.chains().get(chains.indexOf(ChainFamily.COMETBFT)));
+    }
+    for (int side = 0; side < chains.size(); side++) {
+      if (chains.get(side) == ChainFamily.BFT) {
+        LocalStakeLimits.checkBft(stakes.chains().get(side));
+      }
+    }
+  }
+
+  /** Creates a plan with the default notice period and ledger options. */
+  public NetworkPlan(NetworkFolder folder, StakeSpec stakes, List<ChainFamily> chains) {
+    this(folder, stakes, chains, Safeguards.DEFAULT.notice(), LedgerOptions.DEFAULT);
+  }
+
+  /** Returns a copy with the given notice period. */
+  public NetworkPlan withNotice(Duration other) {
+    return new NetworkPlan(folder, stakes, chains, other, ledgers);
+  }
+
+  /** Returns a copy with the given options for chains without contracts. */
+  public NetworkPlan with(LedgerOptions other) {
+    return new NetworkPlan(folder, stakes, chains, notice, other);
+  }
+
+  /**
+   * Returns a plan in which each chain without contracts has {@code members} members (1, 3 or 5),
+   * and every other chain has four validators of equal stake.
+   */
+  public static NetworkPlan ofMembers(NetworkFolder folder, List<ChainFamily> chains, int members) {
+    if (!List.of(1, 3, 5).contains(members)) {
+      throw new IllegalArgumentException("--members " + members + " is not 1, 3 or 5");
+    }
+    List<BigInteger> cluster = Collections.nCopies(members, BigInteger.ONE);
+    List<BigInteger> validators = Collections.nCopies(4, BigInteger.valueOf(25));
+    StakeSpec stakes =
+        new StakeSpec(
+            chains.stream().map(family -> family.hasContracts() ? validators : cluster).toList());
+    return new NetworkPlan(folder, stakes, chains);
+  }
+
+  /** Returns a plan for two EVM chains, with stakes in the form {@code 1,1/1}. */
+  public static NetworkPlan of(NetworkFolder folder, String stakes) {
+    List<ChainFamily> chains = List.of(ChainFamily.EVM, ChainFamily.EVM);
+    return new NetworkPlan(folder, StakeSpec.parse(stakes, chains.size()), chains);
+  }
+
+  /** Returns the stakes of one chain's validators, in index order. */
+  public List<BigInteger> stakes(int side) {
+    return stakes.chains().get(side);
+  }
+
+  public RsmId id(int side) {
+    return chains.get(side).id(side);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.mallard.testnet.localnet.state;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The validator stakes of all chains, written on the command line as {@code
+ * 40,30,20,10/25,25,25,25}.
+ *
+ * @param chains for each chain, the stakes of its validators in index order
+ */
+public record StakeSpec(List<List<BigInteger>> chains) {
+  /** The maximum number of validators per chain, limited because each runs as a local process. */
+  public static final int VALIDATORS_MAX = 19;
+
+  /** The default stakes of the first chains. Further chains repeat the last entry. */
+  private static final List<String> DEFAULTS = List.of("40,30,20,10", "25,25,25,25", "40,30,30");
+
+  /** The maximum bit length of a stake. The registry contract stores stakes in 96 bits. */
+  private static final int STAKE_BITS_MAX = 90;
+
+  public StakeSpec {
+    chains = chains.stream().map(List::copyOf).toList();
+  }
+
+  /** Returns the default stakes for the given number of chains, in command-line form. */
+  public static String defaults(int chains) {
+    List<String> stakes = new ArrayList<>();
+    for (int i = 0; i < chains; i++) {
+      stakes.add(DEFAULTS.get(Math.min(i, DEFAULTS.size() - 1)));
+    }
+    return String.join("/", stakes);
+  }
+
+  /**
+   * Parses stakes in command-line form, such as {@code 40,30,30/1,1}.
+   *
+   * @param chains the expected number of chains
+   * @throws IllegalArgumentException if the text is invalid; the message names the value and the
+   *     allowed form
+   */
+  public static StakeSpec parse(String text, int chains) {
+    String[] parts = text.split("/", -1);
+    if (parts.length != chains) {
+      throw new IllegalArgumentException(
+          "--stakes '"
+              + text
+              + "' has the stakes of "
+              + parts.length
+              + (parts.length == 1 ? " chain" : " chains")
+              + ", but the network has "
+              + chains
+              + "; write "
+              + defaults(chains));
+    }
+    return new StakeSpec(Stream.of(parts).map(StakeSpec::chain).toList());
+  }
+
+  private static List<BigInteger> chain(String text) {
+    List<BigInteger> stakes = new ArrayList<>();
+    for (String item : text.split(",", -1)) {
+      String trimmed = item.trim();
+      if (!trimmed.matches("[0-9]{1,30}")) {
+        throw new IllegalArgumentException(
+            "--stakes: '"
+                + item
+                + "' is not a valid stake; write whole numbers, as in "
+                + defaults(2));
+      }
+      BigInteger stake = new BigInteger(trimmed);
+      if (stake.signum() == 0 || stake.bitLength() > STAKE_BITS_MAX) {
+        throw new IllegalArgumentException(
+            "--stakes: " + item + " is not between 1 and 2^" + STAKE_BITS_MAX);
+      }
+      stakes.add(stake);
+    }
+    if (stakes.size() > VALIDATORS_MAX) {
+      throw new IllegalArgumentException(
+          "--stakes: "
+              + stakes.size()
+              + " validators are too many for one chain, as each runs as a local process; give at"
+              + " most "
+              + VALIDATORS_MAX);
+    }
+    return stakes;
+  }
+
+  /** Returns the stakes in the form that {@link #parse} reads. */
+  @Override
+  public String toString() {
+    return chains.stream().map(StakeSpec::text).collect(Collectors.joining("/"));
+  }
+
+  /** Formats one chain's stakes as a comma-separated list. */
+  public static String text(List<BigInteger> stakes) {
+    return stakes.stream().map(BigInteger::toString).collect(Collectors.joining(","));
+  }
+}

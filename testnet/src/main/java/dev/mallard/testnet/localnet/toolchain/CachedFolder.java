@@ -1,0 +1,75 @@
+package dev.mallard.testnet.localnet.toolchain;
+
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.process.OnStarted;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A cache folder that commands fill on first use. Its name includes the hash of their source files.
+ *
+ * @param name the prefix of the folder's name
+ * @param description a description for progress messages, such as "installing Lodestar"
+ * @param sources the files that are copied into the folder for the commands
+ * @param commands the commands to run in the folder, in order
+ * @param remedy the advice to show if a command fails
+ */
+record CachedFolder(
+    String name,
+    String description,
+    List<Path> sources,
+    List<List<String>> commands,
+    String remedy) {
+
+  CachedFolder {
+    sources = List.copyOf(sources);
+    commands = List.copyOf(commands);
+  }
+
+  /** Returns the folder, after filling it unless an earlier run has completed that. */
+  Path ensureFilled(Path cache, Progress progress, OnStarted onStarted) throws IOException {
+    Path folder = cache.resolve(name + "-" + GoProgram.hash(sources));
+    Path done = folder.resolve("done");
+    Files.createDirectories(cache);
+    BuildTask build = new BuildTask(description, progress, onStarted);
+    build.exclusively(
+        cache.resolve(name + ".lock"),
+        () -> {
+          if (!Files.exists(done)) {
+            fill(folder, build);
+            Files.createFile(done);
+          }
+        });
+    return folder;
+  }
+
+  private void fill(Path folder, BuildTask build) throws IOException {
+    NetworkFolder.deleteTree(folder);
+    Files.createDirectories(folder);
+    for (Path source : sources) {
+      Files.copy(source, folder.resolve(source.getFileName()));
+    }
+    Path log = folder.resolve("build.log");
+    build
+        .progress()
+        .onStep(description + ": takes a few minutes, on first use only (log: " + log + ")");
+
+    for (List<String> command : commands) {
+      if (!build.run(command, folder, log, _ -> "")) {
+        throw new StartFailedException(
+            description
+                + " failed: "
+                + remedy
+                + "; "
+                + log
+                + " ends with:\n"
+                + ChildProcess.tail(log));
+      }
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package dev.mallard.testnet.localnet.toolchain;
+
+import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.localnet.process.OnStarted;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.web3j.crypto.Hash;
+
+/**
+ * A Go program that a local chain runs. It is built from the repository's sources on first use, and
+ * cached in the user's cache folder under the hash of those sources.
+ */
+public final class GoProgram {
+
+  private static final int HASH_BYTES_SHOWN = 8;
+  private static final int KEPT_MAX = 3;
+
+  /**
+   * Describes how to build a Go program.
+   *
+   * @param folder the folder of its Go module, in {@code testnet/src/main}
+   * @param title its name in messages, such as "the BFT chain"
+   * @param buildTime the expected duration of its first build, such as "1 to 8 minutes"
+   * @param main its main package
+   * @param name the file name of its executable; the programs of one module share a cache folder
+   */
+  public record Recipe(String folder, String title, String buildTime, String main, String name) {
+    /**
+     * Creates the recipe of a module's only program, whose executable is named after the module's
+     * folder.
+     */
+    public Recipe(String folder, String title, String buildTime, String main) {
+      this(folder, title, buildTime, main, "mallard-" + folder);
+    }
+
+    /** Creates the recipe of a module whose root package is the program. */
+    public Recipe(String folder, String title, String buildTime) {
+      this(folder, title, buildTime, ".");
+    }
+
+    public String sources() {
+      return "testnet/src/main/" + folder;
+    }
+  }
+
+  private final Recipe recipe;
+  private final Path sources;
+  private final Path cache;
+  private final Function<List<String>, CommandResult> shell;
+
+  /**
+   * Creates the program without building it.
+   *
+   * @param shell runs the short commands that check for the build tools
+   */
+  GoProgram(Recipe recipe, Path sources, Path cache, Function<List<String>, CommandResult> shell) {
+    this.recipe = recipe;
+    this.sources = sources;
+    this.cache = cache;
+    this.shell = shell;
+  }
+
+  /**
+   * Returns the program for a recipe, with this repository's sources and the current user's cache.
+   */
+  public static GoProgram ofCheckout(Recipe recipe) throws IOException {
+    String absent =
+        "the sources of " + recipe.title() + ", " + recipe.sources() + ", are not below ";
+    Path sources =
+        Checkout.find(recipe.sources())
+            .orElseThrow(() ->
+                new StartFailedException(
+                    absent + Checkout.home() + "; run ./mallard from the repository"));
+    return new GoProgram(recipe, sources, cacheFolder(System.getenv()), CommandResult::run);
+  }
+
+  static Path cacheFolder(Map<String, String> environment) {
+    String caches = environment.getOrDefault("XDG_CACHE_HOME", "");
+    Path home = Path.of(System.getProperty("user.home", ""));
+    return (caches.isEmpty() ? home.resolve(".cache") : Path.of(caches)).resolve("mallard");
+  }
+
+  /** Returns whether the cache has an executable for the current sources. */
+  boolean isBuilt() throws IOException {
+    return Files.isExecutable(program());
+  }
+
+  /**
+   * Returns the path of the executable, after building it if it is not cached, which takes minutes.
+   */
+  public Path ensureBuilt(Progress progress, OnStarted onStarted) throws IOException {
+    Path program = program();
+    if (isBuilt()) {
+      return program;
+    }
+    List<String> missing = GoTools.missing(shell);
+    if (!missing.isEmpty()) {
+      throw new StartFailedException(
+          recipe.title()
+              + " is built from Go sources on first use, but these tools are missing:\n  - "
+              + String.join("\n  - ", missing)
+              + "\nAlternatively, use --chains evm, which needs no Go.");
+    }
+    Files.createDirectories(program.resolveSibling(""));
+    BuildTask build = new BuildTask("building " + recipe.title(), progress, onStarted);
+    build.exclusively(
+        cache.resolve(recipe.folder() + ".lock"),
+        () -> {
+          if (!isBuilt()) {
+            compile(program, build);
+          }
+        });
+    return program;
+  }
+
+  private void compile(Path program, BuildTask build) throws IOException {
+    Path draft = program.resolveSibling(recipe.name() + ".new");
+    Path log = program.resolveSibling("build.log");
+    Files.deleteIfExists(draft);
+    Files.deleteIfExists(log);
+    String duration = recipe.buildTime() + ", on first use only (log: " + log + ")";
+    build.progress().onStep(build.description() + " from its Go sources: " + duration);
+    List<String> command =
+        List.of(
+            "env",
+            "GOWORK=off",
+            "go",
+            "build",
+            "-v",
+            "-buildvcs=false",
+            "-ldflags",
+            "-s -w",
+            "-o",
+            draft.toString(),
+            recipe.main());
+    if (!build.run(command, sources, log, written -> ", " + lines(written) + " packages")) {
+      throw new StartFailedException(
+          recipe.title()
+              + " could not be built; "
+              + log
+              + " ends with:\n"
+              + ChildProcess.tail(log));
+    }
+    Files.move(draft, program, StandardCopyOption.ATOMIC_MOVE);
+    removeOld();
+  }
+
+  /** Deletes all but the newest few cached builds, because each takes 100 MB. */
+  private void removeOld() throws IOException {
+    List<Path> newestFirst;
+    try (Stream<Path> all = Files.list(cache)) {
+      newestFirst =
+          all.map(folder -> folder.resolve(recipe.name()))
+              .filter(Files::exists)
+              .sorted(Comparator.comparingLong(program -> -program.toFile().lastModified()))
+              .toList();
+    }
+    for (Path old : newestFirst.stream().skip(KEPT_MAX).toList()) {
+      NetworkFolder.deleteTree(old.resolveSibling(""));
+    }
+  }
+
+  private static long lines(Path log) throws IOException {
+    try (Stream<String> lines = Files.lines(log, StandardCharsets.UTF_8)) {
+      return lines.filter(line -> !line.startsWith("go: ")).count();
+    }
+  }
+
+  private Path program() throws IOException {
+    return cache.resolve(recipe.folder() + "-" + hash()).resolve(recipe.name());
+  }
+
+  /** Returns the hash of all source files of the program's module. */
+  private String hash() throws IOException {
+    try (Stream<Path> all = Files.walk(sources)) {
+      return hash(all.filter(GoProgram::isSource).sorted().toList());
+    }
+  }
+
+  /** Returns a hash of the files' names and contents that is short enough for a folder name. */
+  static String hash(List<Path> files) throws IOException {
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    for (Path file : files) {
+      byte[] content = Files.readAllBytes(file);
+      String head = file.getFileName() + " " + content.length + "\n";
+      all.writeBytes(head.getBytes(StandardCharsets.UTF_8));
+      all.writeBytes(content);
+    }
+    return HexFormat.of().formatHex(Hash.sha256(all.toByteArray()), 0, HASH_BYTES_SHOWN);
+  }
+
+  private static boolean isSource(Path file) {
+    String name = String.valueOf(file.getFileName());
+    return name.equals("go.mod")
+        || name.equals("go.sum")
+        || (name.endsWith(".go") && !name.endsWith("_test.go"));
+  }
+}

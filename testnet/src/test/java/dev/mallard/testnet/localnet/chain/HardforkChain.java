@@ -1,0 +1,230 @@
+package dev.mallard.testnet.localnet.chain;
+
+import static dev.mallard.fixture.Waiter.waitIgnoringExceptions;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.evm.CredentialsSigner;
+import dev.mallard.chain.evm.EvmConnector;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.EvmOptions;
+import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.admin.ChainConnection;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.deploy.ContractDeployment;
+import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/**
+ * An anvil chain with a given hard fork and block gas limit, with the contracts deployed and one
+ * validator registered. Blocks have instant finality.
+ */
+public final class HardforkChain implements AutoCloseable {
+  private final Path folder;
+  private final List<Integer> ports = FreePorts.pick(3);
+  private final URI url = URI.create("http://127.0.0.1:" + ports.getFirst());
+  private final Endpoint endpoint = new Endpoint("127.0.0.1", ports.get(1));
+  private final ChildProcess process;
+  public final EvmNode rpc = new EvmNode(url);
+  public final BigInteger id;
+  public WritableChain end;
+
+  public HardforkChain(Path temp, long id, String hardfork, long blockGas, int validatorsMax)
+      throws Exception {
+    this.id = BigInteger.valueOf(id);
+    this.folder = Files.createDirectories(temp.resolve("chain-" + id));
+    this.process =
+        ChildProcess.start(
+            "chain-" + id,
+            List.of(
+                AnvilChain.binary().toString(),
+                "--host=127.0.0.1",
+                "--port=" + url.getPort(),
+                "--chain-id=" + id,
+                "--hardfork=" + hardfork,
+                "--gas-limit=" + blockGas,
+                "--slots-in-an-epoch=0",
+                "--accounts=1",
+                "--quiet"),
+            folder,
+            folder.resolve("anvil.log"));
+    try {
+      await("anvil starts", () -> rpc.chainId() == id);
+      this.end = deploy(validatorsMax, false);
+    } catch (Exception | AssertionError failure) {
+      process.close();
+      throw failure;
+    }
+  }
+
+  private WritableChain deploy(int validatorsMax, boolean isVersion1) throws IOException {
+    ChainClient client = ChainClient.connect(url);
+    Wallet admin = Wallet.open(client, 0);
+    ChainFile file = ContractDeployment.predictChainFile(client, url, admin, List.of());
+    Duration day = Duration.ofDays(1);
+    RegistryRules rules =
+        new RegistryRules(
+            RegistryRules.StakeLocation.REGISTRY,
+            BigInteger.ONE,
+            validatorsMax,
+            Duration.ofSeconds(10),
+            day,
+            Duration.ofDays(30),
+            day);
+    if (isVersion1) {
+      ReleasedContracts.deploy(1, file, client, admin, rules, 4);
+    }
+    execute(
+        new ContractDeployment(
+                new WritableChain(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
+            .transactionPlan());
+    BridgeKey key = validatorKey();
+    rpc.order("anvil_setBalance", key.address().toHex(), "0x3635c9adc5dea00000");
+    execute(
+        new Registration(file.registry(), admin, key.address())
+            .planJoin(key, endpoint, BigInteger.TEN));
+    WritableChain deployed = new WritableChain(file, client, admin);
+    execute(FirstEpoch.read(deployed, Set.of()).plan());
+    return deployed;
+  }
+
+  public BridgeKey validatorKey() throws IOException {
+    return new NodeFolder(folder, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
+  }
+
+  /** Redeploys with the contracts of the first release. */
+  public void useVersion1() throws IOException {
+    end.chain().close();
+    end = deploy(100, true);
+  }
+
+  /**
+   * Connects the two chains, running their connection stages in turn until neither has any left.
+   */
+  public void connect(HardforkChain other) throws IOException {
+    while (!connection(other).steps().isEmpty() || !other.connection(this).steps().isEmpty()) {
+      execute(connection(other));
+      execute(other.connection(this));
+    }
+  }
+
+  /** Returns this chain's next stage of the connection to the other chain. */
+  public TransactionPlan connection(HardforkChain other) throws IOException {
+    return new ChainConnection(end, other.end.file().id())
+        .plan(other.end, BigInteger.ZERO)
+        .remaining();
+  }
+
+  public ChainConnector connector() {
+    ChainFile file = end.file();
+    return new EvmConnector(
+        new EvmOptions(
+            file.id(),
+            List.of(url),
+            Optional.empty(),
+            file.outbox(),
+            file.inbox(),
+            file.registry(),
+            Optional.empty(),
+            0,
+            Duration.ofHours(1),
+            RpcLimits.DEFAULT,
+            FeeOptions.DEFAULT),
+        FinalityProof.NODE_IS_TRUSTED,
+        new KeccakAccumulator(),
+        new CredentialsSigner(Wallet.testCredentials(0)),
+        InstantSource.system());
+  }
+
+  public NodeConfig nodeConfig(HardforkChain other) throws IOException {
+    NodeFolder home = new NodeFolder(folder, new SecureRandom());
+    home.writeChain(end.file());
+    home.writeChain(other.end.file());
+    home.writeConfig(
+        NodeFolder.configOf(
+            end.file(),
+            List.of(other.end.file()),
+            folder.resolve("data"),
+            endpoint,
+            "127.0.0.1",
+            ports.get(2)));
+    return assertInstanceOf(
+            ConfigResult.Valid.class, ConfigFile.read(home.config(), Map.of(), Map.of()))
+        .config();
+  }
+
+  public Outbox outbox() {
+    return Outbox.load(
+        end.file().outbox().toHex(),
+        end.chain().web3j(),
+        end.chain().reader(),
+        new DefaultGasProvider());
+  }
+
+  public Inbox inbox() {
+    return Inbox.load(
+        end.file().inbox().toHex(),
+        end.chain().web3j(),
+        end.chain().reader(),
+        new DefaultGasProvider());
+  }
+
+  public TokenBridge bridge() {
+    return TokenBridge.load(
+        end.file().bridge().toHex(),
+        end.chain().web3j(),
+        end.chain().reader(),
+        new DefaultGasProvider());
+  }
+
+  public static void execute(TransactionPlan plan) throws IOException {
+    plan.remaining().execute(step -> {});
+  }
+
+  public static void await(String description, Callable<Boolean> condition) {
+    waitIgnoringExceptions(Duration.ofMinutes(2), Await.POLL, () -> description, condition);
+  }
+
+  @Override
+  public void close() {
+    end.chain().close();
+    process.close();
+  }
+}

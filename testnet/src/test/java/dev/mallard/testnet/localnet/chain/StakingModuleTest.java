@@ -1,0 +1,161 @@
+package dev.mallard.testnet.localnet.chain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.deploy.ContractDeployment;
+import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.localnet.toolchain.GoProgram;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/**
+ * Tests that the StakeRegistry reads stakes from a real staking module, with no bonds in the
+ * registry itself.
+ */
+@Tag("system")
+final class StakingModuleTest {
+  private static final long ID = 72;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private static final RegistryRules RULES =
+      new RegistryRules(
+          RegistryRules.StakeLocation.STAKING_MODULE,
+          BigInteger.ONE,
+          100,
+          Duration.ofSeconds(2),
+          Duration.ofDays(1),
+          Duration.ofDays(14),
+          Duration.ofDays(5));
+
+  @TempDir private Path temp = Path.of("");
+
+  @Test
+  @Tag("EPOCH-1")
+  void stakeIsReadFromTheStakingModule() throws IOException {
+    NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
+    folder.create();
+    List<ChildProcess> started = new ArrayList<>();
+    try {
+      BftChain chain =
+          new BftChain(
+              GoProgram.ofCheckout(BftChain.PROGRAM)
+                  .ensureBuilt(BftChainTest::printProgress, process -> {}),
+              new RsmId(ID),
+              List.of(BigInteger.valueOf(5), BigInteger.TWO),
+              folder,
+              started::add);
+      chain.launch();
+      chain.awaitUp();
+      try (ChainClient client = ChainClient.open(ID, chain.rpcUrl().toString())) {
+        assertRegistryFollowsModule(client, chain, folder.chains().resolve(Long.toString(ID)));
+        NetworkState.Side side =
+            new NetworkState.Side(ID, chain.nodes(), Optional.empty(), List.of());
+        NetworkState.ChainNode newcomer = BftNodeJoiner.start(side, folder, started::add);
+        StakingModule operator = StakingModule.open(client, newcomer.home().orElseThrow());
+        chain.fund(List.of(operator.address().toHex()));
+        operator.setBonded(votes(1));
+        assertEquals(votes(1), operator.bonded());
+      }
+    } finally {
+      started.forEach(ChildProcess::close);
+    }
+  }
+
+  private static void assertRegistryFollowsModule(ChainClient client, BftChain chain, Path homes)
+      throws IOException {
+    Wallet admin = Wallet.open(client, 0);
+    ChainFile file = ContractDeployment.predictChainFile(client, chain.rpcUrl(), admin, List.of());
+    execute(
+        new ContractDeployment(
+                new WritableChain(file, client, admin), admin.address(), RULES, Safeguards.DEFAULT)
+            .transactionPlan());
+    StakeRegistry registry =
+        StakeRegistry.load(
+            file.registry().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
+    List<ValidatorKeys> keys = ValidatorKeys.generate(2, new SecureRandom());
+    chain.fund(keys.stream().map(ValidatorKeys::address).toList());
+    List<StakingModule> operators = new ArrayList<>();
+    for (ValidatorKeys key : keys) {
+      StakingModule operator = StakingModule.open(client, homes.resolve("node" + operators.size()));
+      operators.add(operator);
+      execute(
+          new Registration(file.registry(), operator.wallet(), key.bridge().address())
+              .planJoin(key.bridge(), new Endpoint("127.0.0.1", 700), BigInteger.ZERO));
+    }
+    execute(FirstEpoch.read(new WritableChain(file, client, admin), Set.of()).plan());
+    assertEquals(List.of(votes(5), votes(2)), stakes(file, client));
+
+    operators.getFirst().undelegate(votes(2));
+    call(client, admin, registry, registry.noteLosses(BigInteger.ZERO));
+    operators.getLast().delegate(votes(4));
+    for (ValidatorKeys key : keys) {
+      call(client, Wallet.open(client, key.bridge()), registry, registry.awake());
+    }
+    List<BigInteger> changed = List.of(votes(3), votes(6));
+    assertTrue(
+        Await.until(
+            TIMEOUT,
+            () -> {
+              try {
+                call(client, admin, registry, registry.endEpoch());
+                return stakes(file, client).equals(changed);
+              } catch (IOException tooEarly) {
+                // New stake counts only after the other validators have had a few seconds to
+                // respond.
+                return false;
+              }
+            }));
+  }
+
+  private static BigInteger votes(long count) {
+    return StakingModule.VOTE.multiply(BigInteger.valueOf(count));
+  }
+
+  /** Returns the stakes of the current epoch's validators, in key order. */
+  private static List<BigInteger> stakes(ChainFile file, ChainClient client) throws IOException {
+    return EpochOutlook.read(file.registry(), client, Optional.empty()).members().stream()
+        .map(EpochOutlook.Member::stake)
+        .toList();
+  }
+
+  private static void call(
+      ChainClient client, Wallet from, StakeRegistry registry, RemoteFunctionCall<?> call)
+      throws IOException {
+    client.transact(
+        from, registry.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+  }
+
+  private static void execute(TransactionPlan plan) throws IOException {
+    plan.remaining().execute(step -> {});
+  }
+}

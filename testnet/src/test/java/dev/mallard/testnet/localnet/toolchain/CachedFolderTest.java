@@ -1,0 +1,42 @@
+package dev.mallard.testnet.localnet.toolchain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.testnet.localnet.process.StartFailedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CachedFolderTest {
+  @TempDir private Path temp = Path.of("");
+
+  private Path ready(String source, String script) throws IOException {
+    Path file = Files.writeString(temp.resolve("source"), source);
+    return new CachedFolder(
+            "it", "making it", List.of(file), List.of(List.of("sh", "-c", script)), "get a tool")
+        .ensureFilled(temp.resolve("cache"), step -> {}, process -> {});
+  }
+
+  @Test
+  void theFolderIsRebuiltOnlyWhenASourceChanges() throws IOException {
+    assertEquals("one", Files.readString(ready("one", "cp source made").resolve("made")));
+    assertEquals("one", Files.readString(ready("one", "exit 1").resolve("made")));
+    assertEquals("two", Files.readString(ready("two", "cp source made").resolve("made")));
+  }
+
+  @Test
+  void aFailedBuildIsReportedAndItsOutputDiscarded() throws IOException {
+    String message =
+        assertThrows(
+                StartFailedException.class, () -> ready("one", "touch half; echo broken; exit 1"))
+            .getMessage();
+    assertTrue(message.contains("get a tool") && message.endsWith("broken"), message);
+    assertFalse(Files.exists(ready("one", "true").resolve("half")));
+  }
+}
