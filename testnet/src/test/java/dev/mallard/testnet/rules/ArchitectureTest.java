@@ -204,9 +204,7 @@ final class ArchitectureTest {
                 resideInAnyPackage(
                     "dev.mallard.chain.evm..",
                     "dev.mallard.contracts..",
-                    "dev.mallard.certify..",
                     "dev.mallard.keys",
-                    "dev.mallard.wire.identity",
                     "dev.mallard.evm..",
                     "dev.mallard.testnet..")))
         .should()
