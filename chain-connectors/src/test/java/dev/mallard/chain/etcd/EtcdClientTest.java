@@ -1,12 +1,12 @@
 package dev.mallard.chain.etcd;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.chain.proto.ProtoWriter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -159,9 +159,7 @@ final class EtcdClientTest {
       assertEquals(List.of(), client.status().alarms());
       assertFails(
           "database space exceeded",
-          () ->
-              Eventually.is(
-                  "a refusal", Duration.ofMinutes(1), () -> put(client, "k", MIB / 4) < 0));
+          () -> waitFor("a refusal", Duration.ofMinutes(1), () -> put(client, "k", MIB / 4) < 0));
       EtcdStatus full = client.status();
       assertEquals(List.of("NOSPACE"), full.alarms());
       assertEquals(4 * MIB, full.quotaBytes());

@@ -1,10 +1,10 @@
 package dev.mallard.chain.etcd;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.GoModule;
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.fixture.TestPorts;
 import java.io.IOException;
 import java.net.URI;
@@ -101,7 +101,7 @@ public final class EtcdMember implements AutoCloseable {
     process = command.start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     try {
-      Eventually.is("a response from etcd", START_TIMEOUT, this::isUp);
+      waitFor("a response from etcd", START_TIMEOUT, this::isUp);
     } catch (Exception | AssertionError e) {
       close();
       throw e;

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.chain.kit.Eventually;
+import static dev.mallard.fixture.Waiter.waitFor;
+
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -160,7 +161,7 @@ public final class Anvil implements TestNode, AutoCloseable {
   }
 
   private void awaitUp() throws Exception {
-    Eventually.is("anvil on port " + port, START_TIMEOUT, this::isUp);
+    waitFor("anvil on port " + port, START_TIMEOUT, this::isUp);
   }
 
   private boolean isUp() {

@@ -1,8 +1,10 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.fixture.Waiter.waitFor;
+import static dev.mallard.fixture.Waiter.waitForValue;
+
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.GoModule;
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -80,7 +82,7 @@ final class BftNode implements TestNode, AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     BftNode node = new BftNode(port, process);
     try {
-      Eventually.is("block 2 of the BFT chain", TIMEOUT, () -> node.isUp());
+      waitFor("block 2 of the BFT chain", TIMEOUT, () -> node.isUp());
       return node;
     } catch (Exception | AssertionError e) {
       node.close();
@@ -152,7 +154,7 @@ final class BftNode implements TestNode, AutoCloseable {
     String signed = Numeric.toHexString(TransactionEncoder.signMessage(raw, PAYER));
     String hash = rpc.call("eth_sendRawTransaction", signed).stringValue();
     try {
-      return Eventually.value(
+      return waitForValue(
           "receipt of " + hash,
           () -> {
             JsonNode receipt = rpc.call("eth_getTransactionReceipt", hash);
@@ -167,7 +169,7 @@ final class BftNode implements TestNode, AutoCloseable {
   public void mine(long blocks) {
     long wanted = newest().number() + blocks;
     try {
-      Eventually.is("block " + wanted, TIMEOUT, () -> newest().number() >= wanted);
+      waitFor("block " + wanted, TIMEOUT, () -> newest().number() >= wanted);
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }

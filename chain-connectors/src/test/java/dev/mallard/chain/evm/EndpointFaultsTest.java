@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,7 +16,6 @@ import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.chain.kit.Submissions;
 import java.net.URI;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ final class EndpointFaultsTest {
       assertEquals(anvil.blockNumber(), chain.heads().latest().ref().number());
       assertEquals(anvil.url().toString(), active(chain));
       proxy.clearFaults();
-      Eventually.is(
+      waitFor(
           "the return to the preferred endpoint",
           Duration.ofSeconds(60),
           () -> {

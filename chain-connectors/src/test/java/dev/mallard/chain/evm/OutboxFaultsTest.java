@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.fixture.Waiter.waitForValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,7 +14,6 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.stake.Hash32;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -358,7 +358,7 @@ final class OutboxFaultsTest {
     anvil.rpc("anvil_reorg", 5, new Object[0]);
     anvil.mine(3);
     OutboxRead.FinalityBroken broken =
-        Eventually.value(
+        waitForValue(
             "finality broken",
             () -> {
               try {

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.abci;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.cometbft.AbciAccount;
 import dev.mallard.chain.cometbft.AbciConnector;
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.chain.cometbft.TrustedBlock;
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -146,7 +146,7 @@ final class AbciChain implements AutoCloseable {
    */
   void awaitProven() throws Exception {
     long height = get("height").longValue();
-    Eventually.is("the next block", TIMEOUT, () -> get("height").longValue() > height);
+    waitFor("the next block", TIMEOUT, () -> get("height").longValue() > height);
   }
 
   AbciConnector connector(URI... urls) {

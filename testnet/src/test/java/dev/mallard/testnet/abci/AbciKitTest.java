@@ -1,5 +1,6 @@
 package dev.mallard.testnet.abci;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +14,6 @@ import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.cometbft.AbciConnector;
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.chain.kit.Submissions;
 import dev.mallard.chain.kit.VerifyingChain;
 import dev.mallard.chain.kit.VerifyingConnectorKit;
@@ -140,7 +140,7 @@ final class AbciKitTest extends VerifyingConnectorKit {
             path.equals("/") ? "{\"result\":{\"code\":0,\"log\":\"\"}}" : upstream.fetch(path);
     link.rpc().setInterceptor(dropTransactions);
     Submission.Sent lost = new Submissions(submitter).sent(link.delivery(1, 1));
-    Eventually.is(
+    waitFor(
         "dropped",
         AbciChain.TIMEOUT,
         () -> submitter.check(lost) instanceof SubmissionStatus.Dropped);

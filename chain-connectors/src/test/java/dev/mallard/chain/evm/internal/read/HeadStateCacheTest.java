@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.read;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +19,6 @@ import dev.mallard.chain.evm.internal.rpc.NewHeadSubscriptionTest;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.chain.kit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -57,7 +57,7 @@ final class HeadStateCacheTest {
                 bridge.options(List.of(proxy.url())), anvil.port()));
     cursor = chain.start(bridge.outgoing());
     chain.onHeadHint(notifications::release);
-    Eventually.is(
+    waitFor(
         "new-head notifications",
         Duration.ofSeconds(10),
         () -> {

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.registry;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,7 +15,6 @@ import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.Selectors;
 import dev.mallard.chain.evm.TestBridge;
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
@@ -101,7 +101,7 @@ final class RegistryDutiesTest {
     anvil.rpc("evm_increaseTime", 10);
 
     ValidatorDuties duties = chain.duties();
-    Eventually.is(
+    waitFor(
         "the second epoch",
         Duration.ofSeconds(20),
         () -> {
@@ -132,7 +132,7 @@ final class RegistryDutiesTest {
             usual.priorityFeeMin(), usual.priorityFeeMax(), usual.feePerGasMax(), 2, 100_000);
     try (ChainConnector other = connector(lowGas)) {
       ValidatorDuties duties = other.duties();
-      Eventually.is("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
+      waitFor("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
     }
   }
 
@@ -161,7 +161,7 @@ final class RegistryDutiesTest {
             Selectors.of("endEpoch()"),
             "gasPrice",
             "0xe8d4a51000"));
-    Eventually.is("the second epoch", Duration.ofSeconds(20), () -> epoch() == 2);
+    waitFor("the second epoch", Duration.ofSeconds(20), () -> epoch() == 2);
 
     anvil.rpc("evm_increaseTime", 10);
     anvil.mine(1);
@@ -170,7 +170,7 @@ final class RegistryDutiesTest {
     }
     anvil.rpc("evm_increaseTime", 60);
     anvil.mine(1);
-    Eventually.is("the third epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 2));
+    waitFor("the third epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 2));
   }
 
   /** Otherwise a resigned validator would pay for useless heartbeats as long as its node runs. */
@@ -202,7 +202,7 @@ final class RegistryDutiesTest {
         new Function("addStake", List.of(new Address(other(0).getAddress())), List.of());
     assertTrue(contracts.callRegistry(FunctionEncoder.encode(addStake)).success());
     contracts.heartbeat(other(0));
-    Eventually.is("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
+    waitFor("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
     assertEquals(2, transactions());
   }
 
@@ -219,7 +219,7 @@ final class RegistryDutiesTest {
 
     advanceTime(Duration.ofDays(2));
     contracts.heartbeat(other(0));
-    Eventually.is("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
+    waitFor("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
     assertEquals(2, registry.table(new Epoch(2)).size());
   }
 
@@ -251,7 +251,7 @@ final class RegistryDutiesTest {
     anvil.rpc("anvil_setCode", module.toHex(), moduleCode("0a"));
     try (ChainConnector moduleChain = connector(withModule.registry(), TestBridge.FEES)) {
       ValidatorDuties duties = moduleChain.duties();
-      Eventually.is(
+      waitFor(
           "the loss",
           Duration.ofSeconds(20),
           () -> {
@@ -297,7 +297,7 @@ final class RegistryDutiesTest {
     }
     anvil.rpc("evm_increaseTime", 30);
     anvil.mine(1);
-    Eventually.is(
+    waitFor(
         "the second epoch",
         Duration.ofSeconds(20),
         () -> {

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.registry;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -26,7 +27,6 @@ import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TestBridge;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
-import dev.mallard.chain.kit.Eventually;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -121,7 +121,7 @@ final class RegistryReportTest {
   private void beginSecondEpoch() throws Exception {
     anvil.rpc("evm_increaseTime", 10);
     ValidatorDuties duties = chain.duties();
-    Eventually.is(
+    waitFor(
         "the second epoch",
         TIMEOUT,
         () -> {
@@ -162,7 +162,7 @@ final class RegistryReportTest {
   }
 
   private void await(LieReport report, LieReport.Stage stage) throws Exception {
-    Eventually.is(
+    waitFor(
         stage.toString(),
         TIMEOUT,
         () -> {
@@ -273,7 +273,7 @@ final class RegistryReportTest {
     anvil.rpc("evm_increaseTime", 200);
     clockOffsetSeconds.addAndGet(200);
     assertEquals(LieReport.Stage.OPEN, report.proceed(0));
-    Eventually.is("a heartbeat", TIMEOUT, () -> calls() == calls + 1);
+    waitFor("a heartbeat", TIMEOUT, () -> calls() == calls + 1);
     await(report, LieReport.Stage.BOND_LOST);
     assertEquals(calls + 2, calls());
   }
@@ -291,7 +291,7 @@ final class RegistryReportTest {
     clockOffsetSeconds.addAndGet(2 * RegistryReport.TURN_SECONDS);
     long calls = calls();
     assertEquals(LieReport.Stage.OPEN, report.proceed(2));
-    Eventually.is("the report", TIMEOUT, () -> calls() == calls + 1);
+    waitFor("the report", TIMEOUT, () -> calls() == calls + 1);
   }
 
   @Test

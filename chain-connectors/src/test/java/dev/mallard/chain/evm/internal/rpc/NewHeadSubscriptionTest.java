@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.rpc;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +11,6 @@ import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TcpRelay;
 import dev.mallard.chain.evm.TestBridge;
-import dev.mallard.chain.kit.Eventually;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -54,7 +54,7 @@ public final class NewHeadSubscriptionTest {
    */
   private static void awaitNotification(Anvil anvil, Semaphore notifications) throws Exception {
     notifications.drainPermits();
-    Eventually.is(
+    waitFor(
         "a new-head notification",
         Duration.ofSeconds(10),
         () -> {
@@ -77,8 +77,7 @@ public final class NewHeadSubscriptionTest {
         relay.refuse(true);
         relay.closeConnections();
         int before = relay.connections();
-        Eventually.is(
-            "further attempts", Duration.ofSeconds(10), () -> relay.connections() > before + 2);
+        waitFor("further attempts", Duration.ofSeconds(10), () -> relay.connections() > before + 2);
         assertEquals(anvil.blockNumber(), chain.heads().latest().ref().number());
         relay.refuse(false);
         awaitNotification(anvil, notifications);
@@ -112,8 +111,7 @@ public final class NewHeadSubscriptionTest {
         awaitNotification(anvil, notifications);
         relay.mute(true);
         int before = relay.connections();
-        Eventually.is(
-            "a new connection", Duration.ofSeconds(15), () -> relay.connections() > before);
+        waitFor("a new connection", Duration.ofSeconds(15), () -> relay.connections() > before);
         relay.mute(false);
         awaitNotification(anvil, notifications);
       }
