@@ -2,10 +2,8 @@ package dev.mallard.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.sun.net.httpserver.HttpServer;
+import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,21 +13,19 @@ final class NodeApiTest {
   @Test
   @Timeout(60)
   void nodeThatStallsInTheBodyCountsAsUnreachable() throws IOException {
-    HttpServer node =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/",
-        exchange -> {
-          exchange.sendResponseHeaders(200, 100);
-          exchange.getResponseBody().write('{');
-          exchange.getResponseBody().flush();
-        });
-    node.start();
+    StubHttpServer node =
+        StubHttpServer.start(
+            "/",
+            exchange -> {
+              exchange.sendResponseHeaders(200, 100);
+              exchange.getResponseBody().write('{');
+              exchange.getResponseBody().flush();
+            });
     try (HttpClient http = NodeApi.newHttpClient()) {
-      String url = "http://127.0.0.1:" + node.getAddress().getPort();
+      String url = node.url();
       assertEquals(Optional.empty(), new NodeApi(url, http).status());
     } finally {
-      node.stop(0);
+      node.close();
     }
   }
 }

@@ -27,6 +27,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
@@ -88,7 +89,7 @@ final class ManualReplica implements PeerTransport, LinkListener, Journal {
                 workers,
                 this,
                 this,
-                new NoIndex(),
+                new NoOpIndex(),
                 submitter,
                 Validators.key(1),
                 SignatureSchemes.fastest(),

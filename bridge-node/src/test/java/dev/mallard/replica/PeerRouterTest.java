@@ -46,6 +46,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
@@ -108,7 +109,7 @@ class PeerRouterTest {
                 workers,
                 transport,
                 journal,
-                new NoIndex(),
+                new NoOpIndex(),
                 new UnusedSubmitter(),
                 signer,
                 scheme,

@@ -17,6 +17,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ class RemoteStatusQueryTest {
   }
 
   /** A message index that records the facts it is given, and serves the facts that a test sets. */
-  private static final class Index extends NoIndex {
+  private static final class Index extends NoOpIndex {
     private final Map<String, EntryFact> learned = new HashMap<>();
     private final Map<Long, EntryFact> known = new HashMap<>();
     private boolean isBroken;

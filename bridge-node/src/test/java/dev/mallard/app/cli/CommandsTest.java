@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.mallard.app.cli.check.CheckCommand;
 import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.app.cli.node.DoctorCommand;
@@ -12,6 +11,7 @@ import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.app.cli.node.NodeStarter;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
@@ -274,19 +274,17 @@ final class CommandsTest {
 
   /** Returns the output of a live check while the node's REST port serves the given response. */
   private String liveCheckWithNodeResponse(int status, String body) throws IOException {
-    HttpServer node =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/v1/status",
-        exchange -> {
-          byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(status, bytes.length);
-          exchange.getResponseBody().write(bytes);
-          exchange.close();
-        });
-    node.start();
+    StubHttpServer node =
+        StubHttpServer.start(
+            "/v1/status",
+            exchange -> {
+              byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+              exchange.sendResponseHeaders(status, bytes.length);
+              exchange.getResponseBody().write(bytes);
+              exchange.close();
+            });
     try {
-      String port = "--set=api.port=" + node.getAddress().getPort();
+      String port = "--set=api.port=" + node.port();
       return check(
               registered(),
               "--config",
@@ -296,7 +294,7 @@ final class CommandsTest {
               "--set=chain.rpc-urls=http://" + closedEndpoint)
           .out();
     } finally {
-      node.stop(0);
+      node.close();
     }
   }
 

@@ -1,17 +1,14 @@
 package dev.mallard.app.cli;
 
-import com.sun.net.httpserver.HttpServer;
+import dev.mallard.fixture.StubHttpServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A minimal JSON-RPC server that returns a fixed result for each method. */
 public final class FakeRpc implements AutoCloseable {
-  private final HttpServer server;
+  private final StubHttpServer server;
   private final Map<String, Object> results = new ConcurrentHashMap<>();
 
   public FakeRpc(long chainId, long headSeconds) throws IOException {
@@ -24,23 +21,11 @@ public final class FakeRpc implements AutoCloseable {
     results.put("eth_chainId", "0x" + Long.toHexString(chainId));
     results.put("eth_getBlockByNumber", block);
     results.put("eth_getCode", "0x60");
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          String request =
-              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    server =
+        StubHttpServer.responding(request -> {
           String method = new JsonObject(request).getString("method");
-          byte[] response =
-              new JsonObject()
-                  .put("result", results.get(method))
-                  .encode()
-                  .getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, response.length);
-          exchange.getResponseBody().write(response);
-          exchange.close();
+          return new JsonObject().put("result", results.get(method)).encode();
         });
-    server.start();
   }
 
   void stub(String method, Object result) {
@@ -48,11 +33,11 @@ public final class FakeRpc implements AutoCloseable {
   }
 
   public String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return server.url();
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

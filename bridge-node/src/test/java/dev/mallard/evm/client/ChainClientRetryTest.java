@@ -3,11 +3,8 @@ package dev.mallard.evm.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.sun.net.httpserver.HttpServer;
+import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,23 +25,11 @@ final class ChainClientRetryTest {
 
   private static long latestBlock(List<String> responses) throws IOException {
     Iterator<String> next = responses.iterator();
-    HttpServer node =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/",
-        exchange -> {
-          exchange.getRequestBody().readAllBytes();
-          byte[] response = next.next().getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, response.length);
-          exchange.getResponseBody().write(response);
-          exchange.close();
-        });
-    node.start();
-    try (ChainClient chain =
-        ChainClient.open(1, "http://127.0.0.1:" + node.getAddress().getPort())) {
+    StubHttpServer node = StubHttpServer.responding(request -> next.next());
+    try (ChainClient chain = ChainClient.open(1, node.url())) {
       return chain.latestBlock();
     } finally {
-      node.stop(0);
+      node.close();
     }
   }
 

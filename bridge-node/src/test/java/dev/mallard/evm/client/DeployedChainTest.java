@@ -3,16 +3,13 @@ package dev.mallard.evm.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,29 +25,18 @@ final class DeployedChainTest {
    * with the given {@code result} or {@code error} field.
    */
   private static boolean isCouncil(String field, Object value) throws IOException {
-    HttpServer node =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/",
-        exchange -> {
-          String text =
-              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-          JsonObject response =
-              JsonObject.of(
-                  "jsonrpc", "2.0", "id", new JsonObject(text).getValue("id"), field, value);
-          byte[] bytes = response.encode().getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, bytes.length);
-          exchange.getResponseBody().write(bytes);
-          exchange.close();
-        });
-    node.start();
-    URI rpc = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    StubHttpServer node =
+        StubHttpServer.responding(request ->
+            JsonObject.of(
+                    "jsonrpc", "2.0", "id", new JsonObject(request).getValue("id"), field, value)
+                .encode());
+    URI rpc = URI.create(node.url());
     ChainFile file =
         new ChainFile(new RsmId(5), rpc, REGISTRY, REGISTRY, REGISTRY, REGISTRY, 1, List.of());
     try (DeployedChain chain = new DeployedChain(file, ChainClient.open(5, rpc.toString()))) {
       return chain.council("0x" + "22".repeat(20)).isPresent();
     } finally {
-      node.stop(0);
+      node.close();
     }
   }
 

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
@@ -17,10 +17,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,7 +48,7 @@ final class BusyNodeTest {
   private static final String TEXT = "0x" + "0".repeat(62) + "20" + ONE + "41" + "0".repeat(62);
 
   @SuppressWarnings("NullAway.Init")
-  private HttpServer node;
+  private StubHttpServer node;
 
   private final AtomicInteger refusals = new AtomicInteger();
   private volatile String failing = "nothing";
@@ -65,23 +62,12 @@ final class BusyNodeTest {
 
   @BeforeEach
   void start() throws IOException {
-    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/",
-        exchange -> {
-          String text =
-              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-          byte[] response = respond(text).getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, response.length);
-          exchange.getResponseBody().write(response);
-          exchange.close();
-        });
-    node.start();
+    node = StubHttpServer.responding(this::respond);
   }
 
   @AfterEach
   void stop() {
-    node.stop(0);
+    node.close();
   }
 
   private String respond(String text) {
@@ -116,7 +102,7 @@ final class BusyNodeTest {
   }
 
   private ChainFile chain(RsmId id, List<BridgeAddress> tokens) {
-    URI rpc = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    URI rpc = URI.create(node.url());
     return new ChainFile(id, rpc, OTHER, INBOX, OTHER, OTHER, 1, tokens);
   }
 
@@ -194,8 +180,7 @@ final class BusyNodeTest {
   void aReceiptIsStillAwaitedWhileTheRpcIsBusy() throws IOException {
     refusals.set(3);
     failing = "eth_getTransactionReceipt";
-    try (ChainClient chain =
-        ChainClient.open(1, "http://127.0.0.1:" + node.getAddress().getPort())) {
+    try (ChainClient chain = ChainClient.open(1, node.url())) {
       assertTrue(chain.awaitReceipt("0x" + ONE).isStatusOK());
     }
     assertTrue(refusals.get() < 0);

@@ -4,18 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -40,24 +37,13 @@ final class TokenScanTest {
   private final AtomicLong oldestRequested = new AtomicLong(Long.MAX_VALUE);
   private volatile long head = 25_000;
   private volatile long oldestKept;
-  private HttpServer node;
+  private StubHttpServer node;
   private TokenScan scan;
 
   @BeforeEach
   void start() throws IOException {
-    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/",
-        exchange -> {
-          String text =
-              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-          byte[] response = respond(new JsonObject(text)).encode().getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, response.length);
-          exchange.getResponseBody().write(response);
-          exchange.close();
-        });
-    node.start();
-    URI rpc = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    node = StubHttpServer.responding(request -> respond(new JsonObject(request)).encode());
+    URI rpc = URI.create(node.url());
     BridgeAddress any = token(1);
     scan =
         new TokenScan(new ChainFile(new RsmId(5), rpc, any, any, any, any, DEPLOYMENT, List.of()));
@@ -66,7 +52,7 @@ final class TokenScanTest {
   @AfterEach
   void stop() {
     scan.close();
-    node.stop(0);
+    node.close();
   }
 
   private JsonObject respond(JsonObject call) {

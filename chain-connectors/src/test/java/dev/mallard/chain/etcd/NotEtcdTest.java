@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.fixture.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 
@@ -27,14 +26,12 @@ final class NotEtcdTest {
 
   @Test
   void plainWebServerIsReported() throws IOException {
-    HttpServer web =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    web.start();
+    StubHttpServer web = StubHttpServer.start("/unused", HttpExchange::close);
     try {
-      String failure = failureAt(web.getAddress().getPort());
+      String failure = failureAt(web.port());
       assertTrue(failure.startsWith("no valid response from etcd's client port: "), failure);
     } finally {
-      web.stop(0);
+      web.close();
     }
   }
 }

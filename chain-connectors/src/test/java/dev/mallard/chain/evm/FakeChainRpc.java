@@ -1,10 +1,8 @@
 package dev.mallard.chain.evm;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,16 +22,14 @@ final class FakeChainRpc implements AutoCloseable {
 
   private final Map<String, String> responses = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
-  private final HttpServer server;
+  private final StubHttpServer server;
 
   FakeChainRpc() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::handle);
-    server.start();
+    server = StubHttpServer.start("/", this::handle);
   }
 
   URI url() {
-    return URI.create("http://ann:s%40cret@127.0.0.1:" + server.getAddress().getPort());
+    return URI.create("http://ann:s%40cret@127.0.0.1:" + server.port());
   }
 
   /**
@@ -67,7 +63,7 @@ final class FakeChainRpc implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 
   private static String group(Pattern pattern, String request) {

@@ -4,16 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -38,7 +36,7 @@ final class HostedRpcTest {
   private final JsonMapper json = JsonMapper.builder().build();
   private final AtomicInteger requests = new AtomicInteger();
   private volatile Function<JsonNode, Response> responder;
-  private HttpServer server;
+  private StubHttpServer server;
   private URI url;
   private RpcEndpoint endpoint;
 
@@ -46,21 +44,20 @@ final class HostedRpcTest {
 
   @BeforeEach
   void start() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          requests.incrementAndGet();
-          Response response =
-              responder.apply(json.readTree(exchange.getRequestBody().readAllBytes()));
-          exchange.getResponseHeaders().set("retry-after", response.retryAfter());
-          exchange.getResponseHeaders().set("connection", "close");
-          exchange.sendResponseHeaders(response.status(), 0);
-          exchange.getResponseBody().write(response.body().getBytes(StandardCharsets.UTF_8));
-          exchange.close();
-        });
-    server.start();
-    url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v3/secretkey");
+    server =
+        StubHttpServer.start(
+            "/",
+            exchange -> {
+              requests.incrementAndGet();
+              Response response =
+                  responder.apply(json.readTree(exchange.getRequestBody().readAllBytes()));
+              exchange.getResponseHeaders().set("retry-after", response.retryAfter());
+              exchange.getResponseHeaders().set("connection", "close");
+              exchange.sendResponseHeaders(response.status(), 0);
+              exchange.getResponseBody().write(response.body().getBytes(StandardCharsets.UTF_8));
+              exchange.close();
+            });
+    url = URI.create(server.url() + "/v3/secretkey");
     Duration timeout = Duration.ofSeconds(30);
     endpoint =
         new RpcEndpoint(
@@ -69,7 +66,7 @@ final class HostedRpcTest {
 
   @AfterEach
   void stop() {
-    server.stop(0);
+    server.close();
   }
 
   static List<Response> refusals() {

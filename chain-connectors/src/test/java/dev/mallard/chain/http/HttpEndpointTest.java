@@ -2,9 +2,7 @@ package dev.mallard.chain.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.sun.net.httpserver.HttpServer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import dev.mallard.fixture.StubHttpServer;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -15,23 +13,21 @@ final class HttpEndpointTest {
   @Test
   void userInfoBecomesBasicAuthentication() throws Exception {
     List<String> seen = new CopyOnWriteArrayList<>();
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          seen.add(
-              exchange.getRequestURI()
-                  + " "
-                  + exchange.getRequestHeaders().getFirst("authorization"));
-          exchange.sendResponseHeaders(200, -1);
-          exchange.close();
-        });
-    server.start();
+    StubHttpServer server =
+        StubHttpServer.start(
+            "/",
+            exchange -> {
+              seen.add(
+                  exchange.getRequestURI()
+                      + " "
+                      + exchange.getRequestHeaders().getFirst("authorization"));
+              exchange.sendResponseHeaders(200, -1);
+              exchange.close();
+            });
     try {
       HttpEndpoint node =
           new HttpEndpoint(
-              URI.create("http://ann:s%40cret@127.0.0.1:" + server.getAddress().getPort() + "/v3"),
+              URI.create("http://ann:s%40cret@127.0.0.1:" + server.port() + "/v3"),
               Duration.ofSeconds(5),
               1 << 16);
       node.post(new byte[] {'{', '}'});
@@ -40,7 +36,7 @@ final class HttpEndpointTest {
           List.of("/v3 Basic YW5uOnNAY3JldA==", "/v3/commit?height=1 Basic YW5uOnNAY3JldA=="),
           seen);
     } finally {
-      server.stop(0);
+      server.close();
     }
   }
 }

@@ -1,18 +1,16 @@
 package dev.mallard.testnet.abci;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /** A proxy in front of a real RPC that a test can make alter requests or responses. */
 final class TamperingRpcProxy implements AutoCloseable {
   private final HttpEndpoint real;
-  private final HttpServer server;
+  private final StubHttpServer server;
   private volatile Interceptor interceptor = (path, upstream) -> upstream.fetch(path);
 
   /** Forwards a request to the real RPC and returns its response. */
@@ -27,13 +25,11 @@ final class TamperingRpcProxy implements AutoCloseable {
 
   TamperingRpcProxy(URI url) throws IOException {
     real = new HttpEndpoint(url, AbciChain.TIMEOUT, 1 << 22);
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::serve);
-    server.start();
+    server = StubHttpServer.start("/", this::serve);
   }
 
   URI url() {
-    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    return URI.create(server.url());
   }
 
   void setInterceptor(Interceptor next) {
@@ -60,6 +56,6 @@ final class TamperingRpcProxy implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }

@@ -3,7 +3,7 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -11,8 +11,6 @@ import dev.mallard.testnet.localnet.state.NetworkStateFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,18 +113,16 @@ final class MallardTestnetTest {
           {"component": "price 1-2", "ok": true, "detail": "the range moved", "isNotice": true}]}
         """
             .getBytes(StandardCharsets.UTF_8);
-    HttpServer api =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    api.createContext(
-        "/v1/status",
-        exchange -> {
-          exchange.sendResponseHeaders(200, status.length);
-          exchange.getResponseBody().write(status);
-          exchange.close();
-        });
-    api.start();
+    StubHttpServer api =
+        StubHttpServer.start(
+            "/v1/status",
+            exchange -> {
+              exchange.sendResponseHeaders(200, status.length);
+              exchange.getResponseBody().write(status);
+              exchange.close();
+            });
     try {
-      writeNetworkOfTwoNodes(api.getAddress().getPort());
+      writeNetworkOfTwoNodes(api.port());
       NetworkStatus polled =
           NetworkStatus.of(LocalNetwork.view(new NetworkFolder(temp)), Duration.ZERO);
       assertEquals(
@@ -135,7 +131,7 @@ final class MallardTestnetTest {
               .lines().stream().filter(line -> line.startsWith("Warning")).toList());
       assertTrue(polled.isHealthy());
     } finally {
-      api.stop(0);
+      api.close();
     }
   }
 

@@ -7,12 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import com.sun.net.httpserver.HttpServer;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.Epoch;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +40,7 @@ final class ReplacedBlocksTest {
   private AuditedBridge bridge;
   private SetupChain a;
   private SetupChain b;
-  private HttpServer node;
+  private StubHttpServer node;
   private volatile String status = "";
 
   @BeforeAll
@@ -50,16 +48,15 @@ final class ReplacedBlocksTest {
     bridge = new AuditedBridge(temp, 2, "--finality=instant");
     a = bridge.a;
     b = bridge.b;
-    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/v1/status",
-        exchange -> {
-          try (exchange) {
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(status.getBytes(StandardCharsets.UTF_8));
-          }
-        });
-    node.start();
+    node =
+        StubHttpServer.start(
+            "/v1/status",
+            exchange -> {
+              try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(status.getBytes(StandardCharsets.UTF_8));
+              }
+            });
   }
 
   @BeforeEach
@@ -69,7 +66,7 @@ final class ReplacedBlocksTest {
 
   @AfterAll
   void stop() {
-    node.stop(0);
+    node.close();
     bridge.close();
   }
 
@@ -258,6 +255,6 @@ final class ReplacedBlocksTest {
   }
 
   private String nodeUrl() {
-    return "http://127.0.0.1:" + node.getAddress().getPort();
+    return node.url();
   }
 }

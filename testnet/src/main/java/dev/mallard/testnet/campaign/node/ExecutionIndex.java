@@ -5,7 +5,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.testnet.sim.forward.NoOpIndex;
+import dev.mallard.store.index.NoOpIndex;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

@@ -5,12 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.fixture.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,12 +60,8 @@ final class BatchingWeb3jServiceTest {
 
   @Test
   void concurrentRequestsAreBatchedAndEachGetsItsOwnResponse() throws Exception {
-    HttpServer node =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext("/", this::respond);
-    node.start();
-    Web3j web3j =
-        new EvmNode(URI.create("http://127.0.0.1:" + node.getAddress().getPort())).web3jForMany();
+    StubHttpServer node = StubHttpServer.start("/", this::respond);
+    Web3j web3j = new EvmNode(URI.create(node.url())).web3jForMany();
     try {
       List<FutureTask<Long>> responses = new ArrayList<>();
       List<Thread> callers = new ArrayList<>();
@@ -91,7 +85,7 @@ final class BatchingWeb3jServiceTest {
       assertTrue(requests.get() <= 2, requests + " requests");
     } finally {
       web3j.shutdown();
-      node.stop(0);
+      node.close();
     }
   }
 

@@ -1,18 +1,17 @@
-package dev.mallard.testnet.sim.forward;
+package dev.mallard.store.index;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageQuery;
-import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.index.MessageStage;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A message index that stores nothing. No protocol guarantee depends on the index. */
+/**
+ * A message index that stores nothing, for replicas in simulations, benchmarks and tests. No
+ * protocol guarantee depends on the index.
+ */
 public class NoOpIndex implements MessageIndex {
   @Override
   public void onEntries(
