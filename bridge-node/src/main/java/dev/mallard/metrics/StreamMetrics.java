@@ -6,8 +6,8 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeView;
 
 /**
- * Writes the metrics of each stream. Quacked, stored and executed bundles are separate series
- * ([G-7]).
+ * Writes the metrics of each stream. Quacked, stored and executed bundles are separate series,
+ * because a quack does not prove execution ([G-7]).
  */
 final class StreamMetrics {
   private final Samples samples;

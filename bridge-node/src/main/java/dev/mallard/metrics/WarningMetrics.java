@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Writes the metrics of faults that need not affect readiness: overdue streams and RPC states. */
+/**
+ * Writes the metrics of faults that can occur while the node still reports ready: overdue messages
+ * and faulty RPC endpoints.
+ */
 final class WarningMetrics {
   private WarningMetrics() {}
 
   /**
-   * Writes the metrics of overdue streams. {@code mallard_stream_overdue} has no label for the
-   * cause, so that a changing cause does not restart an alert.
+   * Writes which streams have an overdue message, and for how long. {@code mallard_stream_overdue}
+   * has no label for the cause, so that a changing cause does not restart an alert.
    */
   static void writeOverdue(Samples samples, NodeStatus status, List<Overdue> overdue) {
     Set<StreamId> late = new HashSet<>();

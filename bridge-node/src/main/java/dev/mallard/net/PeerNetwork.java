@@ -70,8 +70,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Maintains one connection with each peer, over TCP and TLS 1.3, authenticated by bridge keys (see
  * docs/ARCHITECTURE.md). In each pair, the replica with the smaller id dials and retries
- * indefinitely, and the other replica listens. So either may be offline at any time, and two
- * connections never race.
+ * indefinitely, and the other replica listens. A pair therefore reconnects after either replica was
+ * offline, and never opens two competing connections.
  */
 public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
@@ -218,8 +218,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   /**
-   * Releases all state of a former peer. Otherwise a validator that keeps rejoining with new keys
-   * would exhaust the memory.
+   * Releases all state of a former peer, so that a validator that keeps rejoining with new keys
+   * cannot exhaust this node's memory.
    */
   private void removePeer(KnownPeer knownPeer) {
     PeerReconnector reconnector = reconnectors.remove(knownPeer.id());
@@ -293,7 +293,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         .anyMatch(endpoint -> endpoint.host().equals(host));
   }
 
-  /** Dials the peer immediately, if this node is the dialing side of the pair and has started. */
+  /**
+   * Dials the peer immediately, if the network has started and this node has the smaller id, which
+   * makes it responsible for dialing.
+   */
   private void dialNow(KnownPeer knownPeer) {
     PeerReconnector reconnector = reconnectors.get(knownPeer.id());
     if (reconnector != null && isListening) {
@@ -386,8 +389,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   /**
-   * Returns the number of inbound connections refused since the start, most of them for failing to
-   * authenticate.
+   * Returns the number of inbound connections since the start that were refused or that ended
+   * without authenticating.
    */
   public long refusedConnections() {
     return acceptor.refused();

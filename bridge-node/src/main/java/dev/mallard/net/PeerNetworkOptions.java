@@ -15,8 +15,7 @@ import java.util.Optional;
  * The configuration of a node's peer network.
  *
  * @param key the bridge key that identifies this node to its peers
- * @param validators the local chain's validator set, which does not yet include this node if it
- *     joins later
+ * @param validators the local chain's validator set, which need not include this node
  * @param signsFor the Inboxes of the local chain and of every chain that this node serves
  * @param endpoint the address to advertise to peers, or empty to advertise none
  * @param listenHost the address to listen on

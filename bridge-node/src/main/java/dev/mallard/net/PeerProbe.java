@@ -58,8 +58,8 @@ public final class PeerProbe {
   /**
    * The identity of the node that responded to {@link PeerProbe#probe}.
    *
-   * @param isCompatible whether that node signs for the same Inboxes as this node, on both its own
-   *     chain and this node's chain
+   * @param isCompatible whether the responding node and this node are configured with the same
+   *     Inbox addresses for their two chains
    */
   public record ProbeResult(
       ReplicaId replica, List<SigningDomain> signsFor, boolean isCompatible) {}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The interface through which the runtime sends messages to peers and queries their state.
+ * The interface through which a node sends messages to peers and queries their state.
  * Implementations are thread-safe.
  */
 public interface PeerTransport {
@@ -26,8 +26,8 @@ public interface PeerTransport {
   boolean send(ReplicaId to, PeerMessage message);
 
   /**
-   * Returns a replica's name for logs and error messages. A transport with real connections uses
-   * its index in the validator set and its endpoint.
+   * Returns a replica's name for logs and error messages. {@link PeerNetwork} names a peer by its
+   * index in the validator set and its endpoint.
    */
   default String name(ReplicaId replica) {
     return replica.toString();
@@ -70,8 +70,8 @@ public interface PeerTransport {
   }
 
   /**
-   * Reports that a peer sent invalid data or exceeded a limit. A transport with real connections
-   * counts the fault, and bans a peer that repeats faults.
+   * Reports that a peer sent invalid data or exceeded a limit. The default does nothing; {@link
+   * PeerNetwork} counts the fault, and bans a peer that repeats faults.
    */
   default void onFault(ReplicaId peer, PeerFault fault) {}
 

@@ -9,7 +9,8 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 
 /**
- * The components that serve one remote chain: the pair of streams with it, and their own resources.
+ * The components that serve one remote chain: the replica that runs the streams to and from that
+ * chain, and its delivery worker.
  *
  * @param topology the local and remote validator sets
  * @param inbox the remote chain's Inbox as configured, to which certificates are bound

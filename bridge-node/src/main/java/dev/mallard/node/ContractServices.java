@@ -12,21 +12,28 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Reads data that is not on the message path from the contracts of the local and remote chains. The
- * implementation is found by {@link ServiceLoader}, because a node of any chain family may serve a
- * remote chain that has contracts.
+ * Reads auxiliary data from the contracts of the local and remote chains: fee quotes, governance
+ * state and peer addresses. The implementation is found by {@link ServiceLoader}, not through the
+ * local chain's connector, because even a node of a chain without contracts may serve a remote
+ * chain that has them.
  */
 public interface ContractServices {
   /**
-   * Opens the source of quotes, deployment data and message details for the REST API. The caller
-   * must close it.
+   * Opens the service that supplies the REST API with fee quotes, contract addresses and message
+   * details. The caller must close it.
    */
   BridgeGuide guide(NodeConfig config) throws IOException;
 
-  /** Returns one feed for each chain whose governance can be read. */
+  /**
+   * Returns a reader of the governance state, such as pauses and council proposals, for each chain
+   * whose contracts this node can read.
+   */
   List<GovernanceFeed> governance(NodeConfig config) throws IOException;
 
-  /** Returns one feed for each incoming stream whose messages pay fees. */
+  /**
+   * Returns a reader that compares fees with delivery costs, for each incoming stream whose
+   * messages pay fees.
+   */
   List<FeeFeed> fees(NodeConfig config) throws IOException;
 
   /**
@@ -53,7 +60,7 @@ public interface ContractServices {
 
   /** A blocking reader that compares the fees of one stream's deliveries with their cost. */
   interface FeeFeedReader {
-    /** Returns the comparison for the newest deliveries. */
+    /** Returns a report of whether the fees of the most recent deliveries covered their cost. */
     FeeReport read() throws IOException;
   }
 

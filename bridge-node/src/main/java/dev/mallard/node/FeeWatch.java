@@ -74,7 +74,10 @@ final class FeeWatch implements AutoCloseable {
     }
   }
 
-  /** Returns a health check for each incoming stream. None of them fails. */
+  /**
+   * Returns a health check for each watched stream. The checks always pass, but carry a warning if
+   * the stream's fees do not cover its delivery costs.
+   */
   List<Health> health() {
     List<Health> checks = new ArrayList<>();
     for (int i = 0; i < feeds.size(); i++) {

@@ -22,15 +22,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the chains' governance on its own thread, logs each new {@link Governance.Notice} once, and
- * publishes the last result. Governance notices never make the node unready.
+ * Polls the chains' governance state on its own thread, and keeps the last result. Each new warning
+ * ({@link Governance.Notice}), such as a pause or an open council proposal, is logged once. These
+ * warnings never make the node unready.
  */
 final class GovernanceWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GovernanceWatch.class);
 
   /**
-   * The poll interval. It is well below the shortest delay that operators must not miss, the
-   * council's delay of several hours.
+   * The poll interval. It is far shorter than the council's delay of several hours, so operators
+   * learn of a proposal in time to react.
    */
   private static final Duration POLL = Duration.ofMinutes(1);
 
@@ -64,8 +65,8 @@ final class GovernanceWatch implements AutoCloseable {
   }
 
   /**
-   * Polls one chain, warns of each new notice and returns the new status. A failed poll keeps the
-   * last notices.
+   * Reads one chain's governance state, passes each new warning to {@code warn}, and returns the
+   * new status. If the read fails, the status keeps the previous warnings.
    */
   static GovernanceStatus poll(
       GovernanceStatus last, GovernanceFeedReader reader, Consumer<String> warn) {
@@ -88,7 +89,8 @@ final class GovernanceWatch implements AutoCloseable {
 
   /**
    * Returns a chain's governance health check. It always passes, but is flagged for the operator's
-   * attention if something is pending or the last poll failed.
+   * attention if the last poll failed or there is a governance warning, such as a pause or an open
+   * proposal. Warnings about prices are left to {@link #priceHealth}.
    */
   static NodeStatus.Health health(GovernanceStatus status) {
     List<String> parts = new ArrayList<>();
@@ -116,8 +118,9 @@ final class GovernanceWatch implements AutoCloseable {
   }
 
   /**
-   * Returns a passing health check, flagged for attention, for each of a chain's streams whose
-   * range of allowed prices has moved or whose {@code messageGas} is unusual.
+   * Returns a passing health check, flagged for attention, for each outgoing stream of a chain that
+   * has a price warning. A stream has one if the allowed range of its message price has recently
+   * changed, or if its {@code messageGas} setting is far from what the validator sets need.
    */
   static List<NodeStatus.Health> priceHealth(GovernanceStatus status) {
     Map<RsmId, String> texts = new TreeMap<>();

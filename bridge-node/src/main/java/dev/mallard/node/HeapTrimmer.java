@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
  */
 final class HeapTrimmer {
   /**
-   * The system property that enables trimming. It is set in {@code node.jvm}, because only the
-   * owner of a JVM should request collections.
+   * The system property that enables trimming. It is set in {@code node.jvm}, the JVM options of a
+   * standalone node. It is off by default, so that a node embedded in another program does not
+   * force garbage collections on that program.
    */
   static final String PROPERTY = "mallard.heap.trim";
 
@@ -21,8 +22,8 @@ final class HeapTrimmer {
   static final long SMALL_BYTES = 80L << 20;
 
   /**
-   * The interval at which a larger heap is collected even if it has not grown, so that it shrinks
-   * after load has ended.
+   * The interval at which a heap above {@link #SMALL_BYTES} is collected even if it has not grown,
+   * so that it shrinks after load has ended.
    */
   static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -59,8 +60,9 @@ final class HeapTrimmer {
   }
 
   /**
-   * Requests a collection if a large heap has grown by a quarter, or has not been trimmed for
-   * {@link #PERIOD_NANOS}.
+   * Requests a garbage collection if the heap has grown by a quarter since the last request, or if
+   * {@link #PERIOD_NANOS} has passed. Does nothing if the heap is at most {@link #SMALL_BYTES}, or
+   * if the last collection was too recent ({@link #COOLDOWN_FACTOR}).
    */
   void trimIfDue() {
     long bytes = heapBytes.getAsLong();

@@ -82,14 +82,15 @@ final class LiveView implements NodeView {
   }
 
   /**
-   * Returns the view to the starting state while the streams restart after a rewind ([EPOCH-9]).
+   * Makes the view report the node as starting, while the streams restart after a rewind
+   * ([EPOCH-9]).
    */
   void onRewinding() {
     waitsFor = STARTING;
     running = null;
   }
 
-  /** Returns whether the node is neither running nor blocked by a known error. */
+  /** Returns whether the node is still starting, and no attempt to start has failed yet. */
   boolean isStarting() {
     return running == null && STARTING.equals(waitsFor);
   }

@@ -37,9 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One validator's bridge node. A local problem with keys, the store or ports fails the start with
- * an explanation. An unreachable chain does not: the REST API starts immediately and reports what
- * the node is waiting for, and the other components start once the chain responds.
+ * One validator's bridge node. Starting fails with an explanation if the keys, the store or the
+ * REST API's port are unusable. It succeeds even if the chain is unreachable: the REST API starts
+ * immediately and reports what the node is waiting for, and the other components start once the
+ * chain responds.
  */
 public final class MallardNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MallardNode.class);
@@ -165,9 +166,10 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Marks a ledger node's data folder as signed or unsigned, and fails if {@code net.protection}
-   * has since switched between the two. Peers that use the other mode would permanently refuse the
-   * stored certificates.
+   * Fails if {@code net.protection} has switched between a signed and an unsigned mode since the
+   * data folder was last used, because peers in the new mode would permanently refuse the stored
+   * certificates. Otherwise records the mode in the folder. Does nothing unless the local chain is
+   * a ledger.
    */
   private static void requireSameProtection(NodeConfig config) throws IOException {
     if (!config.chain().familyConfig().isLedger()) {
@@ -192,8 +194,8 @@ public final class MallardNode implements AutoCloseable {
   /**
    * Starts a node. The REST API is available when this method returns.
    *
-   * @throws IOException if the keys, the store or the ports are unusable; the message names the
-   *     remedy
+   * @throws IOException if the keys, the store or the REST API's port are unusable; the message
+   *     names the remedy
    */
   public static MallardNode start(NodeConfig config) throws IOException {
     return start(config, new NodeEnvironment() {});
@@ -243,9 +245,10 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Runs the upkeep thread. It retries with back-off until the local validator set is known and
-   * every remote chain is served; no remote chain waits for another. After that it periodically
-   * performs the validator's duties and looks for missing peers.
+   * Runs the node's background maintenance until the node closes. It first retries with back-off
+   * until the local validator set is known and every remote chain is served; an unavailable remote
+   * chain does not delay the others. After that it periodically sends heartbeats and misbehaviour
+   * reports, checks for rewinds and looks for missing peers.
    */
   private void runUpkeep() {
     int pause = RETRY_MILLIS_MIN;
@@ -265,12 +268,14 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Runs one round of upkeep. Returns whether every remote chain is served and its peers are found.
+   * Runs one round of background maintenance, which also starts the components that are not running
+   * yet. Returns whether every remote chain is served and its peers are found.
    */
   private boolean runUpkeepRound() {
     RunningNode node = running;
     if (node != null && loader.isRewindDue(node)) {
-      // All in-memory state may stem from the forgery: peers, validator sets and stream positions.
+      // A rewind undoes forged deliveries. Restart the components, because their peers, validator
+      // sets and stream positions may all stem from those deliveries.
       view.onRewinding();
       closeRunning();
       loader.rewind(node);

@@ -6,14 +6,17 @@ import dev.mallard.replica.port.StreamMemory;
 import dev.mallard.store.kv.StoreLimits;
 
 /**
- * Divides the heap that messages may use in a node, regardless of the number of peers and streams
- * ([G-4]). Each processing stage gets a fixed share, in 24ths, so that a full stage cannot starve
- * the stage that drains it.
+ * The total heap that a node may use for messages, regardless of the number of peers and streams
+ * ([G-4]). The network queues, the journal's queue and the streams each get a fixed share, so that
+ * a full buffer cannot take the memory that is needed to empty it.
  */
 record MemoryBudget(long bytes) {
   private static final long MIB = 1L << 20;
 
-  /** The smallest budget that holds one stream's default windows. */
+  /**
+   * The smallest budget that lets one stream fill its send and receive windows at their default
+   * sizes.
+   */
   private static final long BYTES_MIN = 192 * MIB;
 
   private static final int PARTS = 24;

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Submits stored equivocation evidence to the local chain, so that the validator is slashed
- * ([CERT-3], [EPOCH-7]). Evidence whose report has concluded is marked as settled in the store. Not
- * thread-safe.
+ * ([CERT-3], [EPOCH-7]). Once a report needs no further step, its evidence is marked as settled in
+ * the store and is not submitted again. Not thread-safe.
  */
 final class MisbehaviourReporter {
   private static final long PAUSE_SECONDS_MIN = 30;
@@ -36,7 +36,7 @@ final class MisbehaviourReporter {
   private final BridgeStore store;
   private final InstantSource clock;
 
-  /** The pending report for each piece of unsettled evidence. */
+  /** The unfinished on-chain report for each piece of equivocation evidence. */
   private final Map<StoreWrite.Evidence, PendingReport> pending = new HashMap<>();
 
   /** A pending report, with its back-off after failures. */
@@ -64,11 +64,11 @@ final class MisbehaviourReporter {
   }
 
   /**
-   * Advances the report of each piece of unsettled evidence. Blocks; a failed step is retried
-   * later.
+   * Takes the next step in reporting each stored equivocation to the chain, skipping reports that
+   * are finished. This method blocks. A failed step is retried in a later call.
    *
-   * @param turnsAhead the number of validators that precede this node in the order in which
-   *     validators take turns to report
+   * @param turnsAhead the number of validators that are scheduled to report before this node; the
+   *     node waits for each, so that only one validator pays for a report
    */
   void proceed(int turnsAhead) {
     List<StoreWrite.Evidence> unsettled = new ArrayList<>();
@@ -97,7 +97,7 @@ final class MisbehaviourReporter {
       if (stage != LieReport.Stage.OPEN) {
         settle(evidence, stage);
       }
-    } catch (IOException | RuntimeException failed) { // An RPC response may be malformed.
+    } catch (IOException | RuntimeException failed) { // Malformed RPC data throws RuntimeException.
       entry.notBefore = seconds + entry.pauseSeconds;
       LOG.warn(
           "stream {}: validator {} equivocated, and reporting it to the chain failed: {}. Retrying"
@@ -131,7 +131,10 @@ final class MisbehaviourReporter {
         signed.signature().compact());
   }
 
-  /** Marks the evidence as settled. If the write fails, the next round settles it again. */
+  /**
+   * Logs the report's outcome, and records in the store that the evidence needs no further
+   * reporting. If the write fails, the next call of {@link #proceed(int)} repeats it.
+   */
   private void settle(StoreWrite.Evidence evidence, LieReport.Stage stage) {
     LOG.warn(
         "stream {}: validator {}, which equivocated, {}",

@@ -32,7 +32,10 @@ public interface NodeEnvironment {
     return disk;
   }
 
-  /** Receives every peer socket before its first byte is sent. See {@code PeerNetwork}. */
+  /**
+   * Called with every new peer socket before any message is sent on it. Test networks use it to
+   * simulate partitions.
+   */
   default void onPeerSocket(Channel socket) {}
 
   /** Returns the transport through which the streams send, which may wrap the given network. */

@@ -43,8 +43,9 @@ final class NodeHealth {
   }
 
   /**
-   * Returns the check of a remote chain's peers. Peers refuse a node that signs for another Inbox,
-   * so that configuration error is reported instead if it applies.
+   * Returns the health check of whether enough of a remote chain's stake is connected. If this
+   * node's {@code remote.inbox} disagrees with its peers, which then refuse its connections, the
+   * check reports that configuration error instead.
    */
   private static Health peers(RunningNode node, ChainLink link) {
     List<PeerStatus> peers = node.network().statuses();

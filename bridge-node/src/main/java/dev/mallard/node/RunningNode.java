@@ -92,8 +92,9 @@ final class RunningNode implements AutoCloseable {
   private final ThreadWorkers signing = new ThreadWorkers("signer", SIGNING_THREADS, SIGNING_MAX);
 
   /**
-   * The worker that reads unfinalized blocks for display. If a task is dropped, the next poll makes
-   * up for it.
+   * The worker that reads unfinalized blocks, so that the REST API can show messages before they
+   * are finalized. A read is skipped if the worker's queue is full; the next read covers the same
+   * blocks.
    */
   private final ThreadWorkers display = new ThreadWorkers("unfinal", 1, 1);
 
@@ -181,8 +182,8 @@ final class RunningNode implements AutoCloseable {
   }
 
   /**
-   * Called when a client reads a message's status. Lets the message's link query the remote chain's
-   * nodes, which may know more.
+   * Called when a client reads a message's status. May send a status query to the remote chain's
+   * nodes, which can know of progress that this node has not seen.
    */
   private void onRead(MessageRecord message) {
     for (ChainLink link : links) {
@@ -217,10 +218,11 @@ final class RunningNode implements AutoCloseable {
   }
 
   /**
-   * Starts serving a remote chain. The streams start before the router delivers to them, so that no
-   * message arrives too early.
+   * Starts serving a remote chain. Its streams are started before peer messages are routed to them,
+   * so that no message reaches a stream that is not ready.
    *
-   * @param origin the parameters that were fixed when the chains were connected
+   * @param origin the outgoing stream's initial parameters, such as its first validator set and
+   *     bundle limits
    * @param trustedSet the remote validator set that the Inbox currently trusts
    * @param registry the local chain's registry, against which checkpoints are verified
    */
@@ -249,7 +251,8 @@ final class RunningNode implements AutoCloseable {
             Routing.ALL_TO_ALL_MAX);
     long rewoundAt = store.finalizedState().replaced(remote.id()).eventsFrom();
     LoopLimits loopLimits = loopLimits(config.c3b());
-    network.addPeers(first); // Former validators may still need this node's messages.
+    // Even departed validators of the stream's first epoch may still need this node's messages.
+    network.addPeers(first);
     network.addPeers(trustedSet.start().table());
     ThreadWorkers delivery = new ThreadWorkers("deliver-" + remote.id(), 1, DELIVERY_WORK_MAX);
     boolean isSigned = config.net().protection().isSigned();
@@ -313,14 +316,18 @@ final class RunningNode implements AutoCloseable {
     return !remote.inbox().equals(remote.id().asAddress());
   }
 
-  /** Watches a link for signs of a restore, if the local chain is a ledger. */
+  /**
+   * If the local chain is a ledger, starts watching the streams with a remote chain for signs that
+   * a ledger was restored from a backup, and for payloads that can be erased.
+   */
   private void watchLedger(
       NodeConfig.Remote remote, BridgeReplica replica, boolean isBetweenLedgers) {
     if (!config.chain().familyConfig().isLedger()) {
       return;
     }
 
-    // A source with contracts may ask for the last bundle as a checkpoint ([CATCH-2]).
+    // If the remote chain has contracts, do not erase the last bundle received from it: its nodes
+    // may request that bundle as a checkpoint ([CATCH-2]).
     store
         .eraser()
         .ifPresent(
@@ -332,8 +339,8 @@ final class RunningNode implements AutoCloseable {
   }
 
   /**
-   * Returns the limits of a stream's event loop. An idle loop ticks only often enough to send its
-   * heartbeats.
+   * Returns the limits of a stream's event loop. An idle loop's timer fires less often, but often
+   * enough to send heartbeats on time.
    */
   private static LoopLimits loopLimits(C3bParameters c3b) {
     int idle = Math.min(IDLE_TICK_MILLIS_MAX, c3b.heartbeatMillis() / 3);

@@ -7,8 +7,8 @@ import dev.mallard.status.NodeStatus;
 import java.util.List;
 
 /**
- * Exposes the health checks and metrics of the services that the chain's provider runs.
- * Thread-safe.
+ * Exposes the health checks and metrics of the chain-specific background services ({@link
+ * NodeService}) that run inside the node. Thread-safe.
  */
 record ServicesView(List<NodeService> services) implements MetricSource {
   List<NodeStatus.Health> health() {

@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and stores the finalized contract state that a node needs to start. While finality lags and
- * that state is unreadable, the stored copy is used ([CATCH-3]). All methods block.
+ * Reads and stores the finalized contract state that a node needs to start. If the finalized block
+ * is behind the newest block and its state is unreadable, for example because it was pruned, the
+ * stored copy is used ([CATCH-3]). All methods block.
  */
 final class StartupState {
   private static final Logger LOG = LoggerFactory.getLogger(StartupState.class);
@@ -48,14 +49,17 @@ final class StartupState {
       return local;
     } catch (ChainUnavailableException e) {
       Registry local = fallBack(stored.registry(), e);
-      // This call throws unless the registry exists at the newest block, so a node with a wrong
-      // address does not start.
+      // Check the configured registry address, so that the stored copy cannot hide a wrong one.
+      // This call throws unless the registry contract exists at the newest block.
       boolean _ = registry.isBonded(local.table().keyOf(0));
       return local;
     }
   }
 
-  /** Returns the parameters that were fixed when the stream to {@code remote} was connected. */
+  /**
+   * Returns the initial parameters of the stream to {@code remote}, such as its first validator set
+   * and bundle limits.
+   */
   FinalizedState.Origin origin(RsmId remote) throws IOException {
     if (isChainInDoubt()) {
       return storedOnly(stored.origin(remote));
@@ -91,8 +95,8 @@ final class StartupState {
       return trusted;
     } catch (ChainUnavailableException e) {
       BelievedTable trusted = fallBack(stored.trusted(remote), e);
-      // The newest block serves only as a veto: refuse the stored set if a set that this node never
-      // saw has replaced it.
+      // Refuse the stored set if the Inbox, at the newest block, has moved to an epoch whose set
+      // this node has never stored. That block is not finalized, so no set is adopted from it.
       Epoch newest = chain.inbox(incoming, heads.latest().ref()).epoch();
       if (!newest.equals(trusted.start().table().epoch())
           && store.loadStakes(incoming).stream()
@@ -104,8 +108,8 @@ final class StartupState {
   }
 
   /**
-   * Returns whether the RPC endpoints may follow a different chain from the one that the stored
-   * data came from. If so, the stored copies must not be overwritten.
+   * Returns whether the RPC endpoints may follow a different chain from the one that this node's
+   * stored data came from. If so, their responses must not overwrite the stored contract state.
    */
   private boolean isChainInDoubt() throws ChainUnavailableException {
     if (chain.continuity() instanceof Continuity.Untracked) {

@@ -47,8 +47,8 @@ final class ValidatorSetLoader {
   private final MisbehaviourReporter reports;
 
   /**
-   * The remote chains whose nodes have withdrawn acks, as after a rewind, since this process
-   * started.
+   * The remote chains whose nodes, since this process started, have acknowledged fewer bundles than
+   * before, for example after a rewind.
    */
   private final Set<RsmId> withdrawn = new HashSet<>();
 
@@ -58,8 +58,8 @@ final class ValidatorSetLoader {
     this.chain = chain;
     this.key = key;
     Optional<ValidatorList> shared = chain.validators();
-    // Prefer the connector's own list: a second light client would be queried so rarely that its
-    // trusting period would expire.
+    // Read validator sets through the existing connector if possible. A separate source might be a
+    // second light client, which would be queried so rarely that its trusting period would expire.
     this.registry =
         chain instanceof ValidatorList own
             ? own
@@ -76,8 +76,9 @@ final class ValidatorSetLoader {
   }
 
   /**
-   * Returns the local chain's validator registry. This node must be a current validator, or have a
-   * bond as a future or former validator.
+   * Returns the local chain's validator registry. Fails unless this node is a current validator, or
+   * has a bond as a future or former validator. A node that is not a current validator must also
+   * have {@code net.endpoint} set.
    */
   Registry local() throws IOException {
     ChainMonitor.expectStored(chain, store, outgoing);
@@ -105,15 +106,18 @@ final class ValidatorSetLoader {
     if (replacement.isPresent()) {
       rewinds.apply(replacement.get());
     }
-    // Read the Inbox first: once it knows the remote chain, the Outbox knows the stream's first
-    // epoch.
+    // Read the Inbox before the Outbox. If the Inbox has registered the remote chain, the Outbox
+    // has already recorded the first epoch of the stream to that chain.
     BelievedTable trusted = state.trusted(remote.id());
     FinalizedState.Origin origin = state.origin(remote.id());
     node.connect(remote, origin, trusted, registry, withdrawn.contains(remote.id()));
     LOG.info("chain {} is connected", remote.id());
   }
 
-  /** Returns whether any stream must restart from an earlier position ([EPOCH-9]). */
+  /**
+   * Returns whether any stream must restart from an earlier position, for example because an Inbox
+   * was rewound ([EPOCH-9]). Returns false if the chain cannot be read.
+   */
   boolean isRewindDue(RunningNode node) {
     try {
       for (ChainLink link : node.links()) {
@@ -122,7 +126,7 @@ final class ValidatorSetLoader {
           return true;
         }
       }
-    } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
+    } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
       LOG.debug("could not check for validator set replacements, will retry: {}", e.getMessage());
     }
     return false;
@@ -149,8 +153,8 @@ final class ValidatorSetLoader {
   }
 
   /**
-   * Fails if the configured contracts are wrong. It runs before they are read, because a wrong
-   * contract's responses would be blamed on the RPC.
+   * Fails if the configured contracts are wrong. Call it before reading their state, because a
+   * wrong contract's responses would be misreported as an RPC fault.
    */
   private void requireCorrectContracts(RsmId remote) throws IOException {
     List<Mistake> errors = chain.mistakes(new StreamId(config.chain().id(), remote));
@@ -170,37 +174,37 @@ final class ValidatorSetLoader {
     int turnsAhead = position.isPresent() ? turn : validators.size();
     try {
       duties.perform(turnsAhead);
-    } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
+    } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
       LOG.debug("could not call the StakeRegistry, will retry: {}", e.getMessage());
     }
     reports.proceed(turnsAhead);
   }
 
   /**
-   * Passes the registry's current validator set to the outgoing streams if a bundle remains
-   * uncertified. If too few validators of its epoch are left, the current validators then certify
-   * it ([EPOCH-8]).
+   * Passes the registry's current validator set to the outgoing streams, if any of them has paused
+   * reading while its bundles wait for certificates. The current validators can then certify a
+   * bundle whose own epoch has too few validators left ([EPOCH-8]).
    */
   void refreshValidatorsIfUncertified(RunningNode node) {
     if (node.links().stream().anyMatch(link -> link.replica().source().isUncertified())) {
       try {
         StakeTable current = registry.read().table();
         node.links().forEach(link -> link.replica().source().onRegistry(current));
-      } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
+      } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
         LOG.debug("could not read the current validator set, will retry: {}", e.getMessage());
       }
     }
   }
 
   /**
-   * Reads the addresses of local validators from the registry, while some have not announced their
-   * own.
+   * Reads the addresses of local validators from the registry, if no local peer is connected or the
+   * address of some local peer is unknown.
    */
   void findPeers(RunningNode node) {
     if (node.network().needsDiscovery(config.chain().id())) {
       try {
         node.network().addRegistryEndpoints(registry.read());
-      } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
+      } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
         LOG.debug("peer discovery failed, will retry: {}", e.getMessage());
       }
     }
@@ -216,7 +220,7 @@ final class ValidatorSetLoader {
         node.network()
             .addRegistryEndpoints(
                 ContractServices.installed().remoteRegistry(remote.id(), remote.registry().get()));
-      } catch (IOException | RuntimeException e) { // An RPC response may be malformed.
+      } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
         LOG.debug("chain {}: peer discovery failed, will retry: {}", remote.id(), e.getMessage());
       }
     }

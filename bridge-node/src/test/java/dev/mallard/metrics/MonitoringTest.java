@@ -96,8 +96,8 @@ final class MonitoringTest {
   }
 
   /**
-   * Returns a promtool test in which a notice appears in minute 5. No alert may fire before the
-   * delay has passed, and then only the given alert.
+   * Returns a promtool test in which a governance warning of the given kind appears in minute 5.
+   * The test expects the given alert, and no other, to start firing {@code delayMinutes} later.
    */
   private static String alertCase(Kind kind, String alert, String severity, int delayMinutes) {
     return String.format(

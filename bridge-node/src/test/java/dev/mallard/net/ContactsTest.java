@@ -76,7 +76,10 @@ class ContactsTest {
     PeerNetworkTest.awaitAllConnected(List.of(again));
   }
 
-  /** The node that moves has the largest id, so it dials no peer and depends on being dialed. */
+  /**
+   * The node that changes its address has the largest id. Only the node with the smaller id opens a
+   * lasting connection, so all peers must learn the new address.
+   */
   @Test
   void aNodeThatMovesAnnouncesItsNewAddress() {
     List<PeerNetwork> networks = new ArrayList<>();
@@ -89,7 +92,10 @@ class ContactsTest {
     moving.close();
     fixture.setEndpoint(3, new Endpoint(NetworkFixture.HOST, TestPorts.free()));
     PeerNetwork moved = fixture.networkWithoutAddresses(3, new FakeListener());
-    for (int i = 0; i < 3; i++) { // These addresses stand in for saved contacts.
+    for (int i = 0;
+        i < 3;
+        i++) { // Bootstrap addresses replace the peer addresses that a real node would load from
+               // disk.
       moved.bootstrap(
           i < 2 ? NetworkFixture.RSM : NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(i)));
     }
@@ -146,7 +152,10 @@ class ContactsTest {
     assertTrue(NetworkFixture.faults(network).isEmpty());
   }
 
-  /** Replica 0 claims the address of replica 3, and never connects to replica 1. */
+  /**
+   * Replica 0 advertises the address of replica 3 as its own. When replica 1 looks for replica 0 at
+   * that address, its existing connection with replica 3 must stay up.
+   */
   @Test
   void claimingAnotherPeersAddressDoesNotDisconnectThatPeer() throws IOException {
     FakeListener listener = new FakeListener();

@@ -104,7 +104,8 @@ public final class NetworkFixture implements AutoCloseable {
   }
 
   /**
-   * Returns the signing domains of both chains. The argument selects the Inbox address of RSM 8.
+   * Returns the signing domains of both chains. Different values of {@code inbox} give the second
+   * chain ({@link #OTHER_RSM}) different Inbox addresses.
    */
   public static List<SigningDomain> signsFor(int inbox) {
     return List.of(
@@ -121,8 +122,8 @@ public final class NetworkFixture implements AutoCloseable {
   }
 
   /**
-   * Returns a generator of messages for the stream from RSM 7 to RSM 8. Its certificates have at
-   * most one signature.
+   * Returns a generator of messages for the stream from {@link #RSM} to {@link #OTHER_RSM}. Its
+   * certificates have at most one signature.
    */
   public static PeerMessages messages(long seed) {
     return new PeerMessages(seed, 1, Optional.of(new StreamId(RSM, OTHER_RSM)));
@@ -249,14 +250,14 @@ public final class NetworkFixture implements AutoCloseable {
     return network(options(number, limits, SIGNS_FOR), listener, engine);
   }
 
-  /** Returns a validator set of the given size for RSM 7 in the given epoch. */
+  /** Returns a validator set of the given size for the chain {@link #RSM} in the given epoch. */
   static StakeTable validatorSet(int epoch, int size) {
     return validatorSet(epoch, IntStream.rangeClosed(1, size));
   }
 
   /**
-   * Returns a validator set for RSM 7 in the given epoch, whose members have the test keys with the
-   * given numbers.
+   * Returns a validator set for the chain {@link #RSM} in the given epoch, whose members have the
+   * test keys with the given numbers.
    */
   public static StakeTable validatorSet(int epoch, IntStream keys) {
     List<Validator> validators = new ArrayList<>();
@@ -267,7 +268,10 @@ public final class NetworkFixture implements AutoCloseable {
         RSM, new Epoch(epoch), validators, FaultModel.bft(Stake.of(validators.size())));
   }
 
-  /** Starts a network whose initial local validator set contains only the replica itself. */
+  /**
+   * Starts the network of the given replica, with a local validator set that contains only that
+   * replica.
+   */
   PeerNetwork startAlone(int number, PeerListener listener) {
     ReplicaId self = id(number);
     StakeTable alone =

@@ -190,8 +190,8 @@ class PeerNetworkTest {
   }
 
   /**
-   * A former validator may have advertised a third party's address, which all nodes would otherwise
-   * keep dialing at the full rate.
+   * A former validator may have advertised a third party's address, which all nodes would flood
+   * with connection attempts if they retried as often as for a current validator.
    */
   @Test
   @Tag("EPOCH-4")
@@ -232,7 +232,7 @@ class PeerNetworkTest {
           connections.incrementAndGet();
         }
       } catch (IOException closed) {
-        // The test has closed the socket.
+        // The server socket was closed, which ends the loop.
       }
     }
 
@@ -250,7 +250,10 @@ class PeerNetworkTest {
     }
   }
 
-  /** Peers must expire, because one bond can leave a former key behind in every epoch. */
+  /**
+   * A validator can rejoin with a new key in every epoch, so the number of peers would grow without
+   * bound if old keys were never removed.
+   */
   @Test
   @Tag("G-4")
   void validatorsOfExpiredEpochsAreRemovedAsPeers() {

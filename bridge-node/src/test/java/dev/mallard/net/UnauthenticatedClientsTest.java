@@ -55,7 +55,7 @@ class UnauthenticatedClientsTest {
     try (RawPeer anonymous = RawPeer.tls(fixture.port(1), null)) {
       anonymous.awaitClosed();
     } catch (IOException refusedDuringHandshake) {
-      // A refusal during the handshake is equally correct.
+      // The node may refuse the client during the TLS handshake or after it.
     }
 
     assertRefused(network);

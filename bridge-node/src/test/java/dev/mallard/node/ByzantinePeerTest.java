@@ -89,8 +89,8 @@ class ByzantinePeerTest {
   private static final int BUNDLES = 100;
 
   /**
-   * The most invalid messages that the replica may verify: the tolerated burst, plus those in
-   * flight when it bans the peer.
+   * The maximum number of invalid messages whose signatures the replica may check: the 30 that it
+   * tolerates before a ban, plus those already queued for checking when the ban starts.
    */
   private static final int INVALID_MESSAGES_MAX = 30 + 2 * BUNDLES;
 

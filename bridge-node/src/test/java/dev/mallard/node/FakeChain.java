@@ -46,7 +46,9 @@ public final class FakeChain implements ChainConnector {
   public volatile OutboxRead.@Nullable FinalityBroken finalityViolation;
   volatile LieReport.Stage reportStage = LieReport.Stage.OPEN;
 
-  /** The number of the block that contains the only delivery. */
+  /**
+   * The block from which the fake Inbox reports one delivered bundle. By default, it never does.
+   */
   public volatile long deliveredIn = Long.MAX_VALUE;
 
   /** The entries returned for unfinalized blocks, whatever range is requested. */
@@ -55,7 +57,10 @@ public final class FakeChain implements ChainConnector {
   /** The first block of each request for unfinalized entries. */
   final List<Long> unfinalFrom = new CopyOnWriteArrayList<>();
 
-  /** The statements of each misbehaviour report attempt. */
+  /**
+   * The signed statements submitted as evidence, with one list for each attempt to report
+   * misbehaviour.
+   */
   final Queue<List<SignedStatement>> reports = new ConcurrentLinkedQueue<>();
 
   public FakeChain(RsmId rsm) {

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a halt can end under backpressure. A halted stream sends nothing, so its send window
- * may stay full until the halt ends.
+ * Tests that a stream which halted because a finalized block was replaced resumes once that block
+ * is back, even while its send window is full. A halted stream sends nothing, so waiting for free
+ * capacity in the window could deadlock.
  */
 @Tag("OUT-2")
 final class HaltedFollowerTest implements ChainListener, LinkListener {

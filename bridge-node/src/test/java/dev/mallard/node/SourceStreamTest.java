@@ -77,8 +77,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the source side of a stream. Each chain has one validator, so the replica's own signature
- * is a certificate.
+ * Tests how a replica of the source chain sends a stream. Each chain has one validator, so the
+ * replica's own signature is a certificate.
  */
 class SourceStreamTest {
   private static final StreamId STREAM = Blocks.STREAM;
@@ -123,7 +123,7 @@ class SourceStreamTest {
         StoreLimits.defaults());
   }
 
-  /** A replica that runs on real threads. The tests use only its source side. */
+  /** A replica that runs on real threads. The tests use only its outgoing stream. */
   private final class RunningReplica implements AutoCloseable {
     private final BridgeReplica replica;
     private final PeerRouter router = new PeerRouter(STREAM.source(), Set.of(STREAM.destination()));
@@ -342,7 +342,11 @@ class SourceStreamTest {
     }
   }
 
-  /** Guards against an event loop that ticks before it has restored the stored state. */
+  /**
+   * The store holds three send windows of certified bundles at start-up. The stream must load them
+   * as acks free capacity, without halting, even if its timer fires before the stored state is
+   * restored.
+   */
   @Test
   @Tag("SEND-2")
   void recoveredCertificatesBeyondTheWindowWaitForCapacity(@TempDir Path folder) throws Exception {
@@ -377,7 +381,10 @@ class SourceStreamTest {
     return writes;
   }
 
-  /** A replica does not resend recovered bundles on its own initiative. */
+  /**
+   * After a restart, a replica loads its unquacked bundles from disk, but does not resend them
+   * unprompted.
+   */
   @Test
   @Tag("CATCH-1")
   void bundlesFromBeforeARestartAreNotSentAgain(@TempDir Path folder) throws Exception {

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the reading of unfinalized blocks. In these tests, the first message of block n has the
- * number n.
+ * Tests the reading of unfinalized blocks. In these tests, the first message in block n has the
+ * stream index n.
  */
 class UnfinalFollowerTest {
   private static final long FINAL = 100;

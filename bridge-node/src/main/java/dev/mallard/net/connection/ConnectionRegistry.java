@@ -57,7 +57,7 @@ public final class ConnectionRegistry {
     connection.onSocketClosed();
   }
 
-  /** Checks the deadlines of all connections. */
+  /** Checks all connections for expired timeouts and due pings. Called periodically. */
   public void onSweep() {
     open.forEach(PeerConnection::onSweep);
   }

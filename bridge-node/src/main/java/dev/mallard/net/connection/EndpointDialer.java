@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a single outbound connection to an endpoint on request: connects over TCP, runs the TLS
- * handshake and sends a Hello. Retries are left to the caller.
+ * Opens outbound connections. For each request, it connects over TCP, runs the TLS handshake and
+ * sends a Hello. Retries are left to the caller.
  */
 public final class EndpointDialer {
   private final NetClient client;
@@ -46,7 +46,8 @@ public final class EndpointDialer {
     /**
      * Reports the outcome of a dial.
      *
-     * @param error why no connection was established, as text for an operator; empty if one was
+     * @param error why no connection was established, as text for an operator; empty if the TLS
+     *     handshake succeeded
      * @param ageNanos how long the connection lasted
      * @param isWrongPeer whether a node other than the expected peer answered
      */

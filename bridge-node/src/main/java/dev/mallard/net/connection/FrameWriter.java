@@ -16,8 +16,8 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the messages of a peer's queue into frames and writes them to the socket ([SEND-1]).
- * Messages that are queued before the event loop runs the write share frames. While the socket is
+ * Batches the messages of a peer's queue into frames and writes them to the socket ([SEND-1]). Each
+ * write batches the messages that have accumulated since the previous write. While the socket is
  * full, messages stay in the bounded queue.
  */
 final class FrameWriter {
@@ -54,8 +54,8 @@ final class FrameWriter {
     this.codec = codec;
     this.limits = limits;
     this.inFlightShare = inFlightShare;
-    // Defer the write: Vert.x does not flush writes made inside the drain handler, so they would
-    // never fill the write queue.
+    // Write in a later task, not in the drain handler. Vert.x holds back writes made in that
+    // handler, so the socket would never report that it is full and writing would not pause.
     socket.drainHandler(ignored -> sendSoon());
   }
 
@@ -72,8 +72,8 @@ final class FrameWriter {
   }
 
   /**
-   * Writes the messages as one frame, bypassing the queue. Used for the messages that precede
-   * regular traffic.
+   * Writes the messages as one frame, bypassing the queue. Used for the Hello, the wire version
+   * announcement and peer discovery.
    */
   void sendDirectly(List<PeerMessage> messages) {
     write(encode(messages));
@@ -89,8 +89,9 @@ final class FrameWriter {
   }
 
   /**
-   * Writes queued messages until the queue is empty or the socket is full. Frames are written in
-   * slices, because TLS copies all of its input and a broadcast goes to every socket.
+   * Writes queued messages until the queue is empty or the socket is full. Large frames are written
+   * in slices to bound memory: TLS copies whatever is written, so a broadcast would otherwise be
+   * copied in full for every peer.
    */
   private void drain() {
     scheduled.set(false);

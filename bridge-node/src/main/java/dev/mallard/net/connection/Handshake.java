@@ -50,8 +50,8 @@ public record Handshake(
   }
 
   /**
-   * Returns the chains for which the peer and this node sign for the same Inbox. They exchange
-   * messages about these chains only.
+   * Returns the chains for which the peer and this node are configured with the same Inbox. The two
+   * nodes exchange messages about these chains only.
    */
   public Set<RsmId> agreedChains(Introduction introduction) {
     return signsFor.stream()

@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one peer that outlives its individual connections: the send queue, counters, rate
- * limits, current connection and ban. Thread-safe. The listener is notified under this object's
- * lock, so it sees connects and disconnects in order.
+ * limits, current connection and ban. Thread-safe. The {@link PeerListener} is notified under this
+ * object's lock, so it sees connects and disconnects in order.
  */
 public final class KnownPeer {
   /**
-   * The sustained rate at which one peer may open connections. It is low because each new
-   * connection makes this node resend much data.
+   * The sustained rate at which one peer may open connections. It is low because this node resends
+   * data to the peer after each reconnect.
    */
   private static final int CONNECTIONS_PER_SECOND = 1;
 
@@ -51,7 +51,7 @@ public final class KnownPeer {
   private volatile @Nullable PeerConnection connection;
   private volatile Optional<Endpoint> endpoint = Optional.empty();
 
-  /** The chains for which the peer and this node sign for the same Inbox. */
+  /** The chains for which the peer and this node are configured with the same Inbox. */
   private volatile Set<RsmId> agreedChains = Set.of();
 
   /** The wire version agreed on the current connection ([WIRE-1]). */
@@ -140,7 +140,8 @@ public final class KnownPeer {
    * Queues a message, and returns false if it was dropped. A message is dropped if the peer is
    * disconnected, if the queue is full, or if it needs a later wire version than the agreed
    * version. It is also dropped if it concerns a chain that the peer does not serve or for which
-   * the peer signs for another Inbox, because the peer would count it as misbehaviour.
+   * the peer is configured with a different Inbox, because the peer would count such a message as
+   * misbehaviour.
    */
   public boolean send(PeerMessage message) {
     int sizeBytes = MessageSize.bytes(message);
@@ -169,10 +170,10 @@ public final class KnownPeer {
   }
 
   /**
-   * Makes an authenticated connection the current connection. It replaces any earlier connection,
-   * because the peer knows best which of the two still works.
+   * Makes an authenticated connection the current connection. Any earlier connection is closed,
+   * because a correct peer reconnects only after it has lost its connection.
    *
-   * @param chains the chains for which both nodes sign for the same Inbox
+   * @param chains the chains for which both nodes are configured with the same Inbox
    */
   synchronized void onUp(PeerConnection up, Set<RsmId> chains) {
     PeerConnection before = connection;
@@ -215,8 +216,8 @@ public final class KnownPeer {
   }
 
   /**
-   * Marks the peer as disconnected and discards its queue, unless the closed connection is not the
-   * current connection.
+   * Marks the peer as disconnected and discards its send queue. Does nothing if {@code down} is not
+   * the peer's current connection.
    */
   synchronized void onDown(PeerConnection down) {
     if (connection == down) {
@@ -233,8 +234,9 @@ public final class KnownPeer {
   }
 
   /**
-   * Charges work to the peer's rate limit, which persists across connections, and to the global
-   * limit. Returns how long reading from the peer should pause.
+   * Charges processing cost, measured in signature checks, to the peer's own rate limit, which
+   * persists across connections, and to the limit that it shares with other peers. Returns how long
+   * reading from the peer should pause.
    */
   synchronized long reserveNanos(int work, long nowNanos) {
     GlobalRateLimit global =

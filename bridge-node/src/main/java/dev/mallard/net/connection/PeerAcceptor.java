@@ -44,7 +44,8 @@ public final class PeerAcceptor {
 
     limit.install(VertxInternals.netty(socket).channel());
     if (!VertxInternals.netty(socket).channel().isActive()) {
-      // The socket is already closed, so no close handler would run to free its admission slot.
+      // Do not admit a socket that is already closed: no close handler would run, so it would
+      // stay counted against the limit on pending handshakes.
       return;
     }
     InboundSocket inbound = new InboundSocket(socket);
@@ -67,8 +68,8 @@ public final class PeerAcceptor {
   }
 
   /**
-   * Returns how many of the refused connections an admission limit turned away. The others failed
-   * or timed out.
+   * Returns the number of inbound connections that were closed because of the limit on the
+   * connection rate or on pending handshakes.
    */
   public long overLimit() {
     return overLimit.get();

@@ -48,8 +48,8 @@ final class PeerConnection implements FrameReader.Sink {
   private static final int FLUSH_SECONDS_MAX = 3;
 
   /**
-   * The number of TLS records that cost as much as one signature check. Correct peers send full
-   * records, so this charge only slows peers that send tiny records.
+   * The number of received TLS records that count as one signature check against a peer's rate
+   * limit. Correct peers send large records, so only peers that send tiny records are slowed.
    */
   static final int RECORDS_PER_WORK_UNIT = 64;
 
@@ -57,7 +57,9 @@ final class PeerConnection implements FrameReader.Sink {
   private enum State {
     /** The connection waits for the peer's Hello. The dialing side sends its Hello first. */
     GREETING,
-    /** The connection is a discovery visit: both sides exchange contacts and then disconnect. */
+    /**
+     * The connection serves only peer discovery: both nodes exchange contacts and then disconnect.
+     */
     VISIT,
     /** The connection carries protocol messages. */
     UP,
@@ -99,8 +101,8 @@ final class PeerConnection implements FrameReader.Sink {
   private long throttledUntilNanos = startNanos;
 
   /**
-   * The earliest time at which a deadline can expire. Reading and sending only postpone deadlines,
-   * so no check is needed before then.
+   * The earliest time at which a timeout can expire or a ping can become due. Traffic only
+   * postpones these events, so no check is needed before then.
    */
   private volatile long nextCheckNanos = startNanos;
 
@@ -180,7 +182,10 @@ final class PeerConnection implements FrameReader.Sink {
     return isWrongPeer;
   }
 
-  /** Schedules a check of the deadlines if one may have expired. May be called on any thread. */
+  /**
+   * Schedules a check of the connection's timeouts, if a timeout may have expired or a ping may be
+   * due. May be called on any thread.
+   */
   void onSweep() {
     if (System.nanoTime() - nextCheckNanos >= 0) {
       loop.execute(() -> checkDeadlines(System.nanoTime()));
@@ -188,8 +193,8 @@ final class PeerConnection implements FrameReader.Sink {
   }
 
   /**
-   * Closes the connection after a TLS or TCP error. Before the Hello, such an error can mean that
-   * the peer refused the connection.
+   * Closes the connection after a TLS or TCP error. The error becomes the reported reason for the
+   * disconnect.
    */
   void onSocketError(Throwable error) {
     close(TlsFailure.reason(error));
@@ -224,8 +229,8 @@ final class PeerConnection implements FrameReader.Sink {
   }
 
   /**
-   * Returns the time until the nearest deadline. The partial frame timeout always counts, because a
-   * frame may begin to arrive at any moment.
+   * Returns the time until a timeout can next expire or a ping is due. The timeout for incomplete
+   * frames is included even if no frame is arriving, because a frame may start at any moment.
    */
   private long untilNextNanos(long nowNanos) {
     NetLimits.Deadlines deadlines = context.limits().deadlines();
@@ -307,7 +312,8 @@ final class PeerConnection implements FrameReader.Sink {
     switch (messages.getFirst()) {
       case PeerMessage.Hello hello when messages.size() == 1 -> onHello(hello);
       case PeerMessage.ForeignHello(int protocol) -> {
-        if (!hasSentHello) { // Every wire version understands this message.
+        if (!hasSentHello) { // Tell the peer this node's version, in a message that every wire
+                             // version can decode.
           writer.sendDirectly(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
         }
         close(
@@ -346,13 +352,13 @@ final class PeerConnection implements FrameReader.Sink {
     Optional<String> problem =
         isVisit ? Optional.empty() : handshake.incompatibility(introduction, knownPeer().id());
     if (!hasSentHello) {
-      // Only connections meant for this node count against the peer's limit. The peer may have
-      // dialed here because another validator advertised this address.
+      // An incompatible Hello does not count against the peer's connection rate. The peer may be
+      // dialing another validator, which has advertised this node's address as its own.
       if (problem.isEmpty() && !knownPeer().mayConnect()) {
         close("the peer reconnects too often, or is temporarily banned");
         return;
       }
-      // Also answer an incompatible Hello, so that both sides log the reason.
+      // Reply even to an incompatible Hello, so that both nodes can log the incompatibility.
       sendHello(knownPeer().hello());
     }
     if (problem.isPresent()) {
@@ -507,7 +513,7 @@ final class PeerConnection implements FrameReader.Sink {
 
   private void fault(PeerFault fault, String reason) {
     if (peer != null && state != State.GREETING) {
-      // Before the Hello, the sender is not authenticated.
+      // Blame the peer only once its Hello has authenticated it.
       peer.onFault(fault, reason);
     }
     close(reason);
@@ -529,7 +535,7 @@ final class PeerConnection implements FrameReader.Sink {
       }
     }
     LOG.debug("connection ({}) closed: {}", peer == null ? "unauthenticated" : peer.name(), reason);
-    var _ = socket.close(); // This close waits for the peer to read the remaining data.
+    var _ = socket.close(); // Waits for the peer to read, so force a close after a timeout.
     ChannelHandlerContext channel = VertxInternals.netty(socket);
     if (channel.channel().isActive()) {
       Runnable close =

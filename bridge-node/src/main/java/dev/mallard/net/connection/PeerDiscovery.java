@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Discovers peers through visits: short connections on which two nodes exchange the signed
  * validator addresses that they know ([EPOCH-6]). It visits a chain's bootstrap addresses until
- * that chain's validators are found. It also visits peers that should dial this node and do not,
- * because they may not know its current address. Confined to one event loop.
+ * that chain's validators are found. It also visits disconnected peers that are responsible for
+ * dialing this node, because they may not know this node's current address. Confined to one event
+ * loop.
  */
 public final class PeerDiscovery {
   private static final int PAUSE_MILLIS_MIN = 500;
@@ -79,16 +80,16 @@ public final class PeerDiscovery {
       }
     });
     long now = System.nanoTime();
-    // While the number of connected peers keeps growing, the network evidently knows this node's
-    // address.
+    // While more and more peers connect, they evidently know this node's address, so there is no
+    // need to send it to the peers that are still disconnected.
     boolean isFound =
         connected.isGrowing(peers.all().stream().filter(KnownPeer::isConnected).count(), now);
     for (KnownPeer peer : peers.all()) {
       if (!isFound
           && peer.id().compareTo(self) < 0
           && peer.disconnectedNanos(now) > RECONNECT_GRACE_NANOS) {
-        // A bootstrap address keeps its Hello to any validator, even if this peer claims the same
-        // address.
+        // If the peer advertises a bootstrap address, keep the bootstrap Hello, which any
+        // validator accepts. A Hello addressed to this peer would fail if the address is false.
         peer.endpoint().ifPresent(endpoint -> due.putIfAbsent(endpoint, peer.hello()));
       }
     }

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs the connectivity and faults of one peer without flooding the log. An outage is logged when
- * it has lasted a while and when it ends; short outages are not logged. Outages are not warnings,
- * because other replicas take over and a health check fails if too many peers are offline.
+ * it has lasted a while and when it ends; short outages are not logged. Outages are logged at INFO
+ * level, because other replicas take over and a health check fails if too many peers are offline.
  * Thread-safe.
  */
 final class PeerLog {
@@ -63,8 +63,8 @@ final class PeerLog {
   }
 
   /**
-   * Logs that the peer is still unreachable, if the outage is long enough, the reason is new and
-   * the limits allow another line.
+   * Logs that the peer is still unreachable, once the outage has lasted {@link #OUTAGE_MILLIS_MIN}.
+   * Each reason is logged once per outage, and the lines per outage and per hour are limited.
    */
   synchronized void onStillDisconnected(String reason, long nowMillis) {
     if (nowMillis - disconnectedAtMillis >= OUTAGE_MILLIS_MIN

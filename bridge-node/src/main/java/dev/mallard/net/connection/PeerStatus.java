@@ -11,13 +11,13 @@ import java.util.Map;
  *
  * @param lastSeenMillis the wall-clock time of the last frame from the peer, or 0 if there was none
  * @param queuedBytes the bytes that wait to be sent to the peer
- * @param dropped the number of messages dropped because the peer was unreachable or its queue was
- *     full
+ * @param dropped the number of messages dropped, for example because the peer was unreachable or
+ *     its queue was full
  * @param signsFor the signing domains in the peer's last Hello, even if that Hello was refused;
- *     empty if it sent none. A peer is refused if it names another Inbox for its own chain or for
- *     this node's chain. If most of the stake names another Inbox than this node's {@code
- *     chain.inbox} or {@code remote.inbox}, this node is misconfigured; if only a few peers do,
- *     they are
+ *     empty if it sent none. A peer is refused if it names a different Inbox for its own chain or
+ *     for this node's chain. If most of the stake disagrees with this node's {@code chain.inbox} or
+ *     {@code remote.inbox}, this node is misconfigured; otherwise the disagreeing peers are
+ *     misconfigured
  * @param lastError why the last connection failed or closed; empty while the peer is connected
  * @param release the software version that the peer reported on its last connection; empty if it
  *     reported none

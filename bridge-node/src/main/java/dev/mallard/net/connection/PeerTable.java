@@ -24,8 +24,8 @@ public final class PeerTable {
   private final Map<ReplicaId, KnownPeer> peers = new ConcurrentSkipListMap<>();
 
   /**
-   * A hash index over the same peers as {@code peers}, because every message and every tick looks
-   * peers up.
+   * The same entries as the sorted map {@code peers}, in a hash map for fast lookup, which every
+   * message needs.
    */
   private final Map<ReplicaId, KnownPeer> index = new ConcurrentHashMap<>();
 
@@ -132,8 +132,9 @@ public final class PeerTable {
   }
 
   /**
-   * Returns the size of the largest validator set seen in any epoch. This bounds the signatures of
-   * a certificate, including those of past epochs, which may still arrive.
+   * Returns the size of the largest validator set seen in any epoch. It limits the number of
+   * signatures in a received certificate. Past epochs count because their certificates may still
+   * arrive.
    */
   int largestSetSize() {
     return largest.get();

@@ -9,7 +9,8 @@ import java.util.TreeMap;
  *
  * @param received messages by kind, such as {@code ack} or {@code version_offer}
  * @param handshakes completed TLS handshakes, inbound and outbound
- * @param refused inbound connections that an admission limit turned away
+ * @param refused inbound connections closed because of the limit on the connection rate or on
+ *     pending handshakes
  * @param throttled times that a rate limit paused reading from a peer
  * @param bans times that a peer was banned
  */

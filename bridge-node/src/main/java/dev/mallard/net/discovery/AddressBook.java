@@ -30,8 +30,9 @@ import java.util.stream.Stream;
  */
 public final class AddressBook {
   /**
-   * The minimum interval at which one validator's updates are gossiped and dialed. Without it, a
-   * Byzantine validator that keeps changing its address could make every node dial arbitrary hosts.
+   * The minimum time between two address changes of one validator that this node gossips and dials.
+   * Without it, a Byzantine validator that keeps changing its address could make every node flood
+   * arbitrary hosts with connections.
    */
   private static final long UPDATE_INTERVAL_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
 
@@ -131,14 +132,14 @@ public final class AddressBook {
     Optional<Contact> known = find(replica);
     return known.isPresent()
         ? contact.writtenMillis() > known.get().writtenMillis()
-        : isPeer.test(replica); // False for this node, which has no contact without an endpoint.
+        : isPeer.test(replica); // False for this node's own id if it advertises no address.
   }
 
   private void store(SignedContact signed) {
     Contact contact = signed.contact();
     if (contact.replica().equals(self)) {
-      // An earlier run signed this contact while the clock was ahead. Sign a newer contact to
-      // supersede it.
+      // Peers hold a contact of this node that is dated later than its current contact, because
+      // an earlier run's clock was ahead. Sign a contact with an even later date to replace it.
       find(self).ifPresent(own -> signOwn(own.endpoint(), contact.writtenMillis() + 1));
     } else {
       contacts.put(contact.replica(), signed);

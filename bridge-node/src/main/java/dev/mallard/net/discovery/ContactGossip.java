@@ -14,14 +14,15 @@ import java.util.random.RandomGenerator;
 
 /**
  * Decides which peers receive which contacts, the validators' signed network addresses ([EPOCH-6]).
- * Sending every contact to every peer would cost a starting network n³ contacts. Updates therefore
- * go to a few random peers, and the whole address book goes to a limited number of new connections.
- * The remaining peers receive the address book later, one at a time. Thread-safe.
+ * Sending every contact to every peer would transmit n³ contacts in total when n nodes start.
+ * Updates therefore go to a few random peers, and the whole address book goes to a limited number
+ * of new connections. The remaining peers receive the address book later, one at a time.
+ * Thread-safe.
  */
 public final class ContactGossip {
   /**
-   * The number of peers that receive an update immediately. It also limits the burst of new
-   * connections that receive the whole address book.
+   * The number of random peers to which a changed contact is forwarded immediately. It is also the
+   * burst size of the rate limit on sending the whole address book to new connections.
    */
   static final int FAN_OUT = 8;
 
@@ -68,8 +69,9 @@ public final class ContactGossip {
   }
 
   /**
-   * Gossips the contacts of validators whose address changed; this node's own contact goes to all
-   * peers. At intervals, also sends the whole address book to one peer that has not been sent every
+   * Sends the contacts of the {@code moved} validators, whose address changed, to a few random
+   * peers. If this node has moved, its contact goes to all connected peers. Every {@link
+   * #CATCH_UP_NANOS}, also sends the whole address book to one peer that has not been sent every
    * contact.
    */
   public synchronized void onSweep(

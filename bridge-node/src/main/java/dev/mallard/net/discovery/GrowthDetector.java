@@ -1,8 +1,9 @@
 package dev.mallard.net.discovery;
 
 /**
- * Detects whether a count has recently reached a new maximum. Discovery applies it to the number of
- * connected peers, where a peer that keeps reconnecting sets no new maximum. Not thread-safe.
+ * Detects whether a count has recently reached a new maximum. Peer discovery uses it to tell
+ * whether more peers are still connecting. Comparing with the maximum keeps a peer that repeatedly
+ * reconnects from looking like growth. Not thread-safe.
  */
 public final class GrowthDetector {
   private final long recentNanos;

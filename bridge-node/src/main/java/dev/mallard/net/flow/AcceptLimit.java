@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
 /**
- * Stops accepting connections while the maximum number of inbound sockets is open ([G-4]). One
- * thread accepts sockets and another closes the rejected ones, so a flood could exhaust the
- * process's file descriptors when the second thread is starved. Further connections wait in the
- * operating system's bounded backlog.
+ * Stops accepting connections while the maximum number of inbound sockets is open ([G-4]). Further
+ * connections wait in the operating system's bounded backlog. One thread accepts sockets and
+ * another closes the rejected ones, so without this limit a flood could exhaust the process's file
+ * descriptors whenever the closing thread falls behind.
  */
 public final class AcceptLimit extends ChannelInboundHandlerAdapter {
   private final IntSupplier socketsMax;

@@ -16,16 +16,19 @@ import java.util.concurrent.TimeUnit;
  * Admission control for inbound connections, which cost memory and CPU before they are
  * authenticated. New connections are rate limited, and share a fixed number of handshake slots.
  * When all slots are taken, the gate closes the oldest connection from the address that holds the
- * most slots, so idle connections cannot lock peers out. For that purpose all addresses without a
- * known peer count as one address. Thread-safe.
+ * most slots, so idle connections cannot lock peers out. When slots are counted, all IP addresses
+ * that belong to no known peer count as one address. Thread-safe.
  */
 public final class AdmissionGate {
-  /** The maximum number of IP addresses without a known peer that have their own rate limiter. */
+  /**
+   * The maximum number of per-address rate limiters kept for IP addresses that belong to no known
+   * peer.
+   */
   private static final int UNKNOWN_ADDRESSES_MAX = 4096;
 
   /**
-   * Addresses without a known peer share one connection rate. Each of them may use at most that
-   * rate divided by this number.
+   * All IP addresses that belong to no known peer share one connection rate limit. A single such
+   * address may use at most that rate divided by this number.
    */
   private static final int UNKNOWN_RATE_SHARES = 10;
 
@@ -36,8 +39,8 @@ public final class AdmissionGate {
     private int pendingCount;
 
     /**
-     * The time from which one connection from this address is admitted even if the shared rate is
-     * used up.
+     * The time from which this address may open one connection even if the connection rate limit
+     * that all known peers share is exhausted.
      */
     private long guaranteedFromNanos;
 
@@ -136,9 +139,10 @@ public final class AdmissionGate {
   }
 
   /**
-   * Returns whether a connection from a known peer's address is admitted. These addresses share one
-   * rate, first come, first served. Each is also guaranteed one connection per round, and a round
-   * lasts as long as the rate needs to serve every address once.
+   * Returns whether a connection from a known peer's address is admitted. All known addresses share
+   * one rate limit, first come, first served. To prevent starvation, an address is always admitted
+   * once n / rate seconds have passed since its last admission, where n is the number of known
+   * addresses.
    */
   private boolean tryAdmitKnown(Origin known, long nowNanos) {
     if (nowNanos - known.guaranteedFromNanos >= 0) {
@@ -164,7 +168,7 @@ public final class AdmissionGate {
     oldest.run();
   }
 
-  /** Frees the slot of a connection that has authenticated or closed. */
+  /** Frees the handshake slot of a connection that has authenticated or closed. */
   public synchronized void leave(Runnable close) {
     Origin origin = pending.remove(close);
     if (origin != null) {

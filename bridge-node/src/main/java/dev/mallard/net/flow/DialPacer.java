@@ -8,19 +8,23 @@ import java.util.function.LongSupplier;
 
 /**
  * Starts outbound connections one at a time, at a rate that the machine can sustain. If a busy
- * machine starts many handshakes together, they time out, and their retries keep it busy. Load is
- * measured by how late a local timer fires, so unreachable or slow peers delay no other dial.
- * Thread-safe.
+ * machine starts many handshakes together, they time out, and their retries keep it busy. The pause
+ * between dials depends on how late a local timer fires, which measures CPU load. It does not
+ * depend on how long dials take, so an unreachable or slow peer delays no other dial. Thread-safe.
  */
 public final class DialPacer {
   static final long PAUSE_MILLIS_MAX = 2_000;
 
-  /** The timer delay that is normal on an idle machine, and is not counted as load. */
+  /**
+   * How late a timer may fire on an idle machine. Only lateness beyond this value counts as CPU
+   * load.
+   */
   private static final long IDLE_DELAY_MILLIS = 2;
 
   /**
-   * Scales the pause between dials: it is the time by which the last timer fired late, less {@link
-   * #IDLE_DELAY_MILLIS}, multiplied by the number of peers and divided by this constant.
+   * The divisor in the formula for the pause between dials: {@code (lateness - IDLE_DELAY_MILLIS) *
+   * peers / PEERS_PER_DELAY}. The lateness is how many milliseconds late the last timer fired, a
+   * measure of CPU load.
    */
   private static final int PEERS_PER_DELAY = 10;
 
@@ -44,7 +48,10 @@ public final class DialPacer {
     this.peers = peers;
   }
 
-  /** Runs the dial now, or queues it until its turn. The dial must not block. */
+  /**
+   * Runs the dial now, or queues it if the pause after the previous dial has not ended. The dial
+   * must not block.
+   */
   public synchronized void submit(Runnable dial) {
     waiting.add(dial);
     if (!isPausing) {

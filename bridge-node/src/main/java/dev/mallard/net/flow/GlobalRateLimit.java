@@ -15,7 +15,8 @@ public final class GlobalRateLimit {
 
   /**
    * The number of former validators that may send at their full rate simultaneously. It is lower
-   * because their stake may be unbonded, and one bond can leave a former key behind in every epoch.
+   * than {@link #PEERS_AT_ONCE}, because former validators may have nothing left at stake, and an
+   * operator can create another former validator in every epoch by rejoining with a new key.
    */
   public static final int FORMER_AT_ONCE = 1;
 
@@ -37,8 +38,9 @@ public final class GlobalRateLimit {
   }
 
   /**
-   * Charges the work that a peer's messages cause. Returns how long reading from that peer should
-   * pause, or 0 if the group is within its limit.
+   * Charges the processing cost of a peer's messages, measured in signature checks, to the limit
+   * that its group of peers shares. Returns how long reading from that peer should pause, or 0 if
+   * the group is within its limit.
    */
   public synchronized long reserveNanos(int work, long nowNanos) {
     return rate.reserveNanos(work, nowNanos) == 0

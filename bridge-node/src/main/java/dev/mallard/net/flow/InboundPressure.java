@@ -32,8 +32,8 @@ public final class InboundPressure {
   }
 
   /**
-   * Counts a frame as outstanding. Returns an idempotent callback that releases the frame once it
-   * is processed.
+   * Adds a received frame to the unprocessed bytes. Returns an idempotent callback that subtracts
+   * the frame; run it once the frame is processed.
    */
   public Runnable add(int frameBytes, int messages) {
     long bytes = frameBytes + (long) messages * MESSAGE_BYTES;
@@ -61,8 +61,9 @@ public final class InboundPressure {
   }
 
   /**
-   * Returns whether the shared budget lets this connection read. Holds the budget's monitor, so
-   * that a release between reading the count and registering the callback cannot lose the wake-up.
+   * Returns whether the {@link ReceiveBudget} lets this connection read; if not, the budget calls
+   * {@code onRelieved} when memory is freed. The budget's lock is held throughout, so that memory
+   * freed during the check cannot go unnoticed and leave the connection paused.
    */
   private boolean isAdmitted(int partialBytes) {
     synchronized (budget) {

@@ -13,22 +13,24 @@ public final class InboundWork {
   private static final int BYTES_PER_UNIT = 16 << 10;
 
   /**
-   * The number of connector message bytes per unit of work. They are cheaper because they are
-   * neither hashed with keccak nor signed. The default rate limit allows 262 MB/s.
+   * The number of bytes of a {@link PeerMessage.ConnectorMessage} that count as one signature check
+   * against a peer's rate limit. These bytes are cheap to process, because they are neither hashed
+   * with keccak nor signed. The default rate limit thus allows 262 MB/s of them.
    */
   private static final int CONNECTOR_BYTES_PER_UNIT = 128 << 10;
 
   /**
-   * The number of contacts that are decoded for one unit of work. The caller charges separately for
-   * the signature check of each new contact.
+   * The number of contacts whose decoding counts as one signature check against a peer's rate
+   * limit. Verifying the signature of a new contact is charged separately.
    */
   private static final int CONTACTS_PER_UNIT = 16;
 
   private InboundWork() {}
 
   /**
-   * Returns the cost of a frame: one unit per message, since most carry one signature, plus units
-   * for further signatures, for contacts and for the frame's size.
+   * Returns the cost of processing a frame, measured in signature checks. Each message counts as
+   * one, since most carry one signature. Further signatures, contacts and the frame's size add to
+   * the cost.
    */
   public static int of(List<PeerMessage> messages, int sizeBytes) {
     int work = messages.size();

@@ -49,8 +49,8 @@ public record NetLimits(
   }
 
   /**
-   * Returns the maximum number of open inbound sockets: one per peer, plus those in their
-   * handshake, plus as many again that are closing.
+   * Returns the maximum number of open inbound sockets: one per peer, plus twice the limit on
+   * pending handshakes. The doubling allows for rejected sockets that are still closing.
    */
   public int socketsMax(int peers) {
     return peers + 2 * admission.placesMax;
@@ -66,8 +66,8 @@ public record NetLimits(
 
   /**
    * Returns how many encrypted bytes may wait in one socket, given the number of peers. The result
-   * is in whole TLS records, and all sockets together hold about a quarter of the send queues'
-   * total.
+   * is in whole TLS records, and is chosen so that all sockets together hold at most about a
+   * quarter of {@code outbound.totalBytesMax}. It is capped at {@code outbound.inFlightBytes}.
    */
   public int inFlightBytes(int peers) {
     long records = Math.max(1, outbound.totalBytesMax / 4 / Math.max(1, peers) / RECORD_BYTES);
@@ -147,11 +147,11 @@ public record NetLimits(
   /**
    * The limits on inbound connections that have not yet authenticated.
    *
-   * @param placesMax the maximum number of these connections. A further connection evicts one from
-   *     the address that has the most
-   * @param perSecond the rate of new connections from all addresses of known peers together, of
-   *     which each address is guaranteed an equal share. All other addresses together get the same
-   *     rate. Connections above the rate are closed immediately
+   * @param placesMax the maximum number of these connections. At the maximum, a new connection
+   *     closes the oldest connection of the IP address that has the most
+   * @param perSecond the limit on new connections per second. It applies separately to two groups:
+   *     the addresses of known peers, each of which is guaranteed an equal share, and all other
+   *     addresses. Connections above the rate are closed immediately
    */
   public record Admission(int placesMax, int perSecond) {
     public Admission {

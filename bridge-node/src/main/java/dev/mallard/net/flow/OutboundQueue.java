@@ -17,7 +17,10 @@ public final class OutboundQueue {
 
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** The messages of the frame that is being written, which still count against the budget. */
+  /**
+   * The messages of the frame that is being written, which still count against the {@link
+   * SendBudget}.
+   */
   private final List<Waiting> writing = new ArrayList<>();
 
   private final int messagesMax;
@@ -61,7 +64,8 @@ public final class OutboundQueue {
 
   /**
    * Removes and returns the next messages that fit into one frame, and at least one if the queue is
-   * not empty. Also releases the previous frame's memory, so that frame must have been written.
+   * not empty. Call it only after the previous frame has been written, because it releases that
+   * frame's memory.
    */
   public List<PeerMessage> takeFrame(int frameBytes, int frameMessagesMax) {
     synchronized (budget) {
@@ -89,8 +93,8 @@ public final class OutboundQueue {
   }
 
   /**
-   * Drops the newest message to free memory for another queue. The caller must hold the budget's
-   * monitor.
+   * Drops the newest message to free memory for another queue. The caller must hold the {@link
+   * SendBudget}'s lock.
    */
   void dropNewest() {
     Waiting newest = waiting.removeLast();
@@ -100,8 +104,8 @@ public final class OutboundQueue {
   }
 
   /**
-   * Closes the connection if it has been writing its current frame since the given time or longer.
-   * The caller must hold the budget's monitor.
+   * Closes the connection if it is still writing a frame that it started at or before {@code
+   * sinceNanos}. The caller must hold the {@link SendBudget}'s lock.
    */
   void disconnectIfStalled(long sinceNanos) {
     if (onStalled != null && !writing.isEmpty() && writingSinceNanos - sinceNanos <= 0) {
@@ -113,8 +117,8 @@ public final class OutboundQueue {
   /**
    * Starts accepting messages.
    *
-   * @param endConnection closes the connection if it stalls while the budget is exhausted; must not
-   *     block
+   * @param endConnection closes the connection if the peer stops reading while the {@link
+   *     SendBudget} is exhausted; must not block
    */
   public void open(Runnable endConnection) {
     synchronized (budget) {

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides when a peer that keeps violating the protocol is banned, and for how long. Each ban is
  * twice as long as the previous ban, up to a maximum. The length resets once the peer has gone
- * unbanned for that maximum. A number of faults is tolerated, because races between correct nodes
- * cause some. Not thread-safe.
+ * unbanned for that maximum. Occasional faults are tolerated, because races between correct nodes
+ * also cause faults. Not thread-safe.
  */
 public final class Penalty {
   /** The number of harmless faults, such as late messages, that are tolerated in one burst. */
@@ -18,15 +18,16 @@ public final class Penalty {
   static final int FAULTS_PER_SECOND = 100;
 
   /**
-   * The weight of a fault that proves misbehaviour, such as an invalid signature; other faults
-   * weigh 1, except malformed frames. A peer may thus commit 30 such faults in a burst, and one per
-   * second.
+   * How many harmless faults a fault that proves misbehaviour, such as an invalid signature, counts
+   * as. A peer is thus banned if it exceeds a burst of 30 such faults or a sustained rate of one
+   * per second. A malformed frame causes a ban regardless of this weight.
    */
   static final int MISBEHAVIOUR_PENALTY = 100;
 
   /**
-   * How long a peer stays suspected after a Byzantine fault. Failure detection does not wait for a
-   * suspected peer ([DLV-5]).
+   * How long a peer is treated as offline after a fault that proves misbehaviour. During that time,
+   * other replicas take over its scheduled transmissions and deliveries without the usual timeout
+   * ([DLV-5]).
    */
   static final long SUSPECT_NANOS = TimeUnit.MINUTES.toNanos(1);
 

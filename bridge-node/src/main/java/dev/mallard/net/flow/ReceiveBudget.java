@@ -42,8 +42,10 @@ public final class ReceiveBudget {
   }
 
   /**
-   * Releases processed bytes of the connection that {@code resume} identifies, and wakes paused
-   * connections that may now be able to read.
+   * Subtracts bytes that a connection has finished processing, and wakes paused connections that
+   * may now be able to read.
+   *
+   * @param resume the callback that the connection passes to {@link #admits}
    */
   synchronized void release(long processed, Runnable resume) {
     boolean wasUsedUp = bytes > halfBytes;

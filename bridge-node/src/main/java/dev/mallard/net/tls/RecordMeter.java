@@ -6,8 +6,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
  * Counts the TLS records that arrive on a socket. Decrypted data no longer shows record boundaries,
- * so the count is derived from the fixed overhead of each record. Installed before the TLS handler,
- * and confined to the event loop.
+ * so the count is the difference between the encrypted and the decrypted size, divided by the fixed
+ * overhead of a record. Installed before the TLS handler, and confined to the event loop.
  */
 public final class RecordMeter extends ChannelInboundHandlerAdapter {
   /** The overhead of a TLS 1.3 record: header, content type and authentication tag. */
@@ -25,9 +25,11 @@ public final class RecordMeter extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Accounts for decrypted bytes, and returns the number of records that arrived since the last
-   * call. An incomplete record may be counted early as many records; later calls then return
-   * correspondingly fewer.
+   * Returns an estimate of the TLS records that arrived since the last call. The bytes of an
+   * incomplete record are mistaken for record overhead, so a result may be too high; later calls
+   * make up for it by returning less.
+   *
+   * @param contentBytes the number of bytes decrypted since the last call
    */
   public int countNewRecords(int contentBytes) {
     overheadBytes -= contentBytes;

@@ -30,7 +30,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * A node's TLS key and its self-signed certificate. A node generates a new identity at each start.
- * Peers use only the public key, which the node's Hello signs with the bridge key.
+ * Peers use only the public key, which the node signs with its bridge key in its Hello.
  */
 public final class TlsIdentity {
   /** The certificate's validity period. X.509 requires one, but peers do not check it. */

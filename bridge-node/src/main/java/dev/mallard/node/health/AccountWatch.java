@@ -10,12 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically polls the local chain for two facts that operators need early: the submitter
- * account's balance, and whether all sent messages are reported as executed. Runs on the chain
- * follower's thread.
+ * Periodically polls the local chain for two inputs of the health checks: the balance of the
+ * account that pays for deliveries, and whether receipts have reported the outcome of all sent
+ * messages. Runs on the chain follower's thread.
  */
 final class AccountWatch {
-  /** The number of blocks between two polls, which keeps the RPC load of an idle node low. */
+  /**
+   * The number of blocks between two reads of the account's balance and the streams' receipts. Not
+   * reading at every block keeps the RPC load of an idle node low.
+   */
   static final int POLL_BLOCKS = 16;
 
   /**
@@ -39,14 +42,18 @@ final class AccountWatch {
     this.chainStatus = chainStatus;
   }
 
-  /** Adds an outgoing stream to the polled streams. May be called on any thread. */
+  /**
+   * Adds an outgoing stream whose receipts are checked at each poll. May be called on any thread.
+   */
   void add(SourceStream source) {
     sources.add(source);
   }
 
   /**
-   * Polls the account and the streams if enough blocks or time have passed. Called after each
-   * successful poll of the chain.
+   * Reads the balance of the account that pays for deliveries, and checks whether the sent messages
+   * all have receipts. Does nothing if the last read was fewer than {@link #POLL_BLOCKS} blocks and
+   * less than {@link #POLL_MILLIS_MAX} ago, unless the block number has fallen far back. Called
+   * after each successful poll of the chain.
    *
    * @param block the number of the newest block
    */

@@ -63,9 +63,10 @@ public final class ChainMonitor implements ChainListener {
   /**
    * The parameters for following the pair of streams with one remote chain.
    *
-   * @param checkpoints the registry against which checkpoints are verified; empty if the chain has
-   *     none
-   * @param rewoundAt the block before which the Inbox's events are void
+   * @param checkpoints the registry against which checkpoints are verified; empty if the local
+   *     chain does not use checkpoints
+   * @param rewoundAt the block of the local Inbox's last rewind; events of earlier blocks are
+   *     ignored
    * @param isBetweenLedgers whether both chains are crash-fault ledgers
    * @param onTrusted stores the remote validator set that the Inbox trusts
    */
@@ -107,8 +108,9 @@ public final class ChainMonitor implements ChainListener {
   }
 
   /**
-   * Passes the stored finalized blocks to the connector, so that no RPC endpoint can start this
-   * node on another chain. Call it before the connector's first request.
+   * Tells the connector the finalized block at each outgoing stream's stored cursor, so that it
+   * skips RPC endpoints whose chain lacks those blocks. Call it before the connector's first
+   * request.
    */
   public static void expectStored(ChainConnector chain, Journal journal, List<StreamId> outgoing)
       throws StoreException {
@@ -120,13 +122,13 @@ public final class ChainMonitor implements ChainListener {
     }
   }
 
-  /** Returns the chain follower, which the owner of this monitor must drive. */
+  /** Returns the chain follower, which the caller must poll regularly. */
   public ChainFollower follower() {
     return follower;
   }
 
   /**
-   * Starts a link's replica, and follows its streams from the next poll on.
+   * Starts the replica for one remote chain, and follows its streams from the next poll on.
    *
    * @throws StoreException if the message index cannot be read
    */
@@ -147,7 +149,8 @@ public final class ChainMonitor implements ChainListener {
     links.add(monitor);
     accounts.add(replica.source());
 
-    // Blocks from the stored cursor on may hold events that this node missed while it was offline.
+    // Read Inbox events from the stored cursor's block on, to catch those that this node missed
+    // while it was offline. Skip the blocks before the Inbox's last rewind.
     Optional<OutboxCursor> cursor = replica.recovered().cursor();
     long eventsFrom =
         cursor.map(read -> Math.max(read.block().number(), link.rewoundAt())).orElse(0L);

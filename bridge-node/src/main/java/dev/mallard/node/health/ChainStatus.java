@@ -32,22 +32,22 @@ import org.jspecify.annotations.Nullable;
 public final class ChainStatus {
 
   /**
-   * The number of blocks by which a reader may trail the finalized head and still count as current.
-   * The cursor of an idle stream always trails by a few blocks.
+   * The number of blocks by which a stream's cursor may trail the finalized head and still count as
+   * up to date. The cursor of an idle stream always trails by a few blocks.
    */
   private static final int CURRENT_BLOCKS_MAX = 16;
 
   /**
-   * The age of the newest block may exceed {@code chain.head-age-seconds-max} by that limit divided
-   * by this number, so that a chain whose block interval equals the limit stays healthy.
+   * Sets the grace period that is added to {@code chain.head-age-seconds-max}: that limit divided
+   * by this number. The grace period keeps a chain healthy whose block interval equals the limit.
    */
   private static final int HEAD_AGE_GRACE_DIVISOR = 6;
 
   private static final int FINALITY_LAGS_MAX = 9;
 
   /**
-   * The remaining trusting period below which the health check fails. Each new epoch extends the
-   * period.
+   * A health check fails when less than this much of a remote validator set's trusting period is
+   * left. Normally the set of a new epoch arrives earlier, and starts a new period.
    */
   static final Duration TRUST_LEFT_MIN = Duration.ofDays(7);
 
@@ -77,7 +77,10 @@ public final class ChainStatus {
   private volatile long usualLagSeconds;
   private final LastingFault unavailable = new LastingFault();
 
-  /** The inconsistent Outbox reads of each outgoing stream. */
+  /**
+   * Tracks, for each outgoing stream, the consecutive Outbox reads for which the RPC returned
+   * inconsistent data.
+   */
   private final Map<StreamId, LastingFault> suspects = new ConcurrentHashMap<>();
 
   private volatile @Nullable BlockRef readTo;
@@ -139,17 +142,18 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns the longest time that finality normally takes, estimated as twice the median sampled
-   * lag. Where finality advances in epochs, the samples show the smallest lag, and the largest lag
-   * is less than twice that.
+   * Returns an estimate of the longest time that a block normally takes to be finalized, capped at
+   * {@code waitSecondsMax}. The estimate is twice the median lag between the newest and the
+   * finalized block. The doubling allows for chains that finalize a whole consensus epoch at once:
+   * the lag is sampled just after finality advances, when it is smallest.
    */
   long finalityMillisMax() {
     return 2_000 * (long) Math.clamp(usualLagSeconds, 0, waitSecondsMax);
   }
 
   /**
-   * Records the submitter account's funds. After a shortage, a higher threshold must be reached to
-   * recover, so that the health check does not flap.
+   * Records the balance of the account that pays for deliveries. Once the balance counts as low, it
+   * must rise to a higher threshold to count as sufficient, so that the health check does not flap.
    */
   void onFunds(Funds now) {
     isLowOnFunds = !now.isEnoughFor(isLowOnFunds ? Funds.DELIVERIES_ENOUGH : Funds.DELIVERIES_MIN);
@@ -193,13 +197,15 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns a failing check if the trusting period is ending by the wall clock but not by the
-   * chain's time, which suggests that the wall clock is wrong.
+   * Returns a failing check if this machine's clock appears to be ahead: by that clock the remote
+   * validator set's trusting period ends soon or has ended, but by the local chain's block
+   * timestamps it does not.
    */
   Optional<Health> clockHealth(RsmId remote, NodeClock clock) {
     ChainHeads now = heads;
     Instant wall = Instant.ofEpochMilli(clock.wallMillis());
-    // An idle chain's last block says nothing about the time, unless this node saw it arrive.
+    // On a chain without empty blocks, the newest block may be arbitrarily old. Its timestamp shows
+    // the current time only if this node saw the block arrive.
     boolean isTimeKnown = hasSeenBlockArrive || hasEmptyBlocks.getAsBoolean();
     if (now == null || !isTimeKnown || trustingPeriodHealth(remote, wall).isEmpty()) {
       return Optional.empty();
@@ -288,8 +294,9 @@ public final class ChainStatus {
   }
 
   /**
-   * Records that an earlier run read a stream up to the given block, which is beyond the finalized
-   * block that the chain now reports.
+   * Records that the chain reports a finalized head below the given block, although this node has
+   * already read that block as finalized. The chain's health check fails until the head reaches the
+   * block.
    */
   void onBehind(BlockRef block) {
     restores.onLocalSymptom("it ends before block " + block + ", which this node has read");
@@ -300,15 +307,16 @@ public final class ChainStatus {
   }
 
   /**
-   * Records a consistent read of a stream's Outbox, which clears the earlier inconsistent reads.
+   * Records that the RPC returned consistent data for a stream's Outbox, which resets the stream's
+   * count of inconsistent reads.
    */
   void onProgress(StreamId outgoing) {
     suspects.remove(outgoing);
   }
 
   /**
-   * Returns whether the chain is healthy and a reader at the given block is close to the finalized
-   * head.
+   * Returns whether the chain is healthy and {@code readBlock}, the block up to which a stream has
+   * been read, is close to the finalized head.
    */
   boolean isCurrent(long readBlock, long nowMillis) {
     ChainHeads now = heads;
@@ -318,8 +326,10 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns whether entries that a reader at the given block lacks may already be finalized: either
-   * the newest block is finalized, or the reader is far behind the finalized head.
+   * Returns whether a message that this node has not read yet is more likely waiting for the node
+   * to catch up than for finality. That is the case if even the newest block is finalized, or if
+   * {@code readBlock}, the block up to which the stream has been read, is far behind the finalized
+   * head.
    */
   boolean isCatchingUp(long readBlock) {
     ChainHeads now = heads;
@@ -329,8 +339,9 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns whether the finalized block is no older than the given wall-clock time, and so includes
-   * everything sent before then. Always true for an idle chain, which has no later block.
+   * Returns whether the finalized block has a timestamp at or after the given wall-clock time, so
+   * that all messages sent earlier are finalized. Also true for an idle chain, whose blocks are all
+   * finalized. False before the first poll.
    */
   boolean isFinalizedAfter(long wallMillis) {
     ChainHeads now = heads;
@@ -362,8 +373,9 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns the fault that keeps the node from seeing the chain's current state, if any. This
-   * includes reading from a faulty endpoint, which does not by itself make the node unready.
+   * Returns the fault that keeps the node from seeing the chain's current state, if any. Unlike
+   * {@link #health}, this method also reports a fault if the RPC endpoint in use is known to be
+   * faulty.
    */
   Optional<Fault> readFault(long nowMillis) {
     EndpointHealth rpc = new EndpointHealth(endpoints.get());

@@ -12,13 +12,14 @@ import java.util.Map;
 /**
  * Tracks the token transfers whose payout is delayed on the local chain. When a delay ends, the
  * TokenBridge's event has only the delay's id, which this class maps back to the message. An
- * instance follows either the newest blocks or the finalized blocks; queries from the remote
- * chain's nodes see only the finalized view. Confined to the chain follower's thread.
+ * instance processes the events of either the newest blocks or the finalized blocks. Status queries
+ * from the remote chain's nodes are answered from finalized events only. Confined to the chain
+ * follower's thread.
  */
 final class DelayedTransfers {
   /**
-   * The maximum number of tracked transfers ([G-4]). An older transfer is evicted, and its status
-   * then remains "waiting" permanently.
+   * The maximum number of tracked transfers ([G-4]). Beyond it, the oldest transfer is forgotten,
+   * and its message shows as delayed even after the delay has ended.
    */
   static final int OPEN_MAX = 4_096;
 
@@ -28,7 +29,7 @@ final class DelayedTransfers {
 
   private record Waiting(MessageId message, TransferDelay delay) {}
 
-  /** Loads the delayed transfers of the given streams from the message index. Blocks. */
+  /** Loads the delayed transfers of the given streams from the message index, with blocking I/O. */
   DelayedTransfers(MessageIndex index, List<StreamId> streams, boolean isFinal)
       throws StoreException {
     this.index = index;
@@ -51,8 +52,8 @@ final class DelayedTransfers {
   }
 
   /**
-   * Records that a delay has ended. The id may belong to any stream of the chain; ids that this
-   * instance does not track are ignored.
+   * Records that a delayed transfer was released or cancelled. Unknown ids, such as those of
+   * transfers on other streams, are ignored.
    */
   void onEnded(long id, TransferDelay.State end) {
     Waiting done = open.remove(id);

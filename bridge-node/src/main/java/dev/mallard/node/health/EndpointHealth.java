@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Derives health texts from the states of a chain's RPC endpoints. */
+/** Describes the faults of a chain's RPC endpoints, and their remedies, for health checks. */
 record EndpointHealth(List<EndpointStatus> endpoints) {
 
   private static final String UNREACHABLE_REMEDY =
@@ -37,7 +37,10 @@ record EndpointHealth(List<EndpointStatus> endpoints) {
         .collect(Collectors.joining("; "));
   }
 
-  /** Returns the remedy for the first faulty endpoint. */
+  /**
+   * Returns advice for the operator on fixing the first faulty RPC endpoint, or on an unreachable
+   * chain node if no endpoint is known to be faulty.
+   */
   String remedy() {
     EndpointStatus.State state =
         faulty().stream()

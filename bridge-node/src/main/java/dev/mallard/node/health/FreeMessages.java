@@ -18,8 +18,8 @@ final class FreeMessages {
   private static final long QUERY_INTERVAL_MILLIS = 10_000;
 
   /**
-   * The age above which a message is not tracked, because the remote nodes may have dropped it from
-   * their index.
+   * The maximum age, when it is read from the Outbox, of a message whose status is requested from
+   * the remote chain's nodes. Those nodes may no longer have the status of older messages.
    */
   private static final long AGE_SECONDS_MAX = 3_600;
 
@@ -28,8 +28,9 @@ final class FreeMessages {
   private volatile long newest;
 
   /**
-   * The index of the message whose status is requested from the remote nodes until it is executed,
-   * so that progress shows even while newer messages keep arriving.
+   * The index of a message whose status is requested repeatedly, until the remote chain's nodes
+   * report it as executed. Asking only about the newest message would never show progress on a busy
+   * stream, where the newest message is always pending.
    */
   private long awaited;
 
@@ -41,8 +42,8 @@ final class FreeMessages {
   }
 
   /**
-   * Notes the newest message without a fee or receipt in blocks that were just read from the
-   * Outbox.
+   * Records the index of the newest message in the given blocks that paid no fee and requested no
+   * receipt. Blocks more than {@link #AGE_SECONDS_MAX} older than the finalized head are ignored.
    *
    * @param finalizedSeconds the timestamp of the finalized head
    */

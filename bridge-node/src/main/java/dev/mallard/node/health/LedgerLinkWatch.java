@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the local ledger with its pair of streams to one remote chain after each poll. It lets
- * the store erase the payloads of messages that have a receipt, and detects the symptoms of a
- * ledger that was restored from a backup. Runs on the follower's thread.
+ * Compares the local ledger, after each poll, with this node's state of the streams to and from one
+ * remote chain. It lets the store erase the payloads of messages that have a receipt, and detects
+ * the symptoms of a ledger that was restored from a backup. Runs on the follower's thread.
  */
 public final class LedgerLinkWatch {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerLinkWatch.class);
@@ -38,8 +38,8 @@ public final class LedgerLinkWatch {
   private long executed = UNKNOWN;
 
   /**
-   * The highest quacked bundle at the last check, which this node may not have built yet. {@link
-   * #headAfterAck} is the number of the first ledger head that was read after that quack.
+   * A bundle number that the destination has quacked, and that this node expects to build from the
+   * local ledger. It advances to the current quack frontier once that bundle is built.
    */
   private long unbuilt;
 
@@ -66,8 +66,8 @@ public final class LedgerLinkWatch {
   }
 
   /**
-   * Lets the store erase the payloads of messages that have a receipt, and checks for signs of a
-   * restore. Called after each poll.
+   * Lets the store erase the payloads of messages that have a receipt, and checks for signs that a
+   * ledger was restored from a backup. Called after each poll of the local ledger.
    *
    * @param head the head that the poll read at its start
    */
@@ -92,8 +92,9 @@ public final class LedgerLinkWatch {
   }
 
   /**
-   * Reports a restore of the local ledger if its Inbox has moved backwards. The finding clears only
-   * if the lost bundles are still stored, and so are delivered again.
+   * Reports that the local ledger was restored from a backup, if its Inbox is behind a bundle that
+   * it had already executed. The report is cleared when the Inbox catches up, which is possible
+   * only if the nodes still store the lost bundles.
    */
   private void checkInbox(DestinationStatus destination) {
     String check = "stream " + destination.stream();
@@ -108,9 +109,10 @@ public final class LedgerLinkWatch {
   }
 
   /**
-   * Reports a restore of the local ledger if the destination acknowledges a bundle that the ledger
-   * lacks. A bundle is in the ledger before it is acknowledged, so a node that still lacks it after
-   * reading up to a head fetched after the ack is not merely behind.
+   * Reports that the local ledger was restored from a backup, if the destination has quacked a
+   * bundle that the ledger does not contain. To rule out that this node is merely behind, it first
+   * reads the ledger up to a head that it fetched after the quack; that head must include every
+   * bundle sent earlier.
    */
   private void checkAcks(SourceStatus source, long head) {
     if (source.built() >= unbuilt) {
@@ -130,11 +132,13 @@ public final class LedgerLinkWatch {
   }
 
   /**
-   * Reports a restore of the remote ledger if its nodes withdraw the ack of an executed bundle,
-   * that is, acknowledge fewer bundles than before. Nodes that lost their disks also withdraw acks,
-   * but never those of executed bundles. The check uses the receipts of the previous poll, because
-   * local peers may have resent the bundles since. It is also called after the follower has stopped
-   * for a rewind.
+   * Reports that the remote ledger was restored from a backup, if its nodes no longer acknowledge a
+   * bundle that it had executed. Nodes that lost their disks may also acknowledge fewer bundles
+   * than before, but never fewer than their ledger has executed.
+   *
+   * <p>A bundle counts as executed according to the receipts read in the previous poll, because
+   * newer receipts may result from resending it after the restore. Called after each poll, and once
+   * more when the streams stop, for example for a rewind.
    */
   public void checkWithdrawal() {
     OptionalLong held = replica.source().withdrawnTo();

@@ -43,7 +43,7 @@ final class LinkEvents implements LinkListener {
   private final RetryableMessages retryable;
 
   /**
-   * Loads the delayed transfers and retryable messages from the message index. Blocks.
+   * Loads the delayed transfers and retryable messages from the message index, with blocking I/O.
    *
    * @throws StoreException if the index cannot be read
    */
@@ -107,7 +107,7 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onSuspect(String reason) {
     chainStatus.onSuspect(outgoing, reason, clock.nowMillis());
-    // A health check warns if this persists.
+    // Debug level suffices: the chain's health check fails if the reads stay inconsistent.
     LOG.debug("stream {}: inconsistent Outbox read, will retry: {}", outgoing, reason);
   }
 
@@ -144,8 +144,9 @@ final class LinkEvents implements LinkListener {
   }
 
   /**
-   * Returns whether any transfer is delayed or any message can be retried. A release or a retry can
-   * occur in any block, even without a delivery.
+   * Returns whether events must be read even from blocks without a delivery. That is the case while
+   * a token transfer is delayed or a failed message can be retried, because the release or retry
+   * can occur in any block.
    */
   @Override
   public boolean isAwaitingEvents() {

@@ -13,12 +13,14 @@ import java.util.function.LongPredicate;
 
 /**
  * The health checks of the pair of streams with one remote chain. A stream is healthy as long as
- * none of its messages waits too long for its next stage, so an idle stream is healthy.
+ * none of its messages waits too long to be quacked, executed or reported in a receipt, so an idle
+ * stream is healthy.
  */
 final class LinkHealth {
   /**
-   * The longest time for which the destination may acknowledge a bundle that this node has not
-   * built. An up-to-date node builds a bundle within seconds of its peers.
+   * How long this node waits before it reports a forgery, when the destination has quacked a bundle
+   * that this node has not built from its own chain. An up-to-date node builds a bundle within
+   * seconds of its peers.
    */
   private static final long UNSENT_MILLIS_MAX = 60_000;
 
@@ -43,8 +45,9 @@ final class LinkHealth {
   }
 
   /**
-   * Returns the health of the outgoing stream. It also fails if the destination is stuck, because a
-   * message's sender can query only the source chain's nodes.
+   * Returns the health of the outgoing stream. The check fails if the stream has halted, or if a
+   * message waits too long for its quack or its receipt. Receipts are included so that a sender who
+   * queries only the source chain's nodes still learns of a stuck destination.
    */
   Health source(SourceStatus stream, long nowMillis) {
     long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
@@ -74,7 +77,7 @@ final class LinkHealth {
   }
 
   Health destination(DestinationStatus stream, long nowMillis) {
-    // Health is polled regularly, which keeps this timer current.
+    // Sample the executed count at each health poll, to measure the time since the last delivery.
     var _ = deliveries.observe(stream.executedCount(), nowMillis);
     long waited = waited(stream, nowMillis);
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
@@ -99,10 +102,10 @@ final class LinkHealth {
    * Returns a failing check if the destination keeps acknowledging bundles that the local chain has
    * not sent ([EPOCH-9]).
    *
-   * @param isCurrent whether this node has read its chain up to the head; a node that is behind
-   *     would see the same symptom
-   * @param hasReadPast tests whether the chain was read beyond the time that lies the given number
-   *     of milliseconds in the past
+   * @param isCurrent whether this node has read its chain up to the head; if not, no forgery is
+   *     reported, because the node may simply not have read those bundles yet
+   * @param hasReadPast given n, tests whether the local chain's finalized head covers everything
+   *     sent more than n milliseconds ago
    */
   Optional<Health> forgedOutgoing(
       SourceStatus stream, boolean isCurrent, LongPredicate hasReadPast, long nowMillis) {
@@ -137,7 +140,7 @@ final class LinkHealth {
                 FORGERY_REMEDY));
   }
 
-  /** Returns how long the oldest outgoing message has waited for its next stage. */
+  /** Returns how long the oldest outgoing message has waited for its quack or its receipt. */
   NodeView.StreamWait wait(SourceStatus stream, long nowMillis) {
     long unackedMillis = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
     long unreportedMillis =

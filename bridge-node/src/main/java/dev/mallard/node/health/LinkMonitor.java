@@ -29,7 +29,8 @@ final class LinkMonitor {
   /**
    * Creates a monitor for a replica that has not started yet.
    *
-   * @param isBetweenLedgers whether both chains are crash-fault ledgers, whose members do not forge
+   * @param isBetweenLedgers whether both chains are crash-fault ledgers; their nodes are assumed
+   *     honest, so the checks for forged entries are skipped
    */
   LinkMonitor(
       BridgeReplica replica,
@@ -67,8 +68,8 @@ final class LinkMonitor {
   }
 
   /**
-   * Sends the message status queries that are due to the remote chain's nodes. Called on the
-   * follower's thread after each poll.
+   * Asks the remote chain's nodes about the status of messages, if a query or a retry is due.
+   * Called on the follower's thread after each poll.
    */
   void onPoll(long nowMillis) {
     free.onPoll(nowMillis);
@@ -83,13 +84,13 @@ final class LinkMonitor {
     chainStatus.trustHealth(source.stream().destination(), clock).ifPresent(checks::add);
     Optional<Health> history = pruning.check(now);
     history.ifPresent(checks::add);
-    if (!isBetweenLedgers) { // Between ledgers, LedgerLinkWatch reports these symptoms.
+    if (!isBetweenLedgers) { // For two ledgers, LedgerLinkWatch reports mismatched streams.
       boolean isCurrent =
           pruning.isReading()
               && source.halted().isEmpty()
               && chainStatus.isCurrent(source.readBlock(), now);
-      // An RPC that lags but keeps advancing appears current, so its block timestamps are also
-      // compared with the wall clock.
+      // A lagging RPC that keeps returning new blocks makes this node look up to date. To avoid a
+      // false forgery alarm, also check the finalized block's timestamp against the wall clock.
       long wall = clock.wallMillis();
       health
           .forgedOutgoing(

@@ -82,8 +82,8 @@ class HandshakeTest {
   }
 
   /**
-   * A peer sends a Hello for another node if a third validator advertises this node's endpoint as
-   * its own.
+   * A correct peer sends this node a Hello addressed to another node if a third validator
+   * advertises this node's endpoint as its own.
    */
   @Test
   void aHelloForAnotherNodeLeavesTheExistingConnectionUp() throws IOException {
@@ -102,8 +102,8 @@ class HandshakeTest {
   }
 
   /**
-   * The test opens more connections than one peer's burst allows, because a false registry entry
-   * can direct any number of dials to this node.
+   * The test sends more misdirected Hellos than one peer's connection rate limit allows. A correct
+   * peer can send any number of them if another validator has registered this node's address.
    */
   @Test
   void hellosForAnotherNodeDoNotUseUpThePeersConnectionRate() throws IOException {
@@ -121,7 +121,10 @@ class HandshakeTest {
     }
   }
 
-  /** Replica 3 registers the endpoint of replica 1, which then shuts down. */
+  /**
+   * Replica 3 registers the endpoint of replica 1, so replica 0 reaches the wrong node when it
+   * dials replica 3. After replica 1 shuts down, replica 0 must redial only replica 1.
+   */
   @Test
   void aPeerIsNotRedialedSoonAfterTheWrongNodeAnswered() throws IOException {
     fixture.setEndpoint(3, fixture.endpoint(1));

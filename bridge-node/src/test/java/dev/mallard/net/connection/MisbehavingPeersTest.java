@@ -120,8 +120,8 @@ class MisbehavingPeersTest {
   @Test
   @Tag("G-4")
   void aReplacedConnectionClosesEvenIfThePeerDoesNotRead() throws IOException {
-    // Closing the older connection may take six seconds, during which the newer connection is
-    // silent too.
+    // Closing the replaced connection may take six seconds. The long silence timeout keeps the
+    // new connection, which sends nothing, open for that time.
     PeerNetwork network = fixture.start(1, withSilenceTimeout(60_000), listener);
     PeerMessage large = NetworkFixture.messages(1).bundle(1, 1 << 20);
 
@@ -221,7 +221,10 @@ class MisbehavingPeersTest {
     return network.statuses().stream().filter(PeerStatus::connected).count();
   }
 
-  /** Five validators send the frames, because a single validator may not reconnect so often. */
+  /**
+   * Each malformed frame closes its connection, so the test needs 100 connections. They are spread
+   * over five validators to stay within each peer's connection rate limit.
+   */
   @Test
   @Tag("RECV-1")
   void tenThousandRandomFramesDoNotAffectAnHonestPeer() throws IOException {
@@ -435,8 +438,8 @@ class MisbehavingPeersTest {
     waitFor("connected", () -> sender.isConnected(id(1)));
     PeerMessage bundle = NetworkFixture.messages(6).bundle(1, 50_000);
     int all = 4000;
-    // The bound covers the queue, the data in flight and both kernel buffers, and is well below the
-    // total sent.
+    // At most 32 MiB may be sent but not yet received. That allows for the send queue and all
+    // socket buffers, and is far below the 200 MB that the test sends.
     int aheadMax = (32 << 20) / MessageSize.bytes(bundle);
 
     for (int sent = 0; sent < all; sent++) {

@@ -67,7 +67,7 @@ class PeerLogTest {
     for (int i = 0; i < DAY_SECONDS / 12; i++) {
       simulateOutage(12, "closed");
     }
-    int outagesLogged = 25 * 6; // The limit is six per hour.
+    int outagesLogged = 25 * 6; // At most 6 per hour, and the day overlaps up to 25 hours.
     assertTrue(lines.written().size() <= 1 + 2 * outagesLogged, lines.written()::toString);
   }
 }

@@ -15,8 +15,8 @@ final class PeerTableTest {
   private final PeerTable peers = new PeerTable();
 
   /**
-   * The distinction matters because all former validators together share the rate limit of one
-   * validator.
+   * A departed validator must not count as current, because former validators get a lower rate
+   * limit: together they share the limit of one validator.
    */
   @Test
   @Tag("G-4")

@@ -96,7 +96,7 @@ class AdmissionGateTest {
   }
 
   private Runnable connection(String name) {
-    return new Runnable() { // Unlike a lambda, this is always a distinct instance.
+    return new Runnable() { // Not a lambda: each connection needs a distinct callback object.
       @Override
       public void run() {
         evicted.add(name);

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the shared memory budgets hold with hundreds of peers, and starve no peer. */
+/** Checks that the shared memory budgets are not exceeded with 199 peers, and starve no peer. */
 @Tag("G-4")
 class NetBudgetTest {
   private static final int PEERS = 199;
