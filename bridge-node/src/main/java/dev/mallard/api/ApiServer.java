@@ -23,7 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
 /**
- * The node's read-only REST server. Its resource use is bounded whatever clients do ([G-4]).
+ * The node's read-only REST server. Its resource use is bounded whatever its clients do ([G-4]).
  *
  * <p>A single thread accepts connections, reads requests and writes responses, so the server never
  * accepts more work than it can handle; excess connections wait in the kernel's bounded queues.

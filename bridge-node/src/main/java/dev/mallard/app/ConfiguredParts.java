@@ -34,7 +34,10 @@ public final class ConfiguredParts implements NodeDependencies {
     return key;
   }
 
-  /** Connects with a throwaway key, because a check only reads from the chain. */
+  /**
+   * Connects to the local chain with a randomly generated key, because {@code mallard check} sends
+   * no transactions.
+   */
   @Override
   public ChainConnector connect(NodeConfig config) throws IOException {
     return Connectors.open(config, BridgeKey.generate(scheme, new SecureRandom()));

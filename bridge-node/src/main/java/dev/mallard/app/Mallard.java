@@ -90,7 +90,7 @@ public final class Mallard extends CommandGroup {
   }
 
   /**
-   * Returns the command line with all operator subcommands.
+   * Returns the {@code mallard} command line with all of its subcommands.
    *
    * @param extraCommands additional subcommands, which the help lists first
    */
@@ -99,9 +99,10 @@ public final class Mallard extends CommandGroup {
   }
 
   /**
-   * Returns a command line that has only the subcommand that the arguments name, or all subcommands
-   * if they name none or ask for help or completion. Building picocli's model of every subcommand
-   * takes longer than most commands run.
+   * Returns the {@code mallard} command line with only the subcommand that the first argument
+   * names, because building picocli's model of every subcommand would slow down startup. All
+   * subcommands are included if the first argument names none, or names {@code help} or {@code
+   * completion}.
    */
   public static CommandLine commandLineFor(String[] arguments, Object... extraCommands) {
     List<Object> all = Stream.concat(Stream.of(extraCommands), subcommands().stream()).toList();
@@ -134,8 +135,9 @@ public final class Mallard extends CommandGroup {
 
   /**
    * Adds {@code --help} to a command and its subcommands, and lists their options in declaration
-   * order. A command that is a method must declare {@code mixinStandardHelpOptions} itself, because
-   * picocli relies on the position of those options.
+   * order. A subcommand implemented as a {@code @Command} method must set {@code
+   * mixinStandardHelpOptions} in its annotation instead: picocli maps options to method parameters
+   * by position, and help options added later would break that mapping.
    */
   private static void addHelpOptions(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
@@ -153,8 +155,8 @@ public final class Mallard extends CommandGroup {
   }
 
   /**
-   * Runs the parsed command with its output sanitized. Only the help and the commands in {@code
-   * extraCommands} may print terminal escape codes.
+   * Runs the parsed command, replacing control characters in its output. Only help output and the
+   * commands in {@code extraCommands} may print terminal escape codes.
    */
   private static int execute(ParseResult parsed, Object... extraCommands) {
     Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
@@ -174,8 +176,9 @@ public final class Mallard extends CommandGroup {
   }
 
   /**
-   * Prints the warnings about {@code file:} ledger URLs among the arguments. This is done here
-   * because many commands take such a URL, and a converter cannot print.
+   * Prints a warning for each {@code file:} ledger URL among the arguments that has a host, query
+   * or fragment, which are ignored. The root command does this, because many subcommands take such
+   * a URL and a picocli converter cannot print.
    */
   private static void warnOfFileUrls(CommandLine command) {
     command.getParseResult().matchedArgs().stream()
@@ -248,8 +251,9 @@ public final class Mallard extends CommandGroup {
   }
 
   /**
-   * Reports a failure that an operator can act on as one message. Any other exception is a bug, and
-   * is rethrown so that its stack trace is printed.
+   * Prints an I/O error or an unavailable signer as a message without a stack trace, because the
+   * operator can fix it. Any other exception is a bug, and is rethrown so that its stack trace is
+   * printed.
    */
   private static int onFailure(Exception failure, CommandLine command, ParseResult parsed)
       throws Exception {

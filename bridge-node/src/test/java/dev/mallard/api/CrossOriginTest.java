@@ -100,8 +100,8 @@ final class CrossOriginTest {
   }
 
   /**
-   * A browser sends the CORS preflight without the token, so the response must not reveal which
-   * paths exist.
+   * A browser sends the CORS preflight without the API token. The server must therefore respond to
+   * unauthenticated preflights, and must not reveal to them which paths exist.
    */
   @Test
   void aPreflightNeedsNoTokenAndRevealsNoPaths() throws Exception {

@@ -156,13 +156,14 @@ final class EventRoutesTest {
   }
 
   /**
-   * Sending one event per change to each of many streams would monopolize the server's only thread.
+   * Sending one event per changed message to each of many event streams would monopolize the
+   * server's only thread.
    */
   @Test
   @Tag("G-4")
   void excessChangesAreCountedInOneSkippedEvent() throws Exception {
     try (Listener listener = listen("/v1/events")) {
-      // The server has registered the listener by now.
+      // The server has one thread, so the reply to this request proves the listener is registered.
       assertEquals(200, rest.get("/v1/status").statusCode());
       rest.view().index().change(FakeNodeView.OUT, 500);
       assertEquals("skipped", listener.next("event: "));
@@ -202,7 +203,8 @@ final class EventRoutesTest {
   }
 
   /**
-   * One client's 1,000 streams evict each other, while another client's single stream stays open.
+   * When one client exceeds the limit on event streams, the server closes that client's streams and
+   * keeps the other client's single stream open.
    */
   @ParameterizedTest
   @CsvSource({"127.0.0.2, Accept: */*", "127.0.0.1, X-Forwarded-For: 203.0.113.1"})
@@ -254,9 +256,10 @@ final class EventRoutesTest {
           Thread.onSpinWait();
           continue;
         }
-        // Each check writes a byte, and too many bytes would also get the client disconnected.
+        // Iterations are 20 ms apart, because each writes a byte to test the connection. Too many
+        // such bytes would make the server disconnect the client for the wrong reason.
         nextAt += 20_000_000;
-        // Alternating the stage makes every update an event.
+        // An event is sent only if a message changes, so the messages alternate between two states.
         last = last == MessageStage.SENT ? MessageStage.HELD : MessageStage.SENT;
         for (int index = 1; index <= 100; index++) {
           put(index, last);
@@ -277,7 +280,10 @@ final class EventRoutesTest {
     }
   }
 
-  /** Without status 204 a browser would keep reconnecting and receiving the same final event. */
+  /**
+   * A browser reconnects whenever an event stream ends, unless it gets status 204. It would
+   * otherwise receive a message's final event endlessly.
+   */
   @Test
   void reconnectingAfterTheFinalEventReturnsNoContent() throws Exception {
     FakeWriter writer = new FakeWriter();

@@ -15,7 +15,10 @@ import org.apache.tuweni.bytes.Bytes;
  * scenario.
  */
 final class FakeDetails {
-  /** The index of a message for which the chain has a different transfer, as after a reorg. */
+  /**
+   * The index of a message whose payload on the fake chain differs from the node's record of it, as
+   * after a reorg.
+   */
   static final long REORGED = 2;
 
   static final long UNKNOWN = 3;

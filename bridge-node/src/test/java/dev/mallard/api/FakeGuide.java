@@ -56,7 +56,10 @@ public final class FakeGuide implements BridgeGuide {
     return deployments;
   }
 
-  /** Makes quotes from the local chain block until {@link #releaseQuotes} is called. */
+  /**
+   * Makes each request for a fee quote whose source is the local chain wait until {@link
+   * #releaseQuotes} is called.
+   */
   void blockLocalQuotes() {
     isSlow = true;
   }

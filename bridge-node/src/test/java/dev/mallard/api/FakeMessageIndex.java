@@ -63,14 +63,20 @@ final class FakeMessageIndex implements MessageIndex {
   private volatile CountDownLatch searchGate = new CountDownLatch(0);
   private volatile int searchMillis;
 
-  /** Adds or replaces message {@code index} of the stream, with every stage up to {@code last}. */
+  /**
+   * Adds or replaces message {@code index} of the stream, as a message that has passed every {@link
+   * MessageStage} up to and including {@code last}.
+   */
   void add(StreamId stream, long index, MessageStage last, Optional<Outcome> outcome) {
     add(stream, index, last, outcome, Optional.empty(), Optional.empty());
   }
 
   /**
-   * Adds or replaces a message, optionally with a delayed payout or with a response that its sender
-   * did not accept.
+   * Adds or replaces a message, and notifies the change listener.
+   *
+   * @param delay the delay of the message's token payout, if any
+   * @param untakenAnswer the ID of the message that carried the response to this message, if the
+   *     sending contract failed to handle that response
    */
   void add(
       StreamId stream,
@@ -84,8 +90,8 @@ final class FakeMessageIndex implements MessageIndex {
   }
 
   /**
-   * Notifies the listener, in one batch, of a separate change for each of the messages 1 to {@code
-   * count}.
+   * Reports the stream's messages 1 to {@code count} as changed, in a single call of the change
+   * listener with one {@code Change} per message.
    */
   void change(StreamId stream, int count) {
     listener.accept(

@@ -84,7 +84,10 @@ public final class FakeNodeView implements NodeView {
     overdue = isOverdue ? List.of(OVERDUE_MESSAGE) : List.of();
   }
 
-  /** Adds a faulty endpoint whose URL differs from the first one only in its credentials. */
+  /**
+   * Adds a second RPC endpoint, which serves the wrong chain. It shows the same URL as the healthy
+   * endpoint, as happens when two URLs differ only in their hidden credentials.
+   */
   public void addFaultyEndpoint() {
     endpoints =
         List.of(
@@ -118,8 +121,8 @@ public final class FakeNodeView implements NodeView {
   private volatile boolean hasPrivatePayloads;
 
   /**
-   * Returns bundles 3 to 100 of the outgoing stream, and large bundles 6 to 9 of the incoming
-   * stream.
+   * Returns the bundle if its number is 3 to 100 on the outgoing stream, or 6 to 9 on the incoming
+   * stream, whose bundles are large. Returns empty otherwise.
    */
   @Override
   public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) {

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests a server with a node's heap size against clients that send requests as fast as possible and
- * never read a response.
+ * Tests a REST server, running with the same heap limit as a real node, against clients that send
+ * requests as fast as possible and never read a response.
  */
 @Tag("G-4")
 @Tag("system")

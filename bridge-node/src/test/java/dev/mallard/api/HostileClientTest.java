@@ -212,7 +212,10 @@ final class HostileClientTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: eA==\r\n",
+        "Connection: Upgrade\r\n"
+            + "Upgrade: websocket\r\n"
+            + "Sec-WebSocket-Version: 13\r\n"
+            + "Sec-WebSocket-Key: eA==\r\n",
         "Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n",
         "Expect: 100-continue\r\n"
       })
@@ -278,8 +281,8 @@ final class HostileClientTest {
   @Test
   void slowReadsAreBoundedAndDoNotBlockTheEventLoop() throws Exception {
     CountDownLatch latch = new CountDownLatch(1);
-    // The memory limit leaves capacity for spare connections, because the client repeats the
-    // request of an evicted connection.
+    // The memory limit is high enough that no connection is evicted. The HTTP client would repeat
+    // an evicted connection's request, which would change the number of reads.
     ApiLimits fourReads =
         new ApiLimits(8 << 20, 30, 2_048, 8_192, 200, 400, 16, 4, 2, EventLimits.defaults());
     try (RestFixture rest = new RestFixture(fourReads, "127.0.0.1", Optional.empty());
@@ -305,7 +308,10 @@ final class HostileClientTest {
     }
   }
 
-  /** Each client runs one read at a time, so a single address cannot occupy both reader threads. */
+  /**
+   * The server runs only one read of the message index at a time for each client, so one IP address
+   * cannot occupy both of the server's reader threads.
+   */
   @Test
   @Tag("G-4")
   void slowReadsOfOneClientDoNotHoldUpAnother() throws Exception {
@@ -319,7 +325,7 @@ final class HostileClientTest {
         greedy.add(rest.connect());
         sendGet(greedy.getLast(), "/v1/messages?state=sent");
       }
-      // The server has received all ten requests by now.
+      // Once the single-threaded server has served this request, it has received the ten searches.
       assertEquals(200, rest.get("/v1/status").statusCode());
       otherClient.bind(new InetSocketAddress("127.0.0.2", 0));
       otherClient.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), rest.port()));

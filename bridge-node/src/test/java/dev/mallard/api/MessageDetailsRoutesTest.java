@@ -11,7 +11,10 @@ import java.net.http.HttpResponse;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests the routes that the explorer uses: message details and the search by account. */
+/**
+ * Tests the routes that the web UI's message explorer uses: message details and the search by
+ * account.
+ */
 final class MessageDetailsRoutesTest {
   private static RestFixture withMessages() throws Exception {
     RestFixture rest = new RestFixture();

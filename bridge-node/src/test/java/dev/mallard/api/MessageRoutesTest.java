@@ -103,7 +103,10 @@ final class MessageRoutesTest {
     return rest.json("/v1/messages/" + stream + "-" + index);
   }
 
-  /** Both ends of the stream report the delay, whether or not the source has the receipt. */
+  /**
+   * Source nodes and destination nodes both report a delayed payout, before and after the message's
+   * receipt has reached the source chain.
+   */
   @ParameterizedTest
   @EnumSource(names = {"EXECUTED", "RECEIPT"})
   void aDelayedPayoutIsReportedAsDelayed(MessageStage last) throws Exception {
@@ -166,7 +169,10 @@ final class MessageRoutesTest {
     assertEquals("it says: full", message.getString("reason"));
   }
 
-  /** The fake index's messages request a receipt, so they are final only once it has arrived. */
+  /**
+   * The test's messages request a receipt, so the API marks them {@code isFinal} (no further update
+   * expected) only once the receipt has arrived.
+   */
   @Test
   void aMessageIsFinalOnceNothingMoreIsExpected() throws Exception {
     addExecuted(1, Outcome.EXECUTED);

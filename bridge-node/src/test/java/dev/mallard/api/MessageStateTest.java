@@ -57,8 +57,8 @@ final class MessageStateTest {
   }
 
   /**
-   * The destination learns of a receipt only from the source's nodes, which may have pruned the
-   * message.
+   * A destination node learns that a receipt has arrived only by asking the source's nodes. They
+   * may have pruned the message and never confirm it, so the node stops waiting after a timeout.
    */
   @Test
   void theDestinationStopsWaitingForNewsOfTheReceipt() {

@@ -76,8 +76,8 @@ final class OpenApiContractTest {
   }
 
   /**
-   * Loads the OpenAPI document with its media types replaced, because the validator library
-   * supports only a few and rejects a document that uses others.
+   * Loads the OpenAPI document. Media types that the validator library does not support are
+   * replaced with JSON or plain text, because the library would reject the document.
    */
   private static JsonObject document() {
     return new JsonObject(

@@ -66,8 +66,8 @@ final class ProxyTest {
   }
 
   /**
-   * Requests with the token have their own rate limit, even if the proxy does not forward client
-   * addresses.
+   * Requests with the API token have their own rate limit, even if the proxy does not forward
+   * client addresses.
    */
   @Test
   void anonymousRequestsDoNotUseUpTheOperatorsRateLimit() throws Exception {

@@ -106,7 +106,10 @@ final class QuoteRoutesTest {
     assertEquals(0, guide.quoteRequests().size());
   }
 
-  /** Each distinct recipient would cost several RPC calls that no cache can serve. */
+  /**
+   * A fee quote for a new recipient cannot be served from a cache and costs several RPC calls, so
+   * the rate limit must refuse excess requests before the chains are queried.
+   */
   @Test
   @Tag("G-4")
   void aFloodOfDistinctQuotesIsRateLimitedBeforeTheChains() throws Exception {

@@ -160,8 +160,8 @@ final class VertxGuardsTest {
   }
 
   /**
-   * Returns the number of connections that wait to be accepted on a port. For a listening socket
-   * (state 0A), Linux reports this as the receive queue.
+   * Returns the number of connections that wait to be accepted on a port. Linux reports that number
+   * in {@code /proc/net/tcp} as the receive queue of the listening socket, whose state code is 0A.
    */
   private static int backlog(int port) throws IOException {
     for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how a node with {@code api.public} reports overdue messages, halted streams and endpoint
- * states.
+ * Tests how a node with {@code api.public} reports overdue messages, halted streams and the states
+ * of its RPC endpoints.
  */
 final class WarningRoutesTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";

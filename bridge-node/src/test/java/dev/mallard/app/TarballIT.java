@@ -180,7 +180,10 @@ final class TarballIT {
     assertTrue(text(arm.resolve("output")).contains("needs Java 25"));
   }
 
-  /** The CycloneDX plugin does not run offline, and a stale SBOM would be worse than none. */
+  /**
+   * The CycloneDX plugin, which generates the SBOM, does not run in an offline build. Such a build
+   * must ship no SBOM rather than an outdated one.
+   */
   @Test
   void bothPackagesListEveryJarInAnSbomUnlessBuiltOffline(@TempDir Path arm) throws Exception {
     unpack(System.getProperty("mallard.tarball").replace("-x64.tar", "-arm64.tar"), arm);

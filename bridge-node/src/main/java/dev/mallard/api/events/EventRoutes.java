@@ -43,8 +43,8 @@ public final class EventRoutes {
   }
 
   /**
-   * Returns the operations for one message (with an optional long poll), for its event stream, and
-   * for the event stream of all messages.
+   * Returns three REST operations: reading one message (optionally as a long poll), streaming one
+   * message's changes, and streaming the changes of all messages.
    */
   public List<Operation> operations() {
     return List.of(

@@ -12,15 +12,16 @@ import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A server-sent event stream to one client. It reports either one message until that message is
- * final, or all messages that match a filter until the stream's time limit.
+ * A server-sent event stream to one client. It reports the changes of either one message, or all
+ * messages that match a filter. It ends at its time limit, or when the single message can no longer
+ * change.
  */
 public final class EventStream implements Watcher {
   static final String MEDIA_TYPE = "text/event-stream";
 
   /**
-   * The ID of a message's last event. A browser that reconnects with this {@code Last-Event-ID} has
-   * missed nothing.
+   * The server-sent event ID that marks the event after which a message no longer changes. A
+   * browser that reconnects with this {@code Last-Event-ID} has missed nothing.
    */
   public static final String FINAL = "final";
 
@@ -51,12 +52,12 @@ public final class EventStream implements Watcher {
     sendEvent(BEGIN);
   }
 
-  /** Starts a stream that reports the changes of one message. */
+  /** Starts an event stream that reports the changes of one message. */
   public static EventStream of(ResponseWriter writer, MessageId message, EventLimits limits) {
     return new EventStream(writer, Optional.of(message), stream -> false, any -> true, limits);
   }
 
-  /** Starts a stream that reports the changes of all messages that match both filters. */
+  /** Starts an event stream that reports the changes of all messages that match both filters. */
   static EventStream of(
       ResponseWriter writer,
       Predicate<StreamId> streams,

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A pending request that gets its response once a message leaves a given state or becomes final, or
- * when the poll times out.
+ * A pending request that gets its response once a message leaves a given state or can no longer
+ * change, or when the request times out.
  */
 final class LongPoll implements Watcher {
   /** The state name for a message that this node does not know. */
@@ -55,8 +55,8 @@ final class LongPoll implements Watcher {
   }
 
   /**
-   * Returns whether the poll must keep waiting, because the message is still in {@code state} and
-   * is not final.
+   * Returns whether the poll must keep waiting, because the message is in {@code state} and may yet
+   * change.
    */
   static boolean shouldWait(Optional<MessageRecord> message, String state) {
     return stateOf(message).equals(state) && !message.map(MessageState::isFinal).orElse(false);

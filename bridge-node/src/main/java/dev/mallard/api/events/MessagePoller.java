@@ -25,29 +25,33 @@ import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Notifies watchers of changes to messages, with bounded work ([G-4]).
+ * Notifies {@link Watcher}s (waiting REST clients) of changes to messages, with bounded work
+ * ([G-4]).
  *
- * <p>A few times per second it reads the messages that the index has reported as changed. Each
- * message is read once for all watchers, and polling stops while there are none. All methods except
- * {@link #onChanges} must be called on the event loop.
+ * <p>A few times per second it reads the messages that the message index has reported as changed.
+ * Each message is read once for all watchers, and polling stops while there are none. All methods
+ * except {@link #onChanges} must be called on the event loop.
  */
 final class MessagePoller {
   private static final int RANGES_MAX = 1_024;
 
-  /** The maximum number of messages whose last event is remembered, to suppress duplicates. */
+  /**
+   * The maximum number of messages whose latest server-sent event is remembered, so that an
+   * identical event is not sent twice.
+   */
   private static final int LAST_EVENTS_MAX = 512;
 
   /**
-   * The number of polls after which an individually watched message is read again, even without a
-   * reported change. This is needed because the text that explains what a message waits for changes
-   * independently of the index, and because only a read makes the node query the other chain's
-   * nodes about a message.
+   * A message that a client watches by its ID is read once in this many polls, even if the message
+   * index reports no change. There are two reasons: the message's {@code waitsOn} explanation can
+   * change without the index changing, and the node asks the other chain's nodes about a message
+   * only when the message is read.
    */
   private static final int POLLS_PER_REFRESH = 8;
 
   /**
-   * The approximate maximum number of events that one poll sends, in total, to watchers of multiple
-   * messages.
+   * The approximate maximum number of server-sent events that one poll for changed messages sends
+   * to all clients of {@code /v1/events} together.
    */
   private static final int EVENTS_MAX = 8_192;
 
@@ -88,9 +92,9 @@ final class MessagePoller {
   }
 
   /**
-   * Queues changed ranges for the next poll; may be called from any thread. Ranges beyond the
-   * queue's capacity are dropped, which happens only in a flood of changes. Does nothing while
-   * there are no watchers.
+   * Queues ranges of changed messages, which the next poll reads. Ranges beyond {@link #RANGES_MAX}
+   * are dropped, which happens only in a flood of changes. Does nothing while no client is
+   * watching. May be called from any thread.
    */
   synchronized void onChanges(List<MessageIndex.Change> more) {
     if (isWatched) {
@@ -159,8 +163,9 @@ final class MessagePoller {
   }
 
   /**
-   * Reports all of a watcher's skipped messages in one event, because a single thread serves all
-   * watchers.
+   * Tells a watcher how many changed messages of its streams were not read because too many changed
+   * at once. It sends only the total, because an event per message would overload the server's only
+   * thread.
    */
   private static void reportSkipped(Watcher watcher, Map<StreamId, Long> skipped) {
     long count = 0;
@@ -197,9 +202,9 @@ final class MessagePoller {
   }
 
   /**
-   * Records a message's event, and returns whether it differs from the previous one. A message can
-   * be read without having changed: the index also reports repeated updates, and individually
-   * watched messages are read periodically.
+   * Remembers the server-sent event that describes a message, and returns false if the same event
+   * was already remembered for it. Such duplicates occur because the message index reports updates
+   * that change nothing, and because messages watched by ID are read periodically.
    */
   private boolean recordIfChanged(MessageId id, Bytes event) {
     Bytes before = lastEvents.remove(id);

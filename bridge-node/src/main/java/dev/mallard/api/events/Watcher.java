@@ -24,22 +24,27 @@ public interface Watcher {
   boolean watches(StreamId stream);
 
   /**
-   * Receives a message's current state, which may be unchanged. The argument is empty if the node
-   * does not know the single watched message.
+   * Receives a watched message's current state, which may be the same as in the previous call. The
+   * argument is empty if this watcher waits for one message and the node does not know that
+   * message.
    */
   void onUpdate(Optional<MessageSnapshot> message);
 
-  /** Receives the number of changed messages that were skipped because too many changed at once. */
+  /**
+   * Receives the number of changed messages that are not passed to {@link #onUpdate}, because too
+   * many changed at once.
+   */
   void onSkipped(long messages);
 
   /**
-   * Returns whether the client is still waiting. Called at every poll, so implementations also
-   * handle their timeouts here.
+   * Returns whether the client is still waiting. {@link MessagePoller} calls this method
+   * periodically, so implementations also use it to handle their timeouts.
    */
   boolean isWaiting();
 
   /**
-   * A message's current state in each representation, built once for all watchers.
+   * A message's current state as a stored record, as JSON and as a server-sent event. It is built
+   * once and shared by all watchers.
    *
    * @param event the message encoded as a server-sent event
    */

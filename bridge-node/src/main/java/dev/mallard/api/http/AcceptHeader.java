@@ -17,8 +17,8 @@ final class AcceptHeader {
 
   private record Range(String type, double quality) {
     /**
-     * Returns how specifically this range matches a media type: 2 for an exact match, 1 for a
-     * subtype wildcard, 0 for the full wildcard, and −1 for no match.
+     * Returns how specifically this media range of an Accept header matches a media type: 2 for an
+     * exact match, 1 for a subtype wildcard, 0 for the full wildcard, and −1 for no match.
      */
     int specificity(String mediaType) {
       String family = mediaType.substring(0, mediaType.indexOf('/')) + "/*";
@@ -50,8 +50,8 @@ final class AcceptHeader {
   }
 
   /**
-   * Returns the offered type with the highest q-value, the earliest in a tie, or empty if the
-   * client accepts none.
+   * Returns the media type in {@code offered} to which the client gave the highest q-value, or
+   * empty if the client accepts none. In a tie, the type listed first in {@code offered} wins.
    */
   Optional<String> choose(List<String> offered) {
     Optional<String> best = Optional.empty();

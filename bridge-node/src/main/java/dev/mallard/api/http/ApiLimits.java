@@ -15,8 +15,8 @@ import dev.mallard.limit.Bounds;
  * @param requestsBurst the number of requests that a client may send in a burst
  * @param clientsMax the number of clients whose rate is tracked; the least recently seen client is
  *     evicted first
- * @param readsWaitingMax the maximum number of queued or running index reads, both per client and
- *     in the shared thread pool; a further read gets status 503
+ * @param readsWaitingMax the maximum number of queued or running reads of the message index, both
+ *     per client and in the shared thread pool; a further read gets status 503
  * @param readThreads the number of threads that read the index
  * @param events the limits for event streams and long polls
  */

@@ -16,16 +16,20 @@ import java.util.List;
 public record Client(long network, long host) {
   private static final long MAPPED_IPV4 = 0xffffL << 32;
 
-  /** Returns the client that an address belongs to. */
+  /**
+   * Returns the identity under which an IP address is rate-limited: the address itself for IPv4, or
+   * its /64 prefix for IPv6.
+   */
   public static Client of(InetAddress address) {
     return of(address.getAddress());
   }
 
   /**
-   * Returns the client that sent a request. If the peer is a loopback address, it is trusted as a
-   * proxy, and the client is the last address in {@code X-Forwarded-For}, which the proxy itself
-   * appended. The header is ignored for other peers. Local programs can forge it, but web pages
-   * cannot, because browsers require a CORS preflight for this header.
+   * Returns the client that sent a request, which is normally the connection's {@code peer}. A
+   * loopback peer is trusted as a proxy: the client is then the last address in {@code
+   * X-Forwarded-For}, which the proxy appended, if that address is present and valid. Local
+   * programs can forge the header, but web pages cannot, because browsers require a CORS preflight
+   * for it.
    */
   public static Client of(InetAddress peer, HttpHeaders headers) {
     List<String> forwarded = headers.getAll("X-Forwarded-For");

@@ -5,11 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The memory budget that all connections share ([G-4]). Not thread-safe.
+ * The memory budget that all HTTP connections share ([G-4]). Not thread-safe.
  *
- * <p>When the budget is exceeded, it evicts the oldest connection whose client holds at least half
- * of an equal share. So no client can lock others out, however many connections it opens, while a
- * lone client such as a proxy may use the whole budget.
+ * <p>When the budget is exceeded, it closes the oldest connection whose client uses at least half
+ * of the average memory per client. A client therefore cannot lock others out by opening many
+ * connections, while a lone client such as a proxy may use the whole budget. The server uses a
+ * second instance to limit event streams, counting each as one byte.
  */
 final class ConnectionMemoryBudget {
   private final long bytesMax;
@@ -22,8 +23,8 @@ final class ConnectionMemoryBudget {
     Client client();
 
     /**
-     * Releases all of this holder's memory immediately, by calling {@link
-     * ConnectionMemoryBudget#release}.
+     * Closes this connection to free its memory. It must call {@link
+     * ConnectionMemoryBudget#release} before it returns.
      */
     void evict();
   }
@@ -33,8 +34,8 @@ final class ConnectionMemoryBudget {
   }
 
   /**
-   * Sets the number of bytes that a new or existing holder uses. This may evict any holder,
-   * including the given one.
+   * Records that a connection now uses {@code held} bytes in total. If that exceeds the budget,
+   * connections are closed until it no longer does, possibly including the given one.
    */
   void hold(Holder holder, int held) {
     Integer before = holders.put(holder, held);
@@ -57,8 +58,8 @@ final class ConnectionMemoryBudget {
   }
 
   /**
-   * Returns the next holder to evict. One always exists, because the client that holds the most has
-   * at least an equal share.
+   * Returns the oldest connection whose client uses at least half of the average memory per client.
+   * One always exists, because the client that uses the most is at or above the average.
    */
   private Holder nextToEvict() {
     return holders.keySet().stream()

@@ -5,15 +5,16 @@ import java.util.Locale;
 /**
  * The resource limits for event streams and long polls ([G-4]).
  *
- * @param streamsMax the maximum number of concurrent event streams; a further stream evicts the
- *     oldest stream of a client that has many, see {@link ConnectionMemoryBudget}
+ * @param streamsMax the maximum number of concurrent event streams; when it is exceeded, the server
+ *     closes the oldest stream whose client has at least half the average number of streams, see
+ *     {@link ConnectionMemoryBudget}
  * @param streamSecondsMax the maximum duration of a stream; browsers reconnect automatically
  * @param quietSecondsMax the idle time after which a stream sends a keep-alive comment
  * @param pollSecondsMax the timeout of a long poll, which is a request with the {@code while}
  *     parameter
- * @param pollMillis the interval between two polls for changed messages
- * @param messagesMax the maximum number of changed messages that one poll reads; streams report how
- *     many were skipped
+ * @param pollMillis the interval at which the server checks for changed messages
+ * @param messagesMax the maximum number of changed messages that one such check reads for {@code
+ *     /v1/events}; clients are told only the number of further changed messages
  */
 public record EventLimits(
     int streamsMax,

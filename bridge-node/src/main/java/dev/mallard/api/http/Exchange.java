@@ -5,7 +5,8 @@ import dev.mallard.chain.MessageId;
 import java.util.Optional;
 
 /**
- * A request as an operation receives it, together with the writer for its response.
+ * An HTTP request as a REST operation's handler receives it, together with the writer for its
+ * response.
  *
  * @param pathParameter the decoded value of the path's placeholder, or an empty string if the path
  *     has none
@@ -30,7 +31,7 @@ public record Exchange(
     writer.send(Response.of(200, contentType, text));
   }
 
-  /** Responds with a problem document and its error status. */
+  /** Responds with an RFC 9457 problem document and its error status. */
   public void sendProblem(Problem problem) {
     writer.send(Response.of(problem));
   }

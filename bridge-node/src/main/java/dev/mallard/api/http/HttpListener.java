@@ -28,7 +28,8 @@ public final class HttpListener implements AutoCloseable {
           .with(
               new VertxOptions()
                   .setUseDaemonThread(true)
-                  // Vert.x's blocked-thread checker has no thread to watch in this server.
+                  // Vert.x's blocked-thread checker watches only Vert.x's own threads, and
+                  // this server runs on none of them, so the check can be rare.
                   .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS)
                   .setFileSystemOptions(
                       new FileSystemOptions().setClassPathResolvingEnabled(false)))
@@ -43,8 +44,8 @@ public final class HttpListener implements AutoCloseable {
    * Starts listening. The listener then serves requests until it is closed.
    *
    * @return the bound port
-   * @throws IOException if the address cannot be bound, or the token is unreadable or required but
-   *     missing; the message tells the operator how to fix it
+   * @throws IOException if the address cannot be bound, or the API token is unreadable or required
+   *     but missing; the message tells the operator how to fix it
    */
   public int listen(
       NodeConfig.Api config,

@@ -18,8 +18,8 @@ public record Operation(
   public static final String TEXT = "text/plain";
 
   /**
-   * The path of the liveness probe. {@link RequestFilter} requires no token for it or for {@link
-   * #READY}.
+   * The path of the liveness probe. {@link RequestFilter} requires no API token for it or for
+   * {@link #READY}.
    */
   public static final String LIVE = "/health/live";
 

@@ -44,8 +44,8 @@ final class OriginPolicy {
   }
 
   /**
-   * Returns whether a page of another origin initiated the request. Following a link to this node's
-   * web UI does not count.
+   * Returns whether a page of another origin initiated the request. A top-level navigation, such as
+   * following a link to this node, does not count.
    */
   private static boolean isCrossOrigin(MultiMap headers) {
     String site = headers.get("Sec-Fetch-Site");
@@ -72,7 +72,7 @@ final class OriginPolicy {
         "Vary", "Origin");
   }
 
-  /** Returns whether the request is a CORS preflight, which browsers send without a token. */
+  /** Returns whether the request is a CORS preflight, which browsers send without the API token. */
   static boolean isPreflight(Request request) {
     return request.method().equals(HttpMethod.OPTIONS)
         && request.headers().contains("Origin")

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Parses a request's parameters. It records each invalid parameter with its remedy and continues,
- * so that one response can report all errors.
+ * Parses a request's parameters. It records each invalid parameter with advice on how to correct
+ * it, and continues, so that one response can report all errors.
  */
 public final class Parameters {
   public static final String STREAM_REMEDY =
@@ -58,7 +58,7 @@ public final class Parameters {
 
   /**
    * Parses an optional query parameter. Returns empty if it is absent or invalid, and records an
-   * error if it is invalid.
+   * error if it is invalid. * @param remedy the advice that the error gives the client
    *
    * @param read the parser, which rejects a value by returning empty or throwing {@code
    *     IllegalArgumentException}

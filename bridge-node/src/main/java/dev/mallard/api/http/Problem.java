@@ -179,7 +179,7 @@ public record Problem(
         type, title, status, detail, remedy, errors, reasons, OptionalInt.of(seconds));
   }
 
-  /** Returns this problem with a sentence appended to its detail. */
+  /** Returns a copy of this error response with a sentence appended to its {@code detail} text. */
   public Problem withNote(String sentence) {
     return new Problem(
         type, title, status, detail + " " + sentence, remedy, errors, reasons, retryAfterSeconds);
@@ -202,7 +202,8 @@ public record Problem(
   }
 
   /**
-   * Returns the 404 problem for an unknown stream, which lists the streams that the node serves.
+   * Returns the 404 error response for an unknown stream, which lists the streams that the node
+   * serves.
    */
   public static Problem noSuchStream(List<String> known) {
     return of(
@@ -231,7 +232,10 @@ public record Problem(
         "Shorten them; see the limits in /openapi.yaml.");
   }
 
-  /** Returns the 503 problem that lists the failed health checks. Only operators may receive it. */
+  /**
+   * Returns the 503 error response that lists the failed health checks. It reveals the node's
+   * internal state, so it may be sent only to the node's operator.
+   */
   public static Problem notReady(List<Health> reasons) {
     return new Problem(
         URN + "not-ready",

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The checks that every request must pass before it reaches an operation, in this order: no body,
- * host name, origin, rate limit and token.
+ * Decides whether an HTTP request may reach a REST operation. It checks, in this order, that the
+ * request has no body, names a loopback host (if the server listens on loopback), comes from an
+ * allowed origin, is within the rate limit, and has the API token if its path needs one. The
+ * liveness probe skips the last two checks.
  */
 final class RequestFilter {
   private static final Pattern LOOPBACK_NAME =
@@ -18,8 +20,8 @@ final class RequestFilter {
   private static final String BEARER = "bearer ";
 
   /**
-   * The paths that a public node serves without a token. Dapps and users need them, and they do not
-   * reveal the node's operational state.
+   * The paths that a node with {@code api.public} serves without the API token. Dapps and users
+   * need them, and they do not reveal the node's operational state.
    */
   private static final Pattern PUBLIC_PATHS =
       Pattern.compile(
@@ -32,8 +34,8 @@ final class RequestFilter {
   private final TokenBuckets<Client> anonymousRates;
 
   /**
-   * The rate limits of authenticated requests. They are separate, so that anonymous requests cannot
-   * use up an operator's rate.
+   * The rate limits of requests that carry the API token. They are kept apart from those of
+   * anonymous requests, so that anonymous requests cannot use up an operator's allowance.
    */
   private final TokenBuckets<Client> authenticatedRates;
 
@@ -80,14 +82,14 @@ final class RequestFilter {
   }
 
   /**
-   * Returns whether the client may see the node's operational state, because it sent the token or
-   * none is configured.
+   * Returns whether the client may see the node's operational state, because it sent the API token
+   * or none is configured.
    */
   boolean isOperator(Request request) {
     return token.isEmpty() || isAuthorized(request);
   }
 
-  /** Returns whether the request may be served without a token. */
+  /** Returns whether the request may be served without the API token. */
   private boolean isExemptFromToken(Request request) {
     return token.isEmpty()
         || OriginPolicy.isPreflight(request)

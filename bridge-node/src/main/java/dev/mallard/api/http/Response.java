@@ -8,11 +8,14 @@ import java.util.Map;
 /** An HTTP response, which may be built once and sent to many clients. */
 public record Response(int status, Map<String, String> headers, Buffer body, Body kind) {
   /**
-   * The kind of body, which determines how it is sent and whether it counts against the memory
-   * budget.
+   * The kind of body, which determines how it is sent and whether it counts against the server's
+   * memory limit for connections.
    */
   public enum Body {
-    /** The body was built for one client, and counts against the memory budget until it is sent. */
+    /**
+     * The body was built for one client, and counts against the server's memory limit for
+     * connections until it is sent.
+     */
     OWN,
     /** The body is cached and shared by all clients. */
     SHARED,
@@ -21,8 +24,8 @@ public record Response(int status, Map<String, String> headers, Buffer body, Bod
   }
 
   /**
-   * Security headers that stop browsers from doing anything with API data except passing it to the
-   * requesting page.
+   * The security headers of API responses. They stop browsers from caching a response, embedding it
+   * in another site's page, or running it as a script.
    */
   private static final Map<String, String> DATA_HEADERS =
       Map.of(
@@ -62,7 +65,8 @@ public record Response(int status, Map<String, String> headers, Buffer body, Bod
   }
 
   /**
-   * Returns an API response with status 200 that is meant to be cached and shared by all clients.
+   * Returns an API response with status 200 that the server can keep and send to many clients. Its
+   * body does not count against any connection's memory.
    */
   public static Response shared(String mediaType, String text) {
     return of(200, mediaType, Buffer.buffer(text), Body.SHARED).with(DATA_HEADERS);

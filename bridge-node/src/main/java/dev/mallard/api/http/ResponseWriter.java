@@ -8,8 +8,8 @@ public interface ResponseWriter {
   void send(Response response);
 
   /**
-   * Sends one event of a stream that was started with {@link Response#EVENTS}. A client that reads
-   * too slowly is disconnected.
+   * Sends one server-sent event on a response that was started with {@link Response#EVENTS}. A
+   * client that reads too slowly is disconnected.
    */
   void sendEvent(Bytes event);
 

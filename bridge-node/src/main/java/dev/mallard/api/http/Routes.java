@@ -76,8 +76,8 @@ final class Routes {
     } else if (OriginPolicy.isPreflight(request)) {
       connection.send(OriginPolicy.preflight(request));
     } else if (!request.hasPath(context.normalizedPath())) {
-      // The filter checked the path before normalization, so /v1/messages/../status must not reach
-      // /v1/status.
+      // Access was checked for the raw path, but the router matches the normalized path. If they
+      // could differ, the public /v1/messages/../status would reach the protected /v1/status.
       connection.send(Response.of(Problem.NO_SUCH_PATH));
     } else {
       context.put(REQUEST, request).next();
@@ -112,7 +112,7 @@ final class Routes {
     }
   }
 
-  /** Responds with a problem when Vert.x has rejected a request or a handler has thrown. */
+  /** Sends an error response when Vert.x has rejected a request or a handler has thrown. */
   private void onFailure(RoutingContext context) {
     Problem problem = context.statusCode() == 404 ? Problem.NO_SUCH_PATH : Problem.BAD_REQUEST;
     Throwable fault = context.failure();

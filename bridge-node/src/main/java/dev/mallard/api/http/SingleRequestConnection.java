@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This handler sits between Netty's HTTP decoder and the Vert.x server, which would queue
  * pipelined requests without a bound. It stops reading after the first request, and closes the
- * connection after the response. Every state has a timeout. It must be used only on the server's
- * event loop.
+ * connection after the response. Each phase, from reading the request to closing, has a timeout. It
+ * must be used only on the server's event loop.
  */
 public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
     implements ConnectionMemoryBudget.Holder, ResponseWriter {
@@ -49,9 +49,12 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
   private enum State {
     /** The request is being received. */
     READING,
-    /** An operation is handling the request. */
+    /** The request has been received, and its response is being prepared. */
     HANDLING,
-    /** Events are sent as they occur. Further input from the client is discarded. */
+    /**
+     * Server-sent events are written to the client as they occur. Further input from the client is
+     * discarded.
+     */
     STREAMING,
     /** The response is being written to the client. */
     WRITING,
@@ -92,7 +95,8 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
    * Installs this handler on a new connection.
    *
    * @param memory the memory budget that all connections share
-   * @param streams the budget of concurrent event streams, of which each stream holds one unit
+   * @param streams limits the number of concurrent event streams; each stream counts as one byte of
+   *     this budget
    */
   static void install(
       HttpConnection connection,
@@ -107,7 +111,10 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
     memory.hold(handler, BYTES);
   }
 
-  /** Returns the handler of the request's connection, bound to the request's response. */
+  /**
+   * Returns the instance installed on the request's connection, after setting it to write to the
+   * request's response.
+   */
   static SingleRequestConnection of(HttpServerRequest request) {
     SingleRequestConnection handler =
         VertxInternals.netty(request.connection()).pipeline().get(SingleRequestConnection.class);
@@ -150,9 +157,12 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Rewrites a request as the last one of its connection. Vert.x then announces the close, but
-   * leaves closing to this class, because it never sees the request end. The version is set to 1.0
-   * or 1.1, because Vert.x would reject any other without a problem document.
+   * Turns off keep-alive on a request, so that Vert.x's response announces that the connection will
+   * close. Vert.x does not close the connection itself, because this handler never passes the end
+   * of the request on to it.
+   *
+   * <p>Also sets the HTTP version to 1.0 or 1.1, because Vert.x would reject any other version with
+   * its own response instead of the API's JSON error document.
    */
   private static HttpRequest asLastRequest(HttpRequest request) {
     HttpVersion version = request.protocolVersion();
@@ -166,8 +176,8 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Charges this connection's memory to the given client, which differs from the socket's peer
-   * behind a proxy.
+   * Counts this connection's memory against the client that sent the request. Behind a reverse
+   * proxy, that client is not the socket's remote address.
    */
   private void attributeTo(Client requester) {
     if (!requester.equals(client)) {
@@ -195,7 +205,12 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
     finish(response.body(), BYTES + bodyBytes);
   }
 
-  /** Writes the last part of the response, and starts lingering once all of it is sent. */
+  /**
+   * Writes the last part of the response, and begins to close the connection once all of it is
+   * sent.
+   *
+   * @param heldBytes the memory that the connection uses until then
+   */
   private void finish(Buffer last, int heldBytes) {
     enter(State.WRITING, limits.secondsMax(), this::evict);
     memory.hold(this, heldBytes);
@@ -281,7 +296,8 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
       deadline.cancel(false);
       memory.release(this);
       streams.release(this);
-      // channel.close() would make Vert.x wait until the client has read all pending output.
+      // Bypasses Vert.x's handler: with channel.close(), Vert.x would keep the connection open
+      // until the client has read all pending output.
       var _ = channel.pipeline().firstContext().close();
     }
   }
@@ -293,9 +309,9 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Closes the connection after a network or client error, without logging it. Vert.x also reports
-   * a malformed request here after responding to it; that connection stays open so that the client
-   * can read the response.
+   * Closes the connection after a network or client error, without logging it. Vert.x also calls
+   * this method for a malformed request, after the error response was written; that connection
+   * stays open, so that the client can read the response.
    */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {

@@ -43,8 +43,8 @@ final class SingleThreadTransport implements Transport, io.vertx.core.transport.
   }
 
   /**
-   * Configures unpooled buffers and small fixed-size reads. A pooled allocator would copy a shared
-   * body for each client that reads it slowly.
+   * Configures unpooled buffers and small fixed-size reads. With a pooled allocator, Netty would
+   * keep a separate copy of a cached response body for each client that reads it slowly.
    */
   @Override
   public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {

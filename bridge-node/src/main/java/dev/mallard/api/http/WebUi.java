@@ -34,8 +34,9 @@ public final class WebUi {
   private static final String GZIP_SUFFIX = ".gz";
 
   /**
-   * The headers of every file. They let the UI communicate only with this node and the user's
-   * wallet, and stop a site that opened the UI from later replacing it with another page.
+   * The HTTP headers sent with every file of the web UI. They let the UI communicate only with this
+   * node and the user's wallet, and stop a site that opened the UI from later replacing it with
+   * another page.
    */
   private static final Map<String, String> HEADERS =
       Map.of(
@@ -153,8 +154,8 @@ public final class WebUi {
   }
 
   /**
-   * Returns whether the path names one of the UI's files or is the root path, which counts even if
-   * the UI is missing.
+   * Returns whether the path names one of the web UI's files. Always true for {@code /}, even if
+   * the node was built without the web UI.
    */
   public boolean has(String path) {
     return path.equals("/") || files.containsKey(path);

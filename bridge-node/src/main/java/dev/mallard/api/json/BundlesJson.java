@@ -25,8 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** The response of {@code /v1/bundles}. */
 public record BundlesJson(List<Bundle> bundles, String next) {
   /**
-   * The highest signer index accepted. It is far above the size of any validator set, and bounds
-   * the bitmap that a node can make a client allocate.
+   * The highest validator index accepted among a certificate's signers. It is far above the size of
+   * any validator set, and limits the size of the signer bitmap that a malicious node's response
+   * can make the client allocate.
    */
   private static final int SIGNER_MAX = 1 << 16;
 
@@ -81,7 +82,10 @@ public record BundlesJson(List<Bundle> bundles, String next) {
                 .toList()));
   }
 
-  /** Parses an untrusted response, or returns empty if it is malformed. */
+  /**
+   * Parses an untrusted node's response to {@code /v1/bundles}, or returns empty if it is
+   * malformed.
+   */
   public static Optional<BundlePage> read(StreamId stream, String response) {
     try {
       return Optional.ofNullable(STRICT.readValue(response, BundlesJson.class))

@@ -27,8 +27,8 @@ public record DetailsJson(
   record Cost(long gasUsed, int messages, Optional<BigInteger> gasFee) {}
 
   /**
-   * The deadline for retrying a failed message. Both fields are empty if the message is kept
-   * without a deadline.
+   * The deadline for retrying a failed message. Both fields are empty if the message can be retried
+   * at any time.
    */
   record Retry(Optional<String> untilAt, Optional<Long> untilMillis) {}
 

@@ -23,8 +23,9 @@ public record EndpointJson(
     Optional<String> detail) {
 
   /**
-   * Joins each URL's counters with its state. URLs that differ only in their credentials look the
-   * same here, so they are paired in order.
+   * Returns one element per RPC endpoint, combining its failure counters and its state by URL. The
+   * URLs have their credentials removed, so several endpoints can have the same URL; those are
+   * matched in list order.
    */
   static List<EndpointJson> all(List<ChainHealth.Endpoint> counters, List<EndpointStatus> states) {
     List<ChainHealth.Endpoint> unpaired = new ArrayList<>(counters);
@@ -57,8 +58,8 @@ public record EndpointJson(
   }
 
   /**
-   * Returns whether the node reports a fault for this endpoint. A state that only a newer version
-   * defines counts as a fault.
+   * Returns whether the node reports a fault for this endpoint. An unknown state, as a newer node
+   * may send, counts as a fault.
    */
   @JsonIgnore
   public boolean isFaulty() {

@@ -15,7 +15,10 @@ public record GovernanceJson(
     Optional<String> readAt,
     Optional<Long> readMillis,
     List<Notice> notices) {
-  /** A governance notice, as the OpenAPI schema {@code Notice} defines it. */
+  /**
+   * A governance event or condition that users should know about, such as an open proposal or a
+   * pause, as the OpenAPI schema {@code Notice} defines it.
+   */
   public record Notice(
       String kind,
       Optional<RsmId> remote,
@@ -35,7 +38,10 @@ public record GovernanceJson(
         notices(status.notices()));
   }
 
-  /** Converts notices to their JSON form, preserving their order. */
+  /**
+   * Converts governance events, such as open proposals and pauses, to their JSON form, preserving
+   * their order.
+   */
   public static List<Notice> notices(List<Governance.Notice> notices) {
     return notices.stream().map(GovernanceJson::notice).toList();
   }

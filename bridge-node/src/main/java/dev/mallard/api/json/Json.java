@@ -114,8 +114,8 @@ public final class Json {
   }
 
   /**
-   * Formats epoch seconds as an ISO-8601 instant. The value comes from a chain or a third party and
-   * may be any number, so one that is out of range gives {@code Instant.MAX}.
+   * Formats epoch seconds as an ISO-8601 instant. The value is untrusted, so a value outside the
+   * range of {@code Instant} is formatted as {@code Instant.MAX} instead of causing an exception.
    */
   static String timeOfSeconds(long seconds) {
     try {

@@ -72,7 +72,7 @@ public record MessageJson(
       RsmId chain, Optional<String> until, Optional<Long> untilMillis, String why, String id) {}
 
   /**
-   * Converts the node's current record of a message to its JSON form, using the guide to decode
+   * Converts the node's current record of a message to its JSON form, using {@code guide} to decode
    * revert data.
    */
   public static MessageJson of(MessageRecord message, NodeView view, BridgeGuide guide) {

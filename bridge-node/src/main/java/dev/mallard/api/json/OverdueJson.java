@@ -3,8 +3,8 @@ package dev.mallard.api.json;
 import dev.mallard.status.Overdue;
 
 /**
- * An overdue stream, as the OpenAPI schema {@code Overdue} defines it. It is served only to
- * operators.
+ * A warning that a stream's oldest pending message has waited much longer than usual, as the
+ * OpenAPI schema {@code Overdue} defines it. It is served only to operators.
  */
 public record OverdueJson(
     String stream,

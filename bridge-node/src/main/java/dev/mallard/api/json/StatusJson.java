@@ -79,7 +79,10 @@ public record StatusJson(
         status.health());
   }
 
-  /** Returns the warning about a stream, if one of its messages is overdue. */
+  /**
+   * Returns the warning that a message of the stream has waited much longer than usual, or empty if
+   * there is none.
+   */
   public Optional<OverdueJson> overdueIn(StreamJson stream) {
     return overdue.stream().filter(late -> late.stream().equals(stream.id())).findFirst();
   }

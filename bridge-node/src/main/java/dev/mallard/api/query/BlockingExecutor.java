@@ -34,7 +34,7 @@ final class BlockingExecutor implements AutoCloseable {
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(pendingMax),
             factory,
-            new ThreadPoolExecutor.DiscardPolicy()); // Tasks submitted after shutdown are dropped.
+            new ThreadPoolExecutor.DiscardPolicy()); // Drops tasks submitted after shutdown.
     this.pendingMax = pendingMax;
   }
 

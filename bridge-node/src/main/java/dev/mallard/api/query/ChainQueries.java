@@ -20,8 +20,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
 /**
- * Runs the chain queries that unauthenticated clients trigger, and limits them so that clients
- * cannot flood the chains' RPC endpoints through this node ([G-4]).
+ * Runs the chain queries that REST clients trigger, and limits them so that clients cannot flood
+ * the chains' RPC endpoints through this node ([G-4]).
  *
  * <p>Queries are rate-limited per client and in total. Each stream has its own bounded executor, so
  * a slow chain delays only the queries that involve it.
@@ -83,8 +83,9 @@ public final class ChainQueries implements AutoCloseable {
   }
 
   /**
-   * Runs a client's query and passes its result to {@code onResult} on the event loop. Responds
-   * with a problem instead if a limit is exceeded or the query fails.
+   * Runs a client's query and passes its result to {@code onResult} on the event loop. Sends an
+   * error response instead if a rate limit is exceeded, the stream's queue is full, or the query
+   * fails.
    *
    * @param stream a stream for which {@link #canQuery} is true
    */
@@ -95,8 +96,8 @@ public final class ChainQueries implements AutoCloseable {
 
   /**
    * Runs a client's query and passes its result to {@code onResult} on the event loop. If the query
-   * throws, {@code onFailure} must send the response. If a limit is exceeded, this method responds
-   * with a problem.
+   * throws, {@code onFailure} must send the response. If a rate limit is exceeded or the stream's
+   * queue is full, this method sends the error response itself.
    */
   public <T> void submit(
       Exchange exchange,
@@ -114,7 +115,9 @@ public final class ChainQueries implements AutoCloseable {
   }
 
   /**
-   * Runs an occasional query whose result many clients share. The rate limits do not apply to it.
+   * Runs a chain query whose result is cached for all clients, so the request rate limits do not
+   * apply to it. Calls {@code onResult} on the event loop, or {@code onFailure} if the query throws
+   * or too many such queries are pending.
    */
   public <T> void read(Callable<T> query, Consumer<T> onResult, Consumer<Problem> onFailure) {
     if (!reads.trySubmit(query, onResult, cause -> onFailure.accept(problem(cause)))) {

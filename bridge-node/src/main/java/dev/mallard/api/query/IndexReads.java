@@ -16,13 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs blocking reads of the message index. Each client has one read running at a time, so that its
- * slow reads do not delay other clients ([G-4]).
+ * Runs blocking reads of the message index. Each client has at most one read running at a time, so
+ * that its slow reads do not delay other clients ([G-4]).
  */
 public final class IndexReads implements AutoCloseable {
   /**
-   * After a read, the client's next read waits this many times as long as that read took, so that
-   * no address can occupy a whole core.
+   * The pause between two message index reads of one client, as a multiple of the first read's
+   * duration. It stops one IP address from occupying a whole CPU core. {@link #PAUSE_NANOS_MAX}
+   * caps the pause.
    */
   public static final int PAUSE_FACTOR = 3;
 
@@ -31,8 +32,8 @@ public final class IndexReads implements AutoCloseable {
           + " start at the newest message";
 
   /**
-   * The longest pause after a read. It is capped because a slow disk, rather than the query, may
-   * have made the read slow.
+   * The longest pause between two message index reads of one client. The pause grows with the first
+   * read's duration, and is capped so that a slow disk does not penalize the client.
    */
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -41,7 +42,10 @@ public final class IndexReads implements AutoCloseable {
   private final InternalErrorLog errorLog;
   private final int waitingMax;
 
-  /** For each client with a running read or a pause in progress, the reads queued behind it. */
+  /**
+   * Each client's queued reads. A client has an entry while one of its reads is running, and during
+   * the pause that is enforced after that read.
+   */
   private final Map<Client, Queue<Runnable>> clients = new HashMap<>();
 
   /** Creates the reader threads. Results are delivered on the given event loop. */
@@ -60,10 +64,10 @@ public final class IndexReads implements AutoCloseable {
 
   /**
    * Runs {@code read} on a worker thread and passes its result to {@code onResult} on the event
-   * loop. Responds with a problem instead if a queue is full or the read fails.
+   * loop. Sends an error response instead if a queue is full or the read fails.
    *
-   * @param read the read, which throws {@code IllegalArgumentException} for a {@code before} cursor
-   *     that no page returned
+   * @param read the read, which throws {@code IllegalArgumentException} if the request's pagination
+   *     parameter {@code before} is invalid
    */
   public <T> void read(Exchange exchange, Callable<T> read, Consumer<T> onResult) {
     Client client = exchange.request().client();
@@ -107,8 +111,8 @@ public final class IndexReads implements AutoCloseable {
   }
 
   /**
-   * Runs a read that belongs to no client. Returns false if the queue is full, in which case the
-   * caller must retry later.
+   * Runs a read of the message index for the server itself, without the per-client queue and
+   * pauses. Returns false if the queue is full, in which case the caller must retry later.
    */
   public <T> boolean read(Callable<T> read, Consumer<T> onResult, Runnable onFailure) {
     return executor.trySubmit(
@@ -121,7 +125,10 @@ public final class IndexReads implements AutoCloseable {
   }
 
   private void onFailure(Exchange exchange, Exception cause) {
-    if (cause instanceof IllegalArgumentException) { // The pagination cursor is invalid.
+    if (cause
+        instanceof
+        IllegalArgumentException) { // A read throws this if the pagination parameter "before" is
+                                    // invalid.
       exchange.parameters().addError("before", BEFORE_REMEDY);
       exchange.checkParameters();
     } else {

@@ -63,7 +63,11 @@ public record BundleRoutes(NodeView view, IndexReads reads) {
         text -> exchange.sendText(Operation.JSON, text));
   }
 
-  /** Returns, for each stream, the highest bundle number that the node may have pruned ([GC-1]). */
+  /**
+   * Returns, for each stream, the bundle number up to which the node may have deleted bundles from
+   * its store ([GC-1]): the quack frontier of an outgoing stream, or the last bundle of an incoming
+   * stream that was executed in a finalized block.
+   */
   private Map<StreamId, Long> frontiers() {
     NodeStatus status = view.status();
     Map<StreamId, Long> frontiers = new LinkedHashMap<>();

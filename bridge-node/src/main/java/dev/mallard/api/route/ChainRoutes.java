@@ -106,7 +106,10 @@ public final class ChainRoutes {
         directory.isComplete());
   }
 
-  /** Reads each connection's escrow and slashable stake from the chains. This method blocks. */
+  /**
+   * Reads, for each pair of connected chains, the escrowed tokens and the stake that validators
+   * would lose for stealing them. This method blocks.
+   */
   private DocumentCache.Document escrow() {
     EscrowCover.Overview overview = guide.escrow();
     return new DocumentCache.Document(overview, overview.isComplete());
@@ -140,13 +143,13 @@ public final class ChainRoutes {
   }
 
   /**
-   * Builds the response for a quote, adding the node's own warnings and latency estimate. This
+   * Builds the response for a fee quote, adding the node's own warnings and latency estimate. This
    * method may block on the message index.
    */
   private QuoteJson json(StreamId stream, Quote quote) {
     List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
-    // The overdue state is read for each request, so that cached quotes and cached latency
-    // estimates cannot hide it.
+    // The quote and the latency estimate may be cached, so each request checks afresh whether a
+    // message of this stream is overdue.
     Optional<Quote.Warning> overdue = overdue(stream);
     overdue.ifPresent(warnings::add);
     boolean isHalted =
@@ -204,8 +207,8 @@ public final class ChainRoutes {
   }
 
   /**
-   * Returns whether the entry read from the chain is the indexed message. After a reorg or a
-   * forgery, two different messages can have the same index.
+   * Returns whether the entry read from the chain matches the node's stored record of the message.
+   * After a reorg or a forgery, two different messages can have the same position in a stream.
    */
   private static boolean isSameMessage(OutboxEntry entry, MessageRecord message) {
     return entry.sender().equals(message.sender())

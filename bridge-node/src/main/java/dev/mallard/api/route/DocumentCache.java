@@ -12,12 +12,18 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Serves a document that is read from the chains once for all clients, and cached briefly. */
+/**
+ * Serves a JSON response that is built from chain reads, such as {@code /v1/deployment}. The
+ * response is cached briefly, so that all clients share one read.
+ */
 final class DocumentCache {
-  /** How long a complete document is cached, and so how long a new token may take to appear. */
+  /**
+   * How long a response is cached if all of its chain reads succeeded. A newly registered token can
+   * take this long to appear in the API.
+   */
   private static final long COMPLETE_TTL_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** How long an incomplete document is cached. */
+  /** How long a response is cached if it may lack data because a chain could not be read. */
   private static final long INCOMPLETE_TTL_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final int WAITING_MAX = 256;

@@ -55,7 +55,10 @@ final class MessageLatency {
   private OptionalLong read(StreamId stream) {
     try {
       return median(stream);
-    } catch (StoreException unreadable) { // The store's health check reports the failure.
+    } catch (
+        StoreException
+            unreadable) { // Not logged, because the node's health check of its database reports the
+                          // failure.
       return OptionalLong.empty();
     }
   }

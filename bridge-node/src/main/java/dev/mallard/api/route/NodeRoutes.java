@@ -98,8 +98,8 @@ public record NodeRoutes(NodeView view) {
   }
 
   /**
-   * Responds to the readiness probe. A client without the token gets the same status code, but not
-   * the failed checks.
+   * Responds to the readiness probe. If an API token is configured, only a client that sends it
+   * sees which health checks failed; the status code is the same for all clients.
    */
   private void ready(Exchange exchange) {
     List<NodeStatus.Health> reasons = view.unhealthy();

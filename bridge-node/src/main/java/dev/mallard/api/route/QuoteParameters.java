@@ -38,16 +38,16 @@ final class QuoteParameters {
   private static final int AMOUNT_BITS = 256;
 
   /**
-   * The lowest gas limit that the Outbox accepts. This bound, the highest gas limit, the payload
-   * size and the flags mirror Outbox.sol and IOutbox.sol.
+   * The lowest gas limit that the Outbox accepts. This constant, {@link #GAS_MAX}, {@link
+   * #PAYLOAD_BYTES_MAX} and {@link #FLAGS_MAX} must match Outbox.sol and IOutbox.sol.
    */
   private static final int GAS_MIN = 10_000;
 
   private static final int GAS_MAX = 2_000_000;
 
   /**
-   * The part of the highest gas limit that remains for the call to a transfer's recipient
-   * (TokenBridge.sol).
+   * The most gas that a token transfer may request for calling its recipient contract. It must
+   * match {@code CALL_GAS_MAX} in TokenBridge.sol.
    */
   private static final int CALL_GAS_MAX = 1_850_000;
 

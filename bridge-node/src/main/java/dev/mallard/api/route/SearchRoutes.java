@@ -123,7 +123,10 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
         });
   }
 
-  /** Parses the {@code before} parameter, the cursor at which a page starts. */
+  /**
+   * Parses the {@code before} query parameter, the pagination token that the previous page of
+   * results returned.
+   */
   private static Optional<String> before(Parameters parameters) {
     return parameters.optional("before", IndexReads.BEFORE_REMEDY, text -> matching(BEFORE, text));
   }

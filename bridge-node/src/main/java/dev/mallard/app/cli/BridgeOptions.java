@@ -27,8 +27,8 @@ public final class BridgeOptions extends CommandSupport {
   private static final Path LOCAL_NETWORK = Path.of(".mallard/testnet");
 
   /**
-   * The file that marks a folder as a local test network. Only in such a folder is a key used by
-   * default, because a key elsewhere may control real funds.
+   * The file that marks a folder as a local test network. Commands use a keystore without {@code
+   * --key} only in such a folder, because a keystore elsewhere may control real funds.
    */
   private static final String LOCAL_STATE = "network.json";
 
@@ -41,8 +41,9 @@ public final class BridgeOptions extends CommandSupport {
   private static final Pattern TABLE = Pattern.compile("(?m)^[ \\t]*\\[");
 
   /**
-   * The commands that use the first of two deployments on one chain instead of failing. Release
-   * 0.1.0 did so, and scripts may rely on it.
+   * Matches the commands that, given two chain files with different contracts on the same chain,
+   * use the first file and warn instead of failing. Scripts written for release 0.1.0 may rely on
+   * this.
    */
   private static final Pattern COMMANDS_USING_FIRST_DEPLOYMENT =
       Pattern.compile(
@@ -87,8 +88,9 @@ public final class BridgeOptions extends CommandSupport {
   }
 
   /**
-   * Fails with a specific error if the folder is a local test network. Such a network has a file
-   * for each chain with contracts, so a missing file means missing contracts.
+   * Called when too few chain files were found. If the folder is a local test network and {@code
+   * --chain} was not given, throws an error saying that the network lacks contracts: such a network
+   * writes a chain file for every chain that has them.
    */
   private void refuseLocalNetwork(String needed) throws IOException {
     if (files.isEmpty() && Files.exists(folder().resolve(LOCAL_STATE))) {
@@ -99,8 +101,10 @@ public final class BridgeOptions extends CommandSupport {
   }
 
   /**
-   * Returns the chains that the files describe, which may be none. Duplicates are dropped, because
-   * {@code mallard init} copies chain files.
+   * Reads the chain files given with {@code --chain}, or else those in the folder; the result may
+   * be empty. A second file for the same deployment is skipped, because {@code mallard init} copies
+   * chain files. A second file with different contracts on the same chain is an error, or a warning
+   * for {@link #COMMANDS_USING_FIRST_DEPLOYMENT}.
    */
   public List<ChainFile> findChains() throws IOException {
     List<ChainFile> chains = new ArrayList<>();
@@ -169,9 +173,9 @@ public final class BridgeOptions extends CommandSupport {
 
   /**
    * Returns the folder with the bridge's files. This is {@code --dir} if given. Otherwise it is the
-   * working directory if that has a node configuration or chain files, or if {@code --chain} was
-   * given, because such chains are unrelated to the local test network. The fallback is the local
-   * test network's folder.
+   * working directory if {@code --chain} was given, or if that directory has a node configuration
+   * or chain files. In all other cases it is the local test network's folder, which is thus never
+   * combined with unrelated {@code --chain} files.
    */
   public Path folder() throws IOException {
     Path chosen = folder;
@@ -201,8 +205,8 @@ public final class BridgeOptions extends CommandSupport {
   }
 
   /**
-   * Returns whether a file is a chain file. Only top-level keys count, because a node's
-   * configuration has the same key inside a table.
+   * Returns whether a file is a chain file. It is one if it has a top-level TOML key {@code
+   * bridge}; a node's configuration has that key only inside a table.
    */
   private static boolean isChainFile(Path file) throws IOException {
     try {
@@ -213,8 +217,8 @@ public final class BridgeOptions extends CommandSupport {
   }
 
   /**
-   * Returns the keystore of a local test network's user, or empty if the folder is not such a
-   * network or {@code --chain} was given.
+   * Returns the keystore of a local test network's user, or empty if there is none, the folder is
+   * not such a network, or {@code --chain} was given.
    */
   public Optional<Path> testUserKeystore() throws IOException {
     Path key = folder().resolve(USER_KEYSTORE);

@@ -6,8 +6,9 @@ import picocli.CommandLine;
 public abstract class CommandGroup extends BaseCommand {
 
   /**
-   * Returns this group's command line. Subclasses override it to add subcommands that the help
-   * lists after the command methods; subcommands named in the annotation come first.
+   * Returns the picocli command line of this command and its subcommands. A subclass overrides it
+   * to add a subcommand that the help should list last: picocli lists those named in the
+   * {@code @Command} annotation first, then the {@code @Command} methods.
    */
   public CommandLine withSubcommands() {
     return new CommandLine(this);

@@ -20,7 +20,10 @@ public abstract class CommandSupport {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** Returns the command that is running, which may be a command method of this object. */
+  /**
+   * Returns the innermost subcommand that the user invoked. It may be a {@code @Command} method of
+   * this object rather than the object itself.
+   */
   protected final CommandLine command() {
     return spec.commandLine().getParseResult().asCommandLineList().getLast();
   }
@@ -84,8 +87,9 @@ public abstract class CommandSupport {
   }
 
   /**
-   * Parses an address in an option that also accepts other text. Options that take only an address
-   * use {@link Converters.Address}.
+   * Parses an option's value as an address; an invalid one is a usage error. It is meant for
+   * options that accept either an address or a name. Options that take only an address use {@link
+   * Converters.Address}.
    */
   public final BridgeAddress address(String option, String text) {
     try {

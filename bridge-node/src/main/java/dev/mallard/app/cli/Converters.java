@@ -100,7 +100,7 @@ public final class Converters {
 
   /**
    * Parses the path of a file that holds a secret. It rejects a value that looks like a private key
-   * and names no file, because other tools take the key itself as the argument.
+   * and is not an existing file, because users of other tools may pass the key itself by mistake.
    */
   public static final class SecretPath implements ITypeConverter<Path> {
     @Override
@@ -108,7 +108,8 @@ public final class Converters {
       Path file = new UserPath().convert(text);
       if (PrivateKeys.looksLikePrivateKey(text) && Files.notExists(file)) {
         throw new TypeConversionException(
-            "it takes a file, and this looks like a private key; see `mallard key import`, and clear your shell's history");
+            "it takes a file, and this looks like a private key; see `mallard key import`, and"
+                + " clear your shell's history");
       }
       return file;
     }

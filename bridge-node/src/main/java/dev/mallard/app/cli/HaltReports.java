@@ -18,12 +18,13 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The halts that bridge nodes report for the two streams of a connection. A reorg that replaced no
- * block of a delivered entry is visible only to the nodes.
+ * Reports from running bridge nodes that they have halted a stream between two chains. The nodes
+ * must be asked, because the contracts do not show a reorg of the source chain unless it replaced
+ * an entry that was already delivered.
  *
- * @param faults the halts, with at most one reorg and one other halt per stream
- * @param failures one message for each node that was ignored, or that the user named and that
- *     returned no status
+ * @param faults the halts, at most two per stream: one caused by a reorg and one with another cause
+ * @param failures one message for each node that belongs to another bridge, and for each node that
+ *     the user named but whose status could not be read
  * @param sources the streams for which a queried node is known to be on the source chain; only such
  *     a node detects a reorg
  */
@@ -34,8 +35,9 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
   private static final int REASON_CHARS_MAX = 300;
 
   /**
-   * Queries all nodes in parallel. A node that the user did not name, and that was only found in
-   * the folder, may be offline or misconfigured without counting as a failure.
+   * Asks the selected nodes, in parallel, whether they have halted a stream between the two chains.
+   * A node that cannot be queried is listed in {@link #failures} only if the user named it; one
+   * that was merely found in {@code folder} is skipped.
    */
   public static HaltReports read(
       NodeUrlOptions options, Path folder, ChainFile first, ChainFile second) throws IOException {
@@ -95,7 +97,8 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
 
   /**
    * Returns whether the node serves other contracts than the chain files name, or false if that
-   * cannot be determined. Chain IDs do not suffice, because a bridge and its successor share them.
+   * cannot be determined. Chain IDs do not suffice, because two bridges can be deployed on the same
+   * chains.
    */
   private static boolean servesAnotherBridge(Node node, List<ChainFile> files) {
     try {
@@ -109,8 +112,8 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
       }
       return false;
     } catch (IOException notServed) {
-      // The fallback compares Inboxes: every chain family's configuration names one, and it is
-      // deployed together with the Outbox.
+      // The node did not report its Outbox, so compare the Inbox in its configuration file instead.
+      // Every configuration names an Inbox, and each Inbox is deployed together with one Outbox.
       return node.chain()
           .filter(own ->
               files.stream()
@@ -121,8 +124,9 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
   }
 
   /**
-   * Adds the halts that a node's status shows. Falls back to the less detailed warnings of its fee
-   * quotes ({@code /v1/quote}), because a public node serves its status only to its operator.
+   * Records which of the streams the node has halted, according to its {@code /v1/status}. If that
+   * requires an API token that this command lacks, uses the less detailed warnings in the node's
+   * public fee quotes ({@code /v1/quote}) instead.
    */
   private void addHalts(NodeApi node, List<StreamId> streams) throws IOException {
     try {
@@ -170,8 +174,11 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
   }
 
   /**
-   * Adds the halts that the warnings in a node's fee quotes show. A failed quote must not hide a
-   * halt in the other direction, so it causes an exception only if no halt was found.
+   * Records each stream whose fee quote from the node warns that the stream is halted.
+   *
+   * @param quotes the warning codes of each stream's quote, in the order of {@code streams}
+   * @throws IOException if a quote failed or reports an unhealthy node, and no halt was found; an
+   *     error for one stream must not hide a halt of the other
    */
   private void addQuotes(NodeApi node, List<StreamId> streams, List<IoFuture<List<String>>> quotes)
       throws IOException {
@@ -183,7 +190,7 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
           sources.add(streams.get(i));
           addHalt(node, streams.get(i), "finalized blocks were replaced", /* isReorg= */ true);
         } else if (codes.contains(Warning.NODE_UNHEALTHY)) {
-          // A halted node of version 0.2.0 reports only this warning.
+          // A node of version 0.2.0 reports a halted stream as NODE_UNHEALTHY, not STREAM_HALTED.
           inconclusive.add("reports that it is unhealthy, which may be a halt");
         }
       } catch (InterruptedIOException stopped) {
@@ -221,12 +228,18 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
     return "the node at " + node.url();
   }
 
-  /** Returns the halts caused by a reorg, which affect all nodes of the source chain. */
+  /**
+   * Returns the reports of streams that were halted because of a reorg of the source chain. Such a
+   * halt affects all nodes of that chain.
+   */
   public List<StreamFault> reorgs() {
     return faults.stream().filter(StreamFault::isReorg).toList();
   }
 
-  /** Returns the halts that may affect only one node, followed by the failures. */
+  /**
+   * Returns a message for each stream halt that no reorg caused, and that may therefore affect only
+   * one node, followed by the messages about nodes that were ignored or could not be queried.
+   */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     faults.stream().filter(fault -> !fault.isReorg()).forEach(fault -> warnings.add(fault.text()));

@@ -11,8 +11,9 @@ import picocli.CommandLine.Spec;
  * The {@code --json} option of every command that prints a report. A command produces both the text
  * and the JSON form, and this mixin passes one of them to standard output.
  *
- * <p>Amounts are decimal strings, and a field without a value is omitted. Jackson writes an
- * unwrapped component last, unless {@code @JsonPropertyOrder} places it.
+ * <p>In the JSON form, amounts are decimal strings, and a field without a value is omitted. Jackson
+ * writes a record's {@code @JsonUnwrapped} component last, so a report that wants it earlier needs
+ * {@code @JsonPropertyOrder}.
  */
 public final class JsonOption {
   @Spec(Spec.Target.MIXEE)

@@ -17,14 +17,15 @@ import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /**
- * The option that selects the running nodes to query: those of the given configuration files, or
- * else the folder's own node or all nodes of a local network.
+ * The {@code --config} option, which selects the running nodes to query by their configuration
+ * files. Without it, the node configured in the bridge's folder is selected, or all nodes if that
+ * folder is a local test network.
  */
 public final class NodeOptions {
   /** The default file name of a node's configuration. */
   static final String CONFIG = "node.toml";
 
-  /** The sub-folder of a local network that holds one folder per node. */
+  /** The sub-folder of a local test network that holds one folder per node. */
   private static final String NODES = "nodes";
 
   @Option(
@@ -38,7 +39,8 @@ public final class NodeOptions {
   /**
    * Returns a REST client for each selected node, by node name; empty if no configuration is found.
    *
-   * @param folder the bridge's folder, which may be that of a local network
+   * @param folder the folder in which to look for node configurations if {@code --config} was not
+   *     given
    */
   public Map<String, NodeApi> nodes(Path folder, HttpClient http) throws IOException {
     Map<String, NodeApi> nodes = new TreeMap<>();

@@ -13,8 +13,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options that select the nodes which a token holder's command queries: those at the given
- * URLs, or else the configured ones.
+ * The options that select which bridge nodes a command queries over REST: the URLs given with
+ * {@code --node}, or else the nodes whose configuration files are given with {@code --config} or
+ * found in a folder.
  */
 public final class NodeUrlOptions extends CommandSupport {
   /** The command-line flags that select nodes. */
@@ -44,7 +45,7 @@ public final class NodeUrlOptions extends CommandSupport {
    * Returns a REST client for each selected node; empty if there is neither a URL nor a
    * configuration.
    *
-   * @param folder the bridge's folder, which may be that of a local network
+   * @param folder the folder in which to look for node configurations if no option selects a node
    */
   public List<NodeApi> nodes(Path folder, HttpClient http) throws IOException {
     return nodesWithChains(folder, http).stream().map(Node::api).toList();

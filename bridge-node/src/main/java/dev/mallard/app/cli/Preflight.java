@@ -13,9 +13,9 @@ public final class Preflight {
   private Preflight() {}
 
   /**
-   * Probes the chain and prints the warnings.
+   * Tests through its RPC endpoint whether the chain can run a bridge, and prints any warnings.
    *
-   * @throws IOException if the probe fails or finds a problem
+   * @throws IOException if the chain cannot be tested or cannot run a bridge
    */
   public static void require(ChainClient chain, PrintWriter out) throws IOException {
     ProbeReport report = chain.probe();

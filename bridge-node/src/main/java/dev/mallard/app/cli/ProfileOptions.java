@@ -9,7 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that override settings of a chain's profile. */
+/**
+ * The options that override settings in a {@link ChainProfile}, the automatically detected
+ * properties of an EVM chain such as its finality rule.
+ */
 public final class ProfileOptions extends CommandSupport {
   @Option(
       names = "--finality",

@@ -18,13 +18,16 @@ public final class RpcCaOption {
   private static final String NAME = "--rpc-ca-file";
   private static final String VARIABLE = "MALLARD_RPC_CA_FILE";
 
-  /** The commands that call no RPC, and neither do their subcommands. */
+  /** The names of the commands that never call a chain's RPC endpoint, not even in a subcommand. */
   private static final Set<String> WITHOUT_RPC =
       Set.of("new", "import", "doctor", "ledger", "mirror", "reconcile", "help", "completion");
 
   private RpcCaOption() {}
 
-  /** Adds the option to a command, or to those of its subcommands that need it. */
+  /**
+   * Adds {@code --rpc-ca-file} to a command if it may call an RPC endpoint. For a command with
+   * subcommands, does so for each subcommand instead.
+   */
   public static void addTo(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
     if (WITHOUT_RPC.contains(spec.name()) || spec.findOption(NAME) != null) {
@@ -42,8 +45,9 @@ public final class RpcCaOption {
   }
 
   /**
-   * Trusts the CAs in the file named by the option or its environment variable. An unusable file is
-   * a usage error.
+   * Makes RPC connections trust the certificate authorities in the file named by {@code
+   * --rpc-ca-file}, or else by {@code MALLARD_RPC_CA_FILE}. Does nothing for a command that lacks
+   * the option. An unusable file is a usage error.
    */
   public static void apply(CommandLine command, Map<String, String> environment) {
     Optional<String> named = named(command, environment);
@@ -58,7 +62,10 @@ public final class RpcCaOption {
     }
   }
 
-  /** Returns the absolute path of the CA file named by the option or its environment variable. */
+  /**
+   * Returns the absolute path of the CA file named by {@code --rpc-ca-file}, or else by {@code
+   * MALLARD_RPC_CA_FILE}; empty if neither is set.
+   */
   public static Optional<Path> file(CommandLine command, Map<String, String> environment) {
     return named(command, environment).map(RpcCaOption::path);
   }

@@ -51,7 +51,8 @@ public final class TransactionOptions extends CommandSupport {
   private boolean dryRun;
 
   /**
-   * The flags of this mixin, so that a run that sends no transaction can warn that they are unused.
+   * The names of this class's command-line options. A command that sends no transaction uses the
+   * list to warn that they have no effect.
    */
   public static final List<String> NAMES =
       List.of("--key", "--password-file", "--yes", "--dry-run");
@@ -130,8 +131,8 @@ public final class TransactionOptions extends CommandSupport {
   }
 
   /**
-   * Returns the writer for the plan and its progress: standard error if {@code --json} occupies
-   * standard output, and otherwise standard output.
+   * Returns the writer for listing planned transactions and their progress. It is standard output,
+   * or standard error if {@code --json} reserves standard output for the JSON document.
    */
   public PrintWriter progressWriter() {
     return command().getParseResult().matchedOptionValue("--json", false) ? err() : out();
@@ -141,7 +142,11 @@ public final class TransactionOptions extends CommandSupport {
     return execute(List.of(plan));
   }
 
-  /** Shows the steps that remain in the plans, asks for confirmation, and executes them. */
+  /**
+   * Prints the plans' transactions that have not been made yet, with their cost, and sends them
+   * unless this is a dry run. If {@code --key} was given without {@code --yes}, asks for
+   * confirmation first.
+   */
   public Result execute(List<TransactionPlan> plans) throws IOException {
     PrintWriter out = progressWriter();
     List<TransactionPlan> open = new ArrayList<>();

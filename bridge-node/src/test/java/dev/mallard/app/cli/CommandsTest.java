@@ -272,7 +272,10 @@ final class CommandsTest {
             .contains("node: is not running here yet"));
   }
 
-  /** Returns the output of a live check while the node's REST port serves the given response. */
+  /**
+   * Returns the output of {@code mallard check --live} while the node's REST port serves the given
+   * response.
+   */
   private String liveCheckWithNodeResponse(int status, String body) throws IOException {
     StubHttpServer node =
         StubHttpServer.start(

@@ -66,9 +66,10 @@ public final class ConnectCommand extends BaseCommand {
   private static final Duration FINALITY_TIMEOUT = Duration.ofMinutes(45);
 
   /**
-   * The maximum number of transaction rounds: one for each of the three stages of {@link
-   * ChainConnection}, and two more for version 1 contracts, which open a stream only in a later
-   * stage.
+   * The maximum number of times that the command plans and sends a batch of transactions. {@link
+   * ChainConnection} needs three batches: open the stream, register the remote validator set, and
+   * bind the bridge and tokens. Version 1 contracts may need two more, because they open a stream
+   * only by registering a validator set.
    */
   private static final int ROUNDS_MAX = 5;
 
@@ -221,7 +222,8 @@ public final class ConnectCommand extends BaseCommand {
     }
     TransactionOptions.Result end = options.execute(activations(administered, excluded));
     if (end.isDone() && !(left.hasEpoch() && right.hasEpoch())) {
-      // Opening the stream now saves the administrators one run of this command.
+      // The other chain has no epoch yet, so this run cannot finish. Opening this chain's stream
+      // now lets the other administrator register this chain without waiting for another run.
       Side only = sides.getFirst();
       end = options.execute(only.connection().planOpening(only.there()));
     }
@@ -256,8 +258,8 @@ public final class ConnectCommand extends BaseCommand {
   }
 
   /**
-   * Runs every stage of the connection that does not have to wait for the other chain's
-   * administrator.
+   * Sends the transactions that connect the two chains, until they are connected or the other
+   * chain's administrator must act.
    */
   private TransactionOptions.Result advance(
       List<Side> sides, WritableChain left, WritableChain right) throws IOException {
@@ -268,7 +270,9 @@ public final class ConnectCommand extends BaseCommand {
     Function<Side, BigInteger> wei =
         side -> side.here().equals(left) ? price.onFirst() : price.onSecond();
     List<String> last = new ArrayList<>();
-    for (Side current : sides) { // This also rejects a bad price before any stage runs.
+    for (Side current :
+        sides) { // Lists the final steps for a dry run. It also rejects an invalid message price up
+                 // front.
       for (String step : current.connection().lastSteps(current.there(), wei.apply(current))) {
         last.add("  - on chain " + current.here().file().id() + ", " + step);
       }
@@ -311,8 +315,8 @@ public final class ConnectCommand extends BaseCommand {
 
   /**
    * Verifies the connection, links the gateways and, if requested, hands administration over to the
-   * councils. The hand-over requires a finished connection, because this account could not finish
-   * it afterwards.
+   * councils. The hand-over happens only once this account's chains are fully connected, because
+   * the account then loses the right to connect them.
    */
   private TransactionOptions.Result finish(List<Side> sides) throws IOException {
     WritableChain administered = sides.getFirst().here();
@@ -352,7 +356,10 @@ public final class ConnectCommand extends BaseCommand {
     return TransactionOptions.Result.DONE;
   }
 
-  /** Prints the warnings that connecting the chains does not resolve. */
+  /**
+   * Prints the warnings among the results of comparing the two chains' contracts, except those
+   * whose remedy is to run {@code mallard connect}.
+   */
   private void printWarnings(List<Finding> findings) {
     for (Finding finding : findings) {
       if (finding.severity() == Severity.WARNING
@@ -378,8 +385,8 @@ public final class ConnectCommand extends BaseCommand {
   }
 
   /**
-   * Waits until each chain's first epoch is finalized, because a chain is registered from its
-   * finalized state. Fails if a chain has no epoch yet.
+   * Waits until each chain's first epoch is finalized, because the other chain registers only a
+   * validator set read from a finalized block. Fails if a chain has no epoch yet.
    */
   private void awaitEpochs(List<WritableChain> ends) throws IOException {
     for (WritableChain end : ends) {

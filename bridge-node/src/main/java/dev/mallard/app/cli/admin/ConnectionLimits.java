@@ -23,7 +23,10 @@ final class ConnectionLimits {
   private final Map<BridgedAsset, LimitChoice> choices;
   private final LimitSetup setup = new LimitSetup();
 
-  /** Validates the options against the chains' tokens, before any transaction is sent. */
+  /**
+   * Matches the rate limit options to both chains' tokens, so that an invalid option fails the
+   * command before any transaction is sent.
+   */
   ConnectionLimits(WritableChain left, WritableChain right, LimitOptions options)
       throws IOException {
     this.left = left;
@@ -34,8 +37,9 @@ final class ConnectionLimits {
   }
 
   /**
-   * Determines the missing limits and prints notes about them. A default may depend on the stake,
-   * so both chains must have begun their first epoch.
+   * Determines which token rate limits have never been set, chooses their values, and prints notes
+   * about them. A native token's default limit depends on the validators' total stake, so both
+   * chains must have begun their first epoch.
    */
   void plan(PrintWriter out) throws IOException {
     for (var choice : choices.entrySet()) {
@@ -50,8 +54,8 @@ final class ConnectionLimits {
   }
 
   /**
-   * Warns of each limit that a chain still lacks although it is already connected to the other
-   * TokenBridge.
+   * Prints each planned token rate limit that is not set yet, with the command that sets it. Skips
+   * a chain whose TokenBridge is not connected to the other chain's yet.
    */
   void warnOfMissing(PrintWriter out) throws IOException {
     for (WritableChain chain : List.of(left, right)) {

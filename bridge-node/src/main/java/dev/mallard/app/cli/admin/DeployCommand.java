@@ -55,7 +55,10 @@ import picocli.CommandLine.Option;
 public final class DeployCommand extends BaseCommand {
   private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(365);
 
-  /** The highest stake in native tokens. The registry stores a stake as 96 bits of wei. */
+  /**
+   * The highest value, in whole native tokens, of {@code --bond-min} and {@code --stake-floor}. It
+   * is just under 2^96 wei, because the StakeRegistry stores a stake in 96 bits.
+   */
   private static final BigDecimal STAKE_MAX = BigDecimal.valueOf(79_000_000_000L);
 
   @Option(
@@ -207,9 +210,12 @@ public final class DeployCommand extends BaseCommand {
   }
 
   /**
-   * Returns the step that deploys the ERC-7786 gateway, if one is needed. It must run last, because
-   * it reads the finished Outbox. A running bridge gets no gateway automatically, because earlier
-   * releases reject a chain file that has a {@code gateway} entry.
+   * Returns the step that deploys the ERC-7786 gateway. It must run after the other deployment
+   * steps, because it reads the deployed Outbox.
+   *
+   * <p>Returns no step if a gateway exists, or if the first epoch has begun. In the latter case
+   * nodes may already be running, and those of earlier releases would reject a chain file with a
+   * {@code gateway} entry.
    */
   private List<Step> gateway(WritableChain end) throws IOException {
     ChainClient chain = end.chain();
@@ -282,8 +288,8 @@ public final class DeployCommand extends BaseCommand {
   }
 
   /**
-   * Writes the chain file. This happens before the first transaction, so that an interrupted run
-   * can resume from the file.
+   * Writes the chain file, unless it is unchanged or this is a dry run. This happens before the
+   * first transaction, so that an interrupted run can resume from the file.
    */
   private void save(ChainFile plan, Optional<ChainFile> existing) throws IOException {
     if (!plan.rpc().equals(plan.publicRpc())) {

@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The {@code mallard gateway} command, which deploys and links ERC-7786 gateways, and manages their
- * credit and messages.
+ * The {@code mallard gateway} command, which deploys and links ERC-7786 gateways, manages the
+ * credit with which accounts prepay message fees, and pays for or retries messages.
  */
 @Command(
     name = "gateway",
@@ -54,8 +54,8 @@ public final class GatewayCommand extends CommandGroup {
   }
 
   /**
-   * The options that identify a credit: the application whose messages it pays for, and that
-   * application's chain.
+   * The options that select one of an account's prepaid fee balances (credits) in an ERC-7786
+   * gateway: the application whose messages it pays for, and that application's chain.
    */
   static final class CreditOptions {
     @Option(
@@ -75,7 +75,10 @@ public final class GatewayCommand extends CommandGroup {
     @Mixin private BridgeOptions bridge = new BridgeOptions();
   }
 
-  /** Plans a deposit to, or a withdrawal from, the paying account's credit. */
+  /**
+   * Builds the transactions that deposit to, or withdraw from, the account's prepaid balance for
+   * message fees in an ERC-7786 gateway.
+   */
   @FunctionalInterface
   private interface CreditChange {
     TransactionPlan plan(GatewayContract gateway, WritableChain end) throws IOException;

@@ -7,13 +7,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Links two chains' gateways, on each side whose gateway the account administers. */
+/**
+ * Links two chains' ERC-7786 gateways by registering each in the other. It sends transactions only
+ * to the gateways that the signing account administers.
+ */
 record GatewayLinking(WritableChain one, WritableChain other, TransactionOptions options) {
   /**
-   * Links the gateways as part of {@code mallard connect}. A missing or invalid gateway is
-   * reported, but does not fail that command.
+   * Registers the two chains' ERC-7786 gateways with each other, as part of {@code mallard
+   * connect}. A missing or invalid gateway is reported, but does not fail that command.
    *
-   * @return false if the user declined
+   * @return false if the user declined to send the transactions
    */
   boolean afterConnect() throws IOException {
     TransactionOptions.Result end = link(check());

@@ -31,8 +31,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code mallard gateway status} command, which verifies the gateways' links and lists unpaid
- * and failed messages.
+ * The {@code mallard gateway status} command, which verifies that the chains' ERC-7786 gateways are
+ * registered with each other, and lists the messages whose fee is unpaid or whose execution failed.
  */
 @Command(
     name = "status",

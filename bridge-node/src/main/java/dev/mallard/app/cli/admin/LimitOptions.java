@@ -51,8 +51,8 @@ final class LimitOptions extends CommandSupport {
   private boolean isUnlimited;
 
   /**
-   * Describes the chosen limits without amounts, for a plan that is shown before the amounts are
-   * known.
+   * Returns a phrase that says whether token rate limits will be set. It gives no amounts, because
+   * a dry run prints it before they can be computed.
    */
   String describe() {
     return isUnlimited
@@ -61,8 +61,8 @@ final class LimitOptions extends CommandSupport {
   }
 
   /**
-   * Returns the chosen limit for each token, in the order of {@code assets}. An invalid option is a
-   * usage error.
+   * Returns the rate limit that the command-line options choose for each token, in the order of
+   * {@code assets}. An invalid option is a usage error.
    */
   Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> assets) {
     require(

@@ -31,7 +31,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard price}: compares the price of messages with their cost, and changes it. */
+/**
+ * {@code mallard price}: compares the fee that senders pay for messages with the cost of delivering
+ * them, and changes that fee.
+ */
 @Command(
     name = "price",
     description = {

@@ -18,12 +18,15 @@ import java.util.Optional;
 /**
  * The report of {@code mallard price --json}.
  *
- * @param directions the state of each direction before {@code --set} changed anything
- * @param calls the state, after {@code --set}, of the steps that were due
+ * @param directions the message price and delivery cost of each stream, before {@code --set}
+ *     changed anything
+ * @param calls the price changes that the Outboxes allowed at the time, each with its state after
+ *     {@code --set} ran; empty without {@code --set}
  */
 record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
   /**
-   * The result for one direction.
+   * One stream's message price and delivery cost, with the planned price change if the user asked
+   * for a new price.
    *
    * @param rate the value of one native token of the source in native tokens of the destination, if
    *     the user gave it

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Formats the report of {@code mallard price} for a terminal. An instance formats one direction.
+ * Formats the report of {@code mallard price} for a terminal. An instance formats the section about
+ * one stream.
  */
 final class PriceText {
   private final List<String> lines = new ArrayList<>();
@@ -33,9 +34,10 @@ final class PriceText {
   }
 
   /**
-   * Returns the report's lines for all directions.
+   * Returns the text report of {@code mallard price}, with one section per stream.
    *
-   * @param isSet whether {@code --set} was given; a plan then follows, so no next step is suggested
+   * @param isSet whether {@code --set} was given; if so, the closing advice on what to do next is
+   *     omitted, because the command goes on to change the price
    */
   static List<String> lines(List<PriceJson.Findings> directions, boolean isSet) {
     List<String> all = new ArrayList<>();

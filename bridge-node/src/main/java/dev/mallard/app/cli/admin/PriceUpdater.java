@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends the transactions that one account can contribute to the next price change in each
- * direction, and reports which party must act next.
+ * Carries out {@code mallard price --set}. For each stream, it sets, proposes or approves the next
+ * change of the message price, as far as the signing account's role allows, and reports who must
+ * act next.
  */
 final class PriceUpdater {
   private final TransactionOptions options;
@@ -30,7 +31,11 @@ final class PriceUpdater {
   private final PrintWriter out;
   private final List<TokenChanges.Step> calls = new ArrayList<>();
 
-  /** A price step that the Outbox accepts now, with the administrator call that makes it. */
+  /**
+   * A change of the message price that the Outbox allows now, with the administrator's contract
+   * call that makes it. It may be one of several steps, because the Outbox limits how fast the
+   * price changes.
+   */
   private record DueStep(
       PriceChange change, PriceSchedule.Step step, WritableChain end, AdminChange call) {}
 
@@ -46,12 +51,18 @@ final class PriceUpdater {
     this.out = options.progressWriter();
   }
 
-  /** Returns the state of each call after {@link #execute}. */
+  /**
+   * Returns the {@code setPrice} calls that {@link #execute} worked on, each with its resulting
+   * state, for the JSON report.
+   */
   List<TokenChanges.Step> calls() {
     return List.copyOf(calls);
   }
 
-  /** Shows the plan, asks for confirmation, sends the transactions, and returns the exit code. */
+  /**
+   * Shows the transactions for the price changes that are allowed now, sends them once confirmed,
+   * and returns the exit code.
+   */
   int execute(List<PriceChange> changes) throws IOException {
     List<DueStep> due = new ArrayList<>();
     for (PriceChange change : changes) {
@@ -92,8 +103,9 @@ final class PriceUpdater {
   }
 
   /**
-   * Refuses to propose a derived price while another price proposal is open. Otherwise each
-   * validator would derive a different price, and no proposal would reach a majority.
+   * Throws if this run would propose a price computed from current gas prices while the council has
+   * another open price proposal. Each validator would compute and propose a slightly different
+   * price, so no proposal would gather enough approvals.
    */
   private void refuseCompetingProposal(DueStep due) throws IOException {
     if (!isDerived || !due.call().hasRole() || due.call().status().proposal().isPresent()) {
@@ -109,8 +121,9 @@ final class PriceUpdater {
   }
 
   /**
-   * Returns plans that produce a block on each idle chain. A call is simulated at the newest block,
-   * whose timestamp may precede the time from which the step is allowed.
+   * Returns transactions that force a new block on each chain whose newest block is older than the
+   * time from which its price change is allowed. The change is simulated at the newest block before
+   * it is sent, so it would fail on an idle chain.
    */
   private static List<TransactionPlan> blocksOnIdleChains(List<DueStep> due) throws IOException {
     List<TransactionPlan> plans = new ArrayList<>();

@@ -24,8 +24,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code mallard probe}: detects an EVM chain's profile, and reports whether a bridge can run on
- * the chain.
+ * {@code mallard probe}: detects an EVM chain's properties, such as its finality rule, and reports
+ * whether a bridge can run on the chain.
  */
 @Command(
     name = "probe",

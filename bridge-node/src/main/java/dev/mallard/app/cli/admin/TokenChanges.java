@@ -19,8 +19,9 @@ import java.util.OptionalLong;
 import picocli.CommandLine.Mixin;
 
 /**
- * Sends the transactions that one account can contribute to a token's changes, and reports which
- * party must act next.
+ * Carries out the administrator calls of {@code mallard token add} and {@code token limit}. It
+ * makes, proposes or approves each call as far as the signing account's role allows, and reports
+ * who must act next.
  */
 final class TokenChanges {
   @Mixin private JsonOption output = new JsonOption();
@@ -52,7 +53,7 @@ final class TokenChanges {
   }
 
   /**
-   * Executes this account's part of the changes.
+   * Makes, proposes or approves each change, as far as the signing account's role allows.
    *
    * @param done the message to print once all changes are done
    * @return the exit code
@@ -62,9 +63,10 @@ final class TokenChanges {
   }
 
   /**
-   * Executes this account's part of the required changes and then of the token's initial rate
-   * limits, and returns the exit code. A limit that another party has yet to set is reported, but
-   * does not fail the command once the token is registered.
+   * Makes, proposes or approves the changes in {@code required} and then those in {@code limits},
+   * as far as the signing account's role allows, and returns the exit code. Once all required
+   * changes are done, a rate limit that another account has yet to set is reported, but does not
+   * fail the command.
    */
   int execute(List<AdminChange> required, LimitSetup limits, String done) throws IOException {
     PrintWriter out = options.progressWriter();

@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
     subcommands = {TokenAddCommand.class, TokenListCommand.class, TokenLimitCommand.class})
 public final class TokenCommand extends CommandGroup {
   /**
-   * The help footer of the subcommands that make changes; it explains which accounts must run them.
+   * The help footer of {@code token add} and {@code token limit}, which explains which accounts
+   * must run them.
    */
   static final String SIGNERS_HELP =
       "Before the hand-over, run it with each chain's administrator key. Afterwards each validator"

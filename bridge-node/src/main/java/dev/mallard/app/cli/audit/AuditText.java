@@ -68,7 +68,7 @@ final class AuditText {
     table.lines().forEach(line -> lines.add("  " + line));
     List<String> pending =
         chain.governance().notices().stream()
-            // Weaknesses are printed with the warnings.
+            // Known weaknesses of the contracts' version appear among the report's warnings.
             .filter(notice -> notice.kind() != Governance.Kind.WEAKNESS)
             .map(notice ->
                 (notice.kind().isAboutPrice() ? "  PRICE: " : "  PENDING: ") + notice.text())

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Formats, for the audit, a chain's escrow beside the stake that can be slashed for stealing it.
+ * Formats the section of {@code mallard audit} that compares the tokens escrowed on a chain with
+ * the stake that the other chain's validators would lose by stealing them.
  */
 final class EscrowCoverText {
   private EscrowCoverText() {}

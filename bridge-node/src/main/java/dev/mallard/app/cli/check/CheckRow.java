@@ -7,8 +7,8 @@ import java.io.IOException;
  * The result of one check, which is also an element of the {@code check --json} output.
  *
  * @param name the subject of the check
- * @param detail a description of the finding
- * @param remedy the advice on how to fix it, or an empty string if the result is OK
+ * @param detail what the check observed
+ * @param remedy the advice on how to fix the problem, or an empty string if the result is OK
  */
 record CheckRow(
     String name,

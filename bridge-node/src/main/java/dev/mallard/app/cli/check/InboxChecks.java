@@ -16,8 +16,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The live checks of the local contracts: that they match the configuration and know each remote
- * chain, and that the account that pays for deliveries has enough funds.
+ * The part of {@code mallard check --live} that examines the local contracts. It checks that they
+ * match the configuration, that the Inbox has each remote chain's validator set, and that the
+ * account that pays for deliveries has enough funds.
  */
 record InboxChecks(NodeConfig config, NodeDependencies parts) {
 

@@ -51,7 +51,11 @@ final class LiveCheck {
     rows.addAll(new RemoteChecks(config).run());
     if (local.isPresent()
         && key.isPresent()
-        && config.net().protection().isEncrypted()) { // The peer probe supports only TLS.
+        && config
+            .net()
+            .protection()
+            .isEncrypted()) { // Peers are checked only if connections are encrypted, because
+                              // PeerProbe supports only TLS.
 
       rows.addAll(peers(local.get(), key.get()));
     }
@@ -94,9 +98,10 @@ final class LiveCheck {
   }
 
   /**
-   * Returns the failing health checks of the node, if it is running. A running node learns facts
-   * from its peers that no local file or chain reveals, above all whether {@code remote.inbox} is
-   * correct.
+   * Queries the running node, and returns its failing health checks. Returns one OK result if none
+   * fails or the node's status cannot be read. The query is useful because a running node learns
+   * facts from its peers that no local file or chain reveals, above all whether {@code
+   * remote.inbox} is correct.
    */
   private List<CheckRow> runningNode() {
     Optional<JsonNode> status;
@@ -180,8 +185,9 @@ final class LiveCheck {
   }
 
   /**
-   * Reads a remote chain's registry, or records a failed check. The registry serves only to find
-   * peers; without it, a node learns of them from other peers.
+   * Reads the validators in a remote chain's StakeRegistry. On an error, records a failed check and
+   * returns empty. A node uses that registry only to find peers, and can also learn of them from
+   * other peers.
    */
   private Optional<Registry> remoteRegistry(
       NodeConfig.Remote remote, NodeConfig.RemoteRegistry registry) {

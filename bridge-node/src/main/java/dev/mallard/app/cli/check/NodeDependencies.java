@@ -8,7 +8,8 @@ import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 
 /**
- * Opens a node's external dependencies, so that a live check opens them exactly as the node does.
+ * Opens a node's external dependencies, such as its key and its chain connection, so that {@code
+ * mallard check --live} can test them as the node would use them.
  */
 public interface NodeDependencies {
   /** Opens the bridge key and verifies that it can sign. */
@@ -20,6 +21,9 @@ public interface NodeDependencies {
   /** Reads the local chain's validators at its newest finalized block. */
   Registry localRegistry(NodeConfig config) throws IOException;
 
-  /** Reads the validators in a remote chain's registry. Callers use only their addresses. */
+  /**
+   * Reads the validators in a remote chain's registry. Callers use the result only to find and
+   * identify peers.
+   */
   Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
 }

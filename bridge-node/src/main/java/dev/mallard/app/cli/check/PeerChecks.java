@@ -14,12 +14,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Probes peers to check that each is at its registered endpoint and accepts this node. */
+/** Connects to peers to check that each is at its registered endpoint and accepts this node. */
 record PeerChecks(PeerProbe probe) {
   private static final int CONCURRENT_PROBES_MAX = 8;
 
   /**
-   * A peer to probe.
+   * A peer to which a test connection is made.
    *
    * @param key the expected bridge key; empty to accept any validator of the chain
    * @param endpoint empty if the registry entry has no valid host and port

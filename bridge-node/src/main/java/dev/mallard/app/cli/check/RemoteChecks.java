@@ -29,7 +29,8 @@ final class RemoteChecks {
   private final NodeConfig config;
 
   /**
-   * The results. A set, because every comparison repeats the findings about the local deployment.
+   * The check results. A set removes duplicates, because the local contracts are checked once for
+   * each remote chain.
    */
   private final Set<CheckRow> rows = new LinkedHashSet<>();
 
@@ -130,7 +131,10 @@ final class RemoteChecks {
         .orElseThrow(() -> new IOException("this node knows no TokenBridge of chain " + chain));
   }
 
-  /** Builds a deployment's chain file for an RPC endpoint that has been connected to. */
+  /**
+   * Builds the {@link ChainFile} that describes a chain's contracts, given the URL of a working RPC
+   * endpoint and a client connected to it.
+   */
   @FunctionalInterface
   private interface ChainFileFactory {
     ChainFile create(URI rpc, ChainClient chain) throws IOException;

@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /**
  * The options and logic shared by {@code mallard pause} and {@code mallard resume}: selects the
- * pause switches and sets them.
+ * chains and contracts, and pauses or resumes them.
  */
 final class PauseOptions extends CommandSupport {
 
@@ -73,8 +73,8 @@ final class PauseOptions extends CommandSupport {
   }
 
   /**
-   * Pauses or resumes the selected contracts, and returns the exit code. A failure on one chain
-   * does not stop the others, which matters in an emergency.
+   * Pauses or resumes the selected contracts, and returns the exit code. If one chain fails, the
+   * remaining chains are processed anyway, so that an emergency pause takes effect wherever it can.
    */
   int apply(boolean pauses) throws IOException {
     require(at == null || !at.equals(with), "--at and --with name the same chain");

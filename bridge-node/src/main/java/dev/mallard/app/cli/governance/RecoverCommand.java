@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
 public final class RecoverCommand extends CommandGroup {
 
   /**
-   * A subcommand's action on one stream. It returns false to make the command exit with a failure.
+   * The work that a subcommand of {@code mallard recover} does for one stream. It returns false to
+   * make the command exit with a failure.
    */
   @FunctionalInterface
   private interface StreamAction {

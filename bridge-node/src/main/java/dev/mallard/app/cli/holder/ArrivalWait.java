@@ -65,9 +65,9 @@ final class ArrivalWait {
   }
 
   /**
-   * Waits until the transfer is delivered or the timeout expires. A delayed payout ends the wait,
-   * because it is never released automatically. If a chain is unreachable, this method keeps
-   * retrying; the transfer itself does not depend on it.
+   * Waits until the transfer is delivered or the timeout expires. It does not wait for a delayed
+   * payout, because that is never released automatically. If a chain's RPC endpoint is unreachable,
+   * it retries until the timeout, because the bridge delivers the transfer regardless.
    *
    * @param chains the source and the destination, in that order
    */

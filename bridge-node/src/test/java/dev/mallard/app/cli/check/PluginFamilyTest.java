@@ -40,7 +40,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a node and a live check on a chain family that a plug-in provides. */
+/**
+ * Tests a running node and {@code mallard check --live} with a kind of chain that a plug-in
+ * provides.
+ */
 final class PluginFamilyTest {
   private static final RsmId ID = new RsmId(1);
   private static final BridgeKey KEY = Validators.key(7);
@@ -102,7 +105,10 @@ final class PluginFamilyTest {
     }
   }
 
-  /** A plug-in chain that reuses the file ledger's connector and acts as its own node service. */
+  /**
+   * A plug-in chain that reuses the file ledger's connector and is also the {@link NodeService}
+   * that the plug-in runs inside the node.
+   */
   private record Acme(LedgerChain file, List<String> calls)
       implements ConfiguredChain, NodeService {
     @Override
