@@ -92,10 +92,8 @@ class ContactsTest {
     moving.close();
     fixture.setEndpoint(3, new Endpoint(NetworkFixture.HOST, TestPorts.free()));
     PeerNetwork moved = fixture.networkWithoutAddresses(3, new FakeListener());
-    for (int i = 0;
-        i < 3;
-        i++) { // Bootstrap addresses replace the peer addresses that a real node would load from
-               // disk.
+    // Bootstrap addresses stand in for the peer addresses that a real node would load from disk.
+    for (int i = 0; i < 3; i++) {
       moved.bootstrap(
           i < 2 ? NetworkFixture.RSM : NetworkFixture.OTHER_RSM, List.of(fixture.endpoint(i)));
     }

@@ -312,8 +312,8 @@ final class PeerConnection implements FrameReader.Sink {
     switch (messages.getFirst()) {
       case PeerMessage.Hello hello when messages.size() == 1 -> onHello(hello);
       case PeerMessage.ForeignHello(int protocol) -> {
-        if (!hasSentHello) { // Tell the peer this node's version, in a message that every wire
-                             // version can decode.
+        if (!hasSentHello) {
+          // Tell the peer this node's version, in a message that every wire version can decode.
           writer.sendDirectly(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
         }
         close(
@@ -535,7 +535,9 @@ final class PeerConnection implements FrameReader.Sink {
       }
     }
     LOG.debug("connection ({}) closed: {}", peer == null ? "unauthenticated" : peer.name(), reason);
-    var _ = socket.close(); // Waits for the peer to read, so force a close after a timeout.
+    // socket.close() waits for the peer to read the remaining data. In case the peer never does,
+    // the channel is also closed after a timeout.
+    var _ = socket.close();
     ChannelHandlerContext channel = VertxInternals.netty(socket);
     if (channel.channel().isActive()) {
       Runnable close =
