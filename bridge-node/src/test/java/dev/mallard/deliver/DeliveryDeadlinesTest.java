@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the deadlines of {@code DeliveryPlan} while blocks are rare or absent, with the default
- * takeover timeout of T blocks.
+ * takeover timeout: after {@code T} blocks without a delivery, the next replica becomes the
+ * submitter.
  */
 @Tag("DLV-2")
 final class DeliveryDeadlinesTest {
@@ -28,7 +29,11 @@ final class DeliveryDeadlinesTest {
           64);
   private long nowMillis;
 
-  /** Creates the plan of the replica that submits after the given number of takeovers. */
+  /**
+   * Creates the delivery plan of the replica that becomes the submitter of bundle 1 after {@code
+   * takeovers} other replicas have timed out. The Inbox has accepted the bundles up to {@code
+   * accepted}, and the replica has stored those up to {@code stored}.
+   */
   private DeliveryPlan plan(int takeovers, long accepted, long stored) {
     DeliveryPlan plan =
         new DeliveryPlan(

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests {@code DeliveryPlan}. Unless a test sets up more replicas, there is only one, which is
- * always the submitter.
+ * Tests how {@code DeliveryPlan} decides which replica submits bundles to the Inbox, and when. The
+ * shared {@code plan} field belongs to a chain with a single replica, which is always the
+ * submitter.
  */
 class DeliveryPlanTest {
   private static final int T = 5;
@@ -103,8 +104,8 @@ class DeliveryPlanTest {
   }
 
   /**
-   * The remote validator set changes much more often than a takeover happens, so a change must not
-   * undo one.
+   * When a replica has taken over from an unresponsive submitter, a change of the remote validator
+   * set must not hand the turn back, because such changes are much more frequent than takeovers.
    */
   @Test
   @Tag("DLV-2")
@@ -153,7 +154,7 @@ class DeliveryPlanTest {
     DeliveryPlan preempted =
         new DeliveryPlan(new DeliveryTurns(tables, 100, 64), LIMITS, self, 0, 0);
     preempted.onInbox(0, 100);
-    preempted.onInbox(1, 101); // Another account has delivered.
+    preempted.onInbox(1, 101); // Another account has delivered bundle 1.
     preempted.onHeld(2);
     assertEquals(Optional.empty(), preempted.next());
     tables.add(new EpochStart(withOnlyValidator(before, self), 2));
@@ -163,7 +164,10 @@ class DeliveryPlanTest {
     assertEquals(Optional.of(new DeliveryPlan.Range(2, 2)), preempted.next());
   }
 
-  /** The replica was down during the takeover, and learns the new submitter from the chain. */
+  /**
+   * While the scheduled submitter was down, another replica took over its turn. After its restart,
+   * it learns from the last delivery on chain which replica submits now.
+   */
   @Test
   @Tag("DLV-2")
   void restartedReplicaYieldsToTheReplicaThatTookOver() {
@@ -180,12 +184,14 @@ class DeliveryPlanTest {
       restarted.onInbox(4, block);
       assertEquals(Optional.empty(), restarted.next());
     }
-    restarted.onDelivered(
-        4, owner.key()); // A second report, such as a Byzantine duplicate, is ignored.
+    restarted.onDelivered(4, owner.key()); // Only the first reported sender is adopted.
     assertEquals(Optional.of(second), restarted.currentSubmitter());
   }
 
-  /** Up to eight of the replica's transactions may have been pending when it went down. */
+  /**
+   * Deliveries that a replica sent before a restart may still be pending, so it must not submit the
+   * same bundles again while those transactions are being mined.
+   */
   @Test
   @Tag("DLV-2")
   void restartedReplicaWaitsForItsPendingTransactions() {
@@ -243,8 +249,8 @@ class DeliveryPlanTest {
   }
 
   /**
-   * An RPC that once reports a block far ahead must not stop the replica from submitting
-   * permanently.
+   * If the RPC once reports a block number that is far too high, the retry of a failed delivery
+   * must not wait until the chain reaches that number.
    */
   @Test
   @Tag("DLV-2")
@@ -313,7 +319,7 @@ class DeliveryPlanTest {
     assertEquals(32, lastGap);
     plan.onFailed();
     plan.onHeld(2);
-    plan.onInbox(1, ++block); // Another account delivers, so the plan yields for a few blocks.
+    plan.onInbox(1, ++block); // Another account delivers, so this replica waits a few blocks.
     plan.onInbox(1, block + T);
     assertTrue(plan.next().isPresent());
   }
@@ -397,8 +403,8 @@ class DeliveryPlanTest {
   }
 
   /**
-   * If deliveries take three blocks, as on a busy machine, a fixed wait would make two replicas pay
-   * for every bundle.
+   * A submitter must keep waiting while another account delivers, even if each delivery takes three
+   * blocks, as on a busy machine. With a short fixed wait, both would pay to deliver every bundle.
    */
   @Test
   @Tag("DLV-2")

@@ -34,9 +34,9 @@ import java.util.function.Consumer;
 import org.web3j.utils.Numeric;
 
 /**
- * Completes an administrator's calls with data from the remote chain, and verifies them against
- * that chain. Council proposers, approvers and an administrator with a single key all go through
- * the same checks.
+ * Fills in those arguments of an administrator's contract call that come from a remote chain, such
+ * as its validator set, and verifies the call against that chain. Council proposers, approvers and
+ * an administrator with a single key all go through the same checks.
  */
 public final class AdminCalls {
   private static final String OPEN = "Outbox.open";
@@ -64,7 +64,8 @@ public final class AdminCalls {
   }
 
   /**
-   * Completes and verifies a call, and returns its call data.
+   * Returns a call's ABI-encoded data, after filling in the arguments that come from the remote
+   * chain and verifying the call against the chains.
    *
    * @param arguments the user's arguments, which {@link CouncilCall#check} has accepted
    * @throws IOException if the deployed contracts version rejects the call, or a check fails
@@ -159,9 +160,9 @@ public final class AdminCalls {
   }
 
   /**
-   * Verifies a call that binds a remote bridge or registers a wrapped token; neither can be
-   * corrected later. For a council, a missing remote chain file is only a warning, because its
-   * scripts need not have that file.
+   * Verifies a call that registers a remote TokenBridge or a wrapped token; neither can be
+   * corrected later. If the remote chain's file is missing, a council's call only causes a warning,
+   * because the validators' scripts may run without that file; any other call is refused.
    */
   private void verifyBinding(Invocation invocation, String subject, boolean isByCouncil)
       throws IOException {
@@ -219,8 +220,8 @@ public final class AdminCalls {
   }
 
   /**
-   * Throws unless the call names a validator set from the remote registry. Any epoch passes this
-   * check, because the source's epoch may end while the council votes.
+   * Throws unless the call names a validator set from the remote registry. The set of a past epoch
+   * also passes, because the remote epoch may end while the council votes.
    */
   private static void requireGenuineSet(Invocation invocation, DeployedChain remote, String subject)
       throws IOException {
@@ -237,8 +238,10 @@ public final class AdminCalls {
   }
 
   /**
-   * Throws unless both streams are open and the call names the remote stream's first epoch. Version
-   * 2 contracts accept the first validator set only once, so that epoch must be final.
+   * Throws unless the streams in both directions are open, and the call carries the validator set
+   * of the epoch in which the incoming stream begins. The Inbox accepts a first set only once, so
+   * the opening of that stream must be finalized. Checks nothing if the local contracts are version
+   * 1.
    */
   private void requireFirstSet(Invocation invocation, DeployedChain remote, String subject)
       throws IOException {
@@ -298,8 +301,8 @@ public final class AdminCalls {
   }
 
   /**
-   * Throws if the named validator set, though genuine, has expired, or more of its stake than may
-   * be Byzantine has signed a forgery or is slashed.
+   * Throws if the validator set in the call has expired, or if its validators that have signed a
+   * forgery or been slashed hold more stake than the fault model tolerates.
    */
   private void requireTrustworthy(
       Invocation invocation, DeployedChain remote, FalseCertificates certificates, String subject)
@@ -319,11 +322,13 @@ public final class AdminCalls {
     }
   }
 
-  /** Throws if the bundles of either chain would not fit a transaction on the other ([OUT-3]). */
+  /**
+   * Throws if the local chain's bundle limits are too high for a transaction on the remote chain,
+   * or if the remote chain cannot choose limits that fit a local transaction ([OUT-3]).
+   */
   private void checkBundleLimits(DeployedChain remote) throws IOException {
     var _ =
-        ChainCapacity.chooseLimits(
-            remote, local.chain()); // Receipts must fit the reverse stream too.
+        ChainCapacity.chooseLimits(remote, local.chain()); // Receipts travel from the remote chain.
     Optional<ChainCapacity.Choice> choice = ChainCapacity.chooseLimits(local, remote.chain());
     if (choice.isPresent() && !choice.get().fitsAsRecorded()) {
       BundleLimits limits = choice.get().fitting();

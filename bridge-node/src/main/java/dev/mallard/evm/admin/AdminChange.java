@@ -20,9 +20,10 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * One administrator's call on a TokenBridge or an Outbox. An administrator with a key sends it
- * directly; a council proposes, approves and executes it. All progress is stored on chain, so each
- * party runs the same command.
+ * A single call to a TokenBridge or an Outbox that only the administrator may make. An
+ * administrator with a key sends it directly; a council proposes, approves and executes it.
+ * Progress is read from the chain, so the proposer, the approvers and the executor all run the same
+ * CLI command.
  */
 public final class AdminChange {
   private final WritableChain deployment;
@@ -38,11 +39,16 @@ public final class AdminChange {
     DONE,
     /** The administrator must make the call, or a validator must propose it. */
     OPEN,
-    /** The proposal lacks approvals from enough stake. */
+    /**
+     * A council proposal exists, but the validators that approve it do not yet hold enough stake.
+     */
     PROPOSED,
     /** The proposal is approved, and the council's delay has not yet passed. */
     APPROVED,
-    /** Any account may execute the proposal. */
+    /**
+     * The council has approved the proposal and its delay has passed, so any account may execute
+     * it.
+     */
     READY
   }
 
@@ -97,8 +103,9 @@ public final class AdminChange {
   }
 
   /**
-   * Returns a copy of this change that the contract accepts only after {@code earlier}, which must
-   * precede it in the plan. A council votes on both at once, and executes them in order.
+   * Returns a copy of this change with {@code earlier} as its prerequisite: the contract accepts
+   * this call only after that one, so the caller must plan {@code earlier} first. A council can
+   * vote on both at once, and executes them in order.
    */
   AdminChange after(AdminChange earlier) {
     return new AdminChange(this, earlier);
@@ -114,7 +121,7 @@ public final class AdminChange {
         "chain " + deployment.id() + " would refuse to " + description() + ": " + reason);
   }
 
-  /** Returns the chain on which the call is made. */
+  /** Returns the chain file of the chain on which the call is made. */
   public ChainFile chain() {
     return deployment.file();
   }
@@ -134,7 +141,7 @@ public final class AdminChange {
   }
 
   /**
-   * Returns whether the sending account is the administrator, or a validator on the administering
+   * Returns whether the user's account is the administrator, or a validator on the administering
    * council.
    */
   public boolean hasRole() throws IOException {
@@ -145,7 +152,7 @@ public final class AdminChange {
   }
 
   /**
-   * Returns the transactions by which the sending account can advance this change now; there may be
+   * Returns the transactions by which the user's account can advance this change now; there may be
    * none.
    *
    * @throws IOException if the call would revert
@@ -187,8 +194,8 @@ public final class AdminChange {
   }
 
   /**
-   * Returns a council plan whose last step is described with amounts and names instead of raw
-   * arguments.
+   * Returns a copy of the plan in which the last step's description is {@code prefix} followed by
+   * this change's description, which shows token names and amounts instead of raw call arguments.
    */
   private TransactionPlan withDescription(TransactionPlan plan, String prefix) {
     List<Step> steps = new ArrayList<>(plan.steps());

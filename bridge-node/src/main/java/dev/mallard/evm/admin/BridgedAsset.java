@@ -17,8 +17,10 @@ import java.util.Optional;
  */
 public record BridgedAsset(WritableChain origin, BridgeAddress address, TokenMetadata metadata) {
   /**
-   * Returns the tokens that {@code connect} registers for one chain: the native token and those of
-   * its chain file. A token with incomplete metadata is left to {@code token add}.
+   * Returns the tokens of {@code origin} that {@code mallard connect} registers: the native token
+   * and those in the chain file. A token is omitted if its name, symbol or decimals can be read
+   * neither from it nor from its wrapped token on {@code other}; it needs {@code mallard token
+   * add}.
    */
   public static List<BridgedAsset> listed(WritableChain origin, WritableChain other)
       throws IOException {

@@ -40,14 +40,16 @@ import java.util.Optional;
  *   <li>open the stream, which fixes its first epoch;
  *   <li>once the remote stream is open in a finalized block, register the validator set of its
  *       first epoch;
- *   <li>once both Inboxes trust the correct set, set the price and bind the bridge and the tokens.
+ *   <li>once both Inboxes trust the correct set, set the message price, and register the remote
+ *       TokenBridge and the tokens.
  * </ol>
  *
- * <p>Version 1 contracts open a stream by registering a set. If both chains have them, one chain
- * must register a provisional set, and replaces it if an epoch ends before the other chain follows.
+ * <p>Version 1 contracts have no separate first stage: registering the remote validator set also
+ * opens the stream. If both chains run version 1, the chain that goes first registers the remote
+ * chain's current set, and must replace it if that epoch ends before the remote stream opens.
  */
 public final class ChainConnection {
-  /** The gas limit of the example message whose fee the plan shows. */
+  /** The gas limit of an example message, whose fee is shown to the user when the price is set. */
   private static final long EXAMPLE_GAS = 100_000;
 
   /** The number of bits in which the Outbox stores the price of a unit of gas. */
@@ -69,9 +71,9 @@ public final class ChainConnection {
   }
 
   /**
-   * Creates a connection that also sets rate limits.
+   * Creates a connection that sets token rate limits as its final steps.
    *
-   * @param rateLimits the calls on the local chain that end the last stage
+   * @param rateLimits the calls that set the rate limits on the local chain
    */
   public ChainConnection(WritableChain local, RsmId other, List<AdminChange> rateLimits) {
     this.rateLimits = List.copyOf(rateLimits);
@@ -79,7 +81,10 @@ public final class ChainConnection {
     this.remoteId = BigInteger.valueOf(other.value());
   }
 
-  /** Returns whether the local chain has registered the remote chain and bound its TokenBridge. */
+  /**
+   * Returns whether the local chain has registered both the remote chain's validator set and its
+   * TokenBridge.
+   */
   public boolean isConnected() throws IOException {
     return isRegistered() && isBound();
   }
@@ -93,9 +98,10 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns the steps of the first incomplete stage; none if all stages are complete or the remote
-   * chain must act first. Call it for both chains alternately. The local chain's first epoch must
-   * have begun.
+   * Returns the steps that the local administrator can take next to connect the remote chain:
+   * opening the stream, registering the remote validator set, or setting up the message price and
+   * tokens. The plan is empty if all of that is done or the remote chain must act first, so call
+   * this for the two chains alternately. The local chain's first epoch must have begun.
    *
    * @param weiPerGas the price, in local wei, that a message pays for a unit of gas on either chain
    * @throws IOException if the chain files disagree with the chains
@@ -112,8 +118,8 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns the remaining steps of the first stage, which does not need the remote chain's first
-   * epoch.
+   * Returns the remaining steps that set the bundle limits and open the stream to the remote chain.
+   * They can run before the remote chain's first epoch has begun.
    */
   public TransactionPlan planOpening(WritableChain remote) throws IOException {
     ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
@@ -134,8 +140,10 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns the remote Outbox address to open the stream with. Both chains must sign the same kind
-   * of digest, so it is zero unless the remote chain uses, or can use, the version 2 digest.
+   * Returns the remote Outbox address to pass to {@code Outbox.open}. A non-zero address selects
+   * the version 2 format of attestations, and both chains must use the same format. The result is
+   * therefore zero if the remote contracts are version 1, or have already opened their stream with
+   * the version 1 format.
    */
   static BridgeAddress namedOutbox(DeployedChain local, DeployedChain remote) throws IOException {
     BigInteger own = local.number();
@@ -163,8 +171,8 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns whether the next stage is only waiting for the opening of the remote stream to be
-   * finalized.
+   * Returns whether the remote validator set cannot be registered yet because the block in which
+   * the remote chain opened its stream is not finalized.
    */
   public boolean waitsForFinality(WritableChain remote) throws IOException {
     RemoteSet set = RemoteSet.read(remote, local);
@@ -213,8 +221,9 @@ public final class ChainConnection {
   }
 
   /**
-   * Describes the remaining steps of the last stage, for a preview. Both chains' first epochs must
-   * be finalized.
+   * Describes, for a preview, the remaining steps that follow the registration of the validator
+   * sets: setting the message price, and registering the remote TokenBridge, the tokens and their
+   * rate limits. Both chains' first epochs must be finalized.
    */
   public List<String> lastSteps(WritableChain remote, BigInteger weiPerGas) throws IOException {
     return planBinding(remote, weiPerGas).steps().stream().map(Step::description).toList();
@@ -245,8 +254,9 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns all steps that connect a ledger (a chain without contracts), including completed ones.
-   * A ledger has no tokens and cannot be queried, so the validator set from its file is trusted.
+   * Returns all steps that connect the local chain to a ledger, including completed steps. A ledger
+   * has no tokens to register. It cannot be queried, so its validator set {@code remote} is
+   * accepted without verification.
    */
   public TransactionPlan plan(NamedTable remote, BigInteger weiPerGas) throws IOException {
     RsmId ledger = remote.table().rsm();
@@ -267,8 +277,8 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns the step that lowers the bundle limits. It must precede the opening of the stream,
-   * which fixes them.
+   * Returns the step that lowers the bundle limits. It must run before the stream is opened,
+   * because the limits cannot change afterwards.
    */
   private Step planBundleLimits(BundleLimits limits) {
     BigInteger gas = BigInteger.valueOf(limits.gasMax());
@@ -300,8 +310,8 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns the step that sets the message price. Its description shows an example fee, because the
-   * price can later change only slowly.
+   * Returns the step that sets the message price. Its description shows an example fee so that the
+   * user can spot a wrong price, which the Outbox later allows to be changed only gradually.
    */
   private Step planPrice(StakeTable remote, BigInteger weiPerGas) throws IOException {
     long signers =

@@ -95,7 +95,8 @@ public record CouncilCall(
           "TokenBridge.cancelRange");
 
   /**
-   * The calls whose arguments after the chain id can be derived from the state of the two chains.
+   * The calls for which the user may give only the remote chain's id. Their other arguments are
+   * then read from the local and the remote chain.
    */
   private static final Set<String> DERIVABLE = Set.of("Inbox.reanchor", "Outbox.open");
 
@@ -165,7 +166,7 @@ public record CouncilCall(
     return Optional.empty();
   }
 
-  /** Returns the addresses of the contracts that can be called on a chain, by name. */
+  /** Returns the addresses of the four contracts in a chain file, by contract name. */
   private static Map<String, String> contracts(ChainFile file) {
     return Map.of(
         "Outbox", file.outbox().toHex(),

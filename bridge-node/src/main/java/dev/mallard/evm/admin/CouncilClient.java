@@ -139,8 +139,8 @@ public final class CouncilClient {
   }
 
   /**
-   * Finds the open proposal for a call. Among several, it prefers an approved one, and otherwise
-   * returns the oldest.
+   * Finds a proposal for the call that is neither executed nor expired. Among several, returns the
+   * oldest approved one or, if none is approved, the oldest.
    */
   Optional<Proposal> find(CouncilCall call, String data) throws IOException {
     BigInteger now = now();
@@ -183,8 +183,9 @@ public final class CouncilClient {
   }
 
   /**
-   * Returns the chain's time in seconds: the newest block's timestamp, or the wall clock if that is
-   * later and the chain has no empty blocks.
+   * Returns the chain's current time in epoch seconds, normally the newest block's timestamp. On a
+   * chain that produces no empty blocks that timestamp may be old, so the wall clock is used if it
+   * is later.
    */
   private BigInteger now() throws IOException {
     return deployment.chain().profile().hasEmptyBlocks().orElse(true)
@@ -225,9 +226,10 @@ public final class CouncilClient {
   }
 
   /**
-   * Verifies a proposal against the state of the chains, above all that a validator set in it is
-   * the remote chain's own. The proposal's text shows only the chain id, and a proposer that
-   * substituted its own keys could forge every message from that chain.
+   * Verifies a proposal's arguments against the state of the chains; a call to an unknown function
+   * is not checked. In particular, a validator set in the proposal must be the remote chain's real
+   * set. Approvers see only the chain id, and a proposer that substituted its own keys could forge
+   * any message from that chain.
    *
    * @param chains returns the chain file for a chain id
    * @param warnings receives warnings about calls that are allowed but unusual
@@ -255,8 +257,9 @@ public final class CouncilClient {
   }
 
   /**
-   * Verifies a proposal again before execution if it creates a wrapped token, because its approvers
-   * may have bypassed {@link #verifyProposal}.
+   * Runs {@link #verifyProposal} if the proposal creates a wrapped token, and does nothing
+   * otherwise. It is called before a proposal is executed, because the validators may have approved
+   * it without that check.
    */
   public void verifyTokenProposal(
       long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings) throws IOException {
@@ -288,7 +291,10 @@ public final class CouncilClient {
     return validator.plan(List.of(new Step(description, 600_000, task)));
   }
 
-  /** Plans the approval of a proposal, or its withdrawal if {@code isAgreed} is false. */
+  /**
+   * Plans a validator's approval of a proposal or, if {@code isAgreed} is false, the withdrawal of
+   * that approval.
+   */
   public TransactionPlan planApproval(Wallet validator, long id, boolean isAgreed)
       throws IOException {
     BigInteger number = BigInteger.valueOf(id);

@@ -17,25 +17,29 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The rate limit capacity that is proposed if the user chooses none. No chain knows a token's
- * price, so the capacity is a share of an amount in the same token: its supply, or the stake for a
- * native token. It has one significant digit, so that all parties usually compute the same value.
+ * price, so the capacity is a share of the token's supply or, for a native token, of its chain's
+ * stake; if that amount is too small, it is 1,000 tokens. It is rounded down to one significant
+ * digit, so that council members who compute it at different times usually get the same value.
  *
  * @param capacity the capacity, in the token's smallest unit
- * @param basis the explanation of the value that a plan shows
+ * @param basis a text for the user that explains how the capacity was chosen
  */
 record DefaultLimit(BigInteger capacity, String basis) {
   private static final BigInteger SUPPLY_PARTS = BigInteger.valueOf(100);
   private static final BigInteger STAKE_PARTS = BigInteger.TEN;
   private static final BigInteger FALLBACK_TOKENS = BigInteger.valueOf(1_000);
 
-  /** The largest power of ten that the TokenBridge can store. */
+  /**
+   * The largest default capacity: the highest power of ten that fits the TokenBridge's 128-bit
+   * capacity field.
+   */
   private static final BigInteger CAPACITY_MAX = BigInteger.TEN.pow(38);
 
   private static final MathContext ONE_DIGIT = new MathContext(1, RoundingMode.DOWN);
 
   /**
-   * Computes the default from the state of the token's origin chain. Address zero is the native
-   * token.
+   * Computes a token's default rate limit capacity from the state of the token's origin chain.
+   * Address zero is the native token.
    */
   static DefaultLimit read(DeployedChain origin, BridgeAddress token, int decimals)
       throws IOException {
@@ -59,8 +63,9 @@ record DefaultLimit(BigInteger capacity, String basis) {
   }
 
   /**
-   * Returns this capacity, then the next lower and the next higher possible default. The supply or
-   * the stake may cross a rounding boundary while a council votes.
+   * Returns this capacity, followed by the next lower and the next higher number with one
+   * significant digit. An open council proposal may hold one of those, because the supply or stake
+   * from which the capacity is computed can change during the vote.
    */
   List<BigInteger> withNeighbours() {
     BigInteger step = BigInteger.TEN.pow(capacity.toString().length() - 1);

@@ -83,11 +83,11 @@ public final class FirstEpoch {
   }
 
   /**
-   * Checks the keys to exclude for typing errors, because a wrong key would admit the validator
-   * that was meant.
+   * Checks the bridge keys that the administrator wants to exclude from the first epoch. A mistyped
+   * key would exclude no validator, so the unwanted one would join.
    *
-   * @throws IOException if a key is not registered on any of the chains, or is already an active
-   *     validator
+   * @throws IOException if a key is already an active validator, or is registered on none of the
+   *     chains although a first epoch is still to begin
    */
   public static void checkExcluded(List<WritableChain> deployments, Set<BridgeAddress> excluded)
       throws IOException {
@@ -135,9 +135,10 @@ public final class FirstEpoch {
   }
 
   /**
-   * Plans the start of the epoch. Registration first closes for an hour, so a validator that joins
-   * or leaves after the review makes the plan fail once, not repeatedly. The same holds for stake
-   * that was moved in a staking module.
+   * Plans the start of the first epoch. The last step fails if the candidates or their stakes have
+   * changed since the administrator reviewed them. The first step closes registration for an hour,
+   * so that validators cannot make a repeated attempt fail in the same way by joining, leaving or
+   * moving stake in a staking module.
    */
   public TransactionPlan plan() throws IOException {
     List<Step> steps = new ArrayList<>();
@@ -170,9 +171,9 @@ public final class FirstEpoch {
   }
 
   /**
-   * Returns the step that records stake losses in the staking module, for one batch of candidates
-   * from index {@code offset} on. Stake that has left a validator since it registered may already
-   * count for another validator.
+   * Returns the step that makes the StakeRegistry record which candidates now have less stake in
+   * the staking module, for one batch of candidates from index {@code offset} on. Without it, stake
+   * that moved from one candidate to another could be counted twice.
    */
   private Step planNoteLosses(BigInteger offset) {
     RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(offset);

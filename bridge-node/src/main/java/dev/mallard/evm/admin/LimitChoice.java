@@ -25,8 +25,8 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
   }
 
   /**
-   * Returns the refill rate per second for a capacity. It is rounded down, but to zero only for a
-   * capacity of zero, because the contract rejects a limit that never refills.
+   * Returns the refill rate per second for a capacity. It is rounded down, but is at least 1 for a
+   * non-zero capacity, because the contract rejects a limit that never refills.
    */
   BigInteger perSecond(BigInteger units) {
     return units.signum() == 0
@@ -35,8 +35,9 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
   }
 
   /**
-   * Describes a capacity with the refill time that results from the rounded rate of {@link
-   * #perSecond}.
+   * Describes a limit with a capacity of {@code units}, as in "5 T at once, refilled in 24 hours".
+   * The time shown can differ from the chosen refill time, because {@link #perSecond} rounds the
+   * rate.
    */
   String describe(TokenMetadata token, BigInteger units) {
     long seconds = units.divide(perSecond(units)).longValueExact();

@@ -18,9 +18,10 @@ import org.apache.tuweni.bytes.Bytes32;
 import org.web3j.utils.Numeric;
 
 /**
- * Plans the initial rate limits of tokens. A direction for which {@code setLimit} was ever called
- * is not changed, because another call would reset the used capacity or undo a removal. Choosing no
- * limit therefore also makes a call, with capacity zero, so that later runs find the decision.
+ * Plans the initial rate limits of tokens, one for each direction of transfer. If {@code setLimit}
+ * was ever called for a direction, that direction is left unchanged: another call would reset the
+ * used capacity, or restore a limit that was removed on purpose. If the user chooses no limit,
+ * {@code setLimit} is called with capacity zero, so that later runs see that choice in the logs.
  */
 public final class LimitSetup {
   private static final String REMEDY = "`mallard token limit`";
@@ -54,25 +55,28 @@ public final class LimitSetup {
     }
   }
 
-  /** Returns the calls that are still to be made. Each must follow its token's registration. */
+  /**
+   * Returns the {@code setLimit} calls that are still to be made. Each must run after its token has
+   * been registered.
+   */
   public List<AdminChange> changes() {
     return List.copyOf(changes);
   }
 
-  /** Returns the calls that are still to be made on the given chain. */
+  /** Returns the {@code setLimit} calls that are still to be made on the given chain. */
   public List<AdminChange> changesOn(WritableChain chain) {
     return changes.stream().filter(change -> change.chain().id().equals(chain.id())).toList();
   }
 
   /**
-   * Returns a message for each direction that has no limit, or that keeps a different limit than
-   * the user chose.
+   * Returns messages for the user about the transfer directions for which no call is planned,
+   * although they have no rate limit or a different one than the user chose.
    */
   public List<String> notes() {
     return List.copyOf(notes);
   }
 
-  /** Plans the limits in both directions between a token's origin chain and another chain. */
+  /** Plans a token's rate limits in both directions between its origin chain and another chain. */
   public void add(BridgedAsset asset, WritableChain other, LimitChoice choice) throws IOException {
     add(new Direction(asset, asset.origin(), other), choice);
     add(new Direction(asset, other, asset.origin()), choice);
@@ -112,7 +116,12 @@ public final class LimitSetup {
     }
   }
 
-  /** All arguments of a {@code setLimit} call except the capacity. */
+  /**
+   * A planned {@code setLimit} call whose capacity is not yet chosen.
+   *
+   * @param registration the token's registration, which must run before the call
+   * @param laterCalls the query for the logs of {@code setLimit} calls made since planning began
+   */
   private record Call(
       Direction direction,
       BridgeAddress token,
@@ -138,9 +147,9 @@ public final class LimitSetup {
   }
 
   /**
-   * Returns whether {@code setLimit} was already called for a registered token, or the logs cannot
-   * rule that out. Adds a note if there is no limit, or if the limit differs from the user's
-   * choice.
+   * Returns whether a registered token's rate limit must be left unchanged, because {@code
+   * setLimit} was called before or the logs needed to tell are unavailable. In that case it also
+   * adds a note for the user if the token has no limit, or a different one than the user chose.
    */
   private boolean isAlreadyDecided(Direction direction, BridgeAddress token, LimitChoice choice)
       throws IOException {
@@ -182,8 +191,9 @@ public final class LimitSetup {
   }
 
   /**
-   * Returns whether {@code setLimit} was ever called for a direction. It first requires the log of
-   * the token's registration: an RPC that still has that log also has all later ones.
+   * Returns whether {@code setLimit} was ever called for a direction. Throws if the RPC no longer
+   * has the log of the token's registration, because it may then have pruned {@code setLimit} logs
+   * as well.
    */
   private static boolean wasEverSet(Direction direction, BridgeAddress token) throws IOException {
     WritableChain to = direction.to();
@@ -214,8 +224,9 @@ public final class LimitSetup {
   }
 
   /**
-   * Returns the token's address on the destination. A wrapped token that does not exist yet gets
-   * its address from a simulated registration, so that a council can vote on both calls at once.
+   * Returns the token's address on the destination. If the wrapped token does not exist yet, its
+   * address is predicted by simulating the registration, so that a council can vote on the
+   * registration and the rate limit at once.
    */
   private static BridgeAddress address(Direction direction, AdminChange registration)
       throws IOException {

@@ -17,7 +17,8 @@ import java.math.RoundingMode;
  */
 public record MessagePrice(BigDecimal weiPerGas, BigDecimal coinValue) {
   /**
-   * Returns the current gas price of the more expensive chain, because a message that fails uses
+   * Returns a message price equal to the higher of the two chains' current gas prices, compared at
+   * the exchange rate {@code coinValue}. The higher one is used because a failed message consumes
    * gas on both chains.
    */
   public static MessagePrice now(ChainClient first, ChainClient second, BigDecimal coinValue)
@@ -27,12 +28,18 @@ public record MessagePrice(BigDecimal weiPerGas, BigDecimal coinValue) {
     return new MessagePrice(new BigDecimal(first.feePerGas()).max(secondPrice), coinValue);
   }
 
-  /** Returns the price for messages from the first chain, in that chain's wei. */
+  /**
+   * Returns the price per unit of gas, rounded up, for messages sent on the first of the two
+   * chains, in that chain's wei.
+   */
   public BigInteger onFirst() {
     return wei(weiPerGas);
   }
 
-  /** Returns the price for messages from the second chain, in that chain's wei. */
+  /**
+   * Returns the price per unit of gas, rounded up, for messages sent on the second of the two
+   * chains, in that chain's wei.
+   */
   public BigInteger onSecond() {
     return wei(weiPerGas.multiply(coinValue, MathContext.DECIMAL64));
   }

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * A token on its origin chain. Every command that registers a wrapped token checks the metadata
- * against it.
+ * A token on its origin chain. Commands check a wrapped token's name, symbol and decimals against
+ * this original before they register it.
  *
  * @param address the token's address; zero for the native token
  * @param reported the metadata that the token itself reports
@@ -84,8 +84,9 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
   }
 
   /**
-   * Checks like {@link #verify}, but returns a warning for a different name or symbol instead of
-   * throwing, because no amount depends on them.
+   * Throws if the given metadata has different decimals than the token, is incomplete, or cannot be
+   * registered as it is. A different name or symbol only yields the returned warning, because it
+   * does not affect amounts.
    */
   Optional<String> verifyAllowingRename(TokenMetadata given, String subject) throws IOException {
     new OriginToken(file, address, new TokenMetadata("", "", reported.decimals()))
@@ -116,7 +117,8 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
   }
 
   /**
-   * Describes, for a plan, the step that creates the wrapped token with this permanent metadata.
+   * Returns the user-facing description of the step that creates the wrapped token. It shows the
+   * given metadata, which cannot be changed later.
    */
   String describeWrapping(TokenMetadata metadata) {
     List<String> unchecked = reported.missing();

@@ -29,8 +29,9 @@ public final class PauseSwitch {
   private static final long RESUME_GAS = 60_000;
 
   /**
-   * The age of the newest block beyond which the chain counts as idle. An idle chain may still show
-   * a pause, or the cooldown after one, that has ended.
+   * The age of the newest block, in seconds, beyond which the chain counts as idle. Contract calls
+   * are simulated at that block's timestamp, so on an idle chain a pause, or the cooldown after it,
+   * can appear to last although it has ended.
    */
   private static final BigInteger IDLE_SECONDS = BigInteger.valueOf(600);
 
@@ -111,8 +112,8 @@ public final class PauseSwitch {
   }
 
   /**
-   * Returns the end of the pause in seconds, or empty for version 1 contracts, which do not expose
-   * it.
+   * Returns the time at which the pause ends, in epoch seconds, or empty for version 1 contracts,
+   * which do not expose it.
    */
   private Optional<BigInteger> pausedUntil() throws IOException {
     return deployment.version().has(NOTICE)
@@ -121,8 +122,8 @@ public final class PauseSwitch {
   }
 
   /**
-   * Returns a message that names the guardian and how to act as it, or empty if the sending account
-   * is the guardian.
+   * Returns empty if the user's account is the guardian. Otherwise returns a message that names the
+   * guardian and tells the user how to send the call from that account.
    */
   public Optional<String> otherGuardian(boolean pauses) throws IOException {
     String guardian = callView(guarded.guardian());
@@ -188,8 +189,8 @@ public final class PauseSwitch {
     if (until.isPresent() || !isPaused()) {
       return until.filter(seconds -> seconds.compareTo(time) > 0).isPresent();
     }
-    // On version 1, a pause lasts a fixed time from its newest event, whether or not it was
-    // prolonged.
+    // Version 1 does not expose when a pause ends. Both starting and prolonging a pause emit
+    // Paused, so it ends PAUSE_SECONDS_MAX after the newest such event.
     Optional<Log> begun = deployment.events(guarded, TokenBridge.PAUSED_EVENT, remote).newest();
     if (begun.isEmpty()) {
       return false;

@@ -19,20 +19,20 @@ import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * The schedule of steps from a stream's current price to a target price, and the administrator's
- * call for the first step.
+ * A planned change of a stream's message price. The Outbox accepts only prices within a range that
+ * moves gradually, so reaching the target price may take several steps.
  *
- * @param isRangeHeld whether a pause or a cancellation delays the next move of the range within
- *     which the Outbox lets the administrator set the price. The Outbox does not expose until when,
- *     so the schedule assumes that the cause ends now
+ * @param isRangeHeld whether a pause or a cancelled payout currently keeps that range from moving.
+ *     The Outbox does not expose for how long, so the schedule counts the delay from now
  */
 public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean isRangeHeld) {
   private static final long GAS = 100_000;
   private static final long MOVING_GAS = 200_000;
 
   /**
-   * Plans the change. If the first step is due and moves the Outbox's range of allowed prices,
-   * simulates it to learn whether the Outbox would accept it.
+   * Plans the steps from the stream's current message price to {@code wanted}. If the first step is
+   * due now and would move the Outbox's range of allowed prices, it is simulated; if the Outbox
+   * refuses it, the schedule is postponed.
    */
   public static PriceChange plan(StreamPrice stream, Price wanted) throws IOException {
     PriceSchedule schedule = schedule(stream, stream.bounds(), wanted);
@@ -70,14 +70,20 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
             BigInteger.valueOf(price.messageGas()));
   }
 
-  /** Returns the first step, if the Outbox accepts it now and the target price is reachable. */
+  /**
+   * Returns the first step of the price schedule; empty if there is none, its time has not come, or
+   * the schedule cannot reach the target price.
+   */
   public Optional<PriceSchedule.Step> dueStep() {
     return schedule.steps().stream()
         .findFirst()
         .filter(step -> schedule.isReachable() && !step.notBefore().isAfter(stream.now()));
   }
 
-  /** Returns the administrator's call that performs a step, to be sent on the source chain. */
+  /**
+   * Returns the administrator's {@code setPrice} call for one step of the price schedule. {@code
+   * deployment} must be the stream's source chain.
+   */
   public AdminChange call(WritableChain deployment, PriceSchedule.Step step) {
     EventQuery later =
         deployment

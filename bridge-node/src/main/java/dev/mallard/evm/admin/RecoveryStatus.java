@@ -48,8 +48,9 @@ public final class RecoveryStatus {
   private final boolean isLapsed;
 
   /**
-   * Reads from both chains the recovery state that the divergence does not cover: payouts, refunds,
-   * slashable signers and the notice.
+   * Creates the status from a comparison of a stream's Inbox with its Outbox. It reads the rest
+   * from both chains: the forged payouts, the refunds that forged transfers caused, the signers
+   * that can be slashed, and the notice.
    */
   public RecoveryStatus(Divergence divergence) throws IOException {
     this.divergence = divergence;
@@ -80,7 +81,10 @@ public final class RecoveryStatus {
     return divergence.hasDiverged() || hasForgedSet;
   }
 
-  /** The machine-readable status. Unlike in the text output, lists are not truncated. */
+  /**
+   * The status of a forgery recovery in machine-readable form, with every forged entry and payout
+   * listed.
+   */
   public record Report(
       RsmId source,
       RsmId destination,
@@ -246,7 +250,8 @@ public final class RecoveryStatus {
       return "new validators on chain " + source.id() + " deliver the refunds; then cancel them";
     }
     if (!destination.version().has(REWIND)) {
-      return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a successor";
+      return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a"
+                 + " successor";
     }
     if (certificates.exceedsFaultBound(callView(source.registry().epoch()))) {
       return "new validators bond on chain "
@@ -270,8 +275,9 @@ public final class RecoveryStatus {
   }
 
   /**
-   * Returns whether all forged payouts are delayed beyond the end of a running notice. The rewind
-   * then voids them in time, and cancelling them now would restart the notice.
+   * Returns whether a notice is running and no forged payout can be paid before it ends. Such
+   * payouts should not be cancelled: the rewind after the notice voids them in time, whereas a
+   * cancellation would restart the notice.
    */
   private boolean arePayoutsDelayedPastNotice(boolean isAnnounced, boolean isPaused)
       throws IOException {
@@ -283,8 +289,9 @@ public final class RecoveryStatus {
   }
 
   /**
-   * Returns the call that cancels the first run of forged payouts with consecutive ids, so that the
-   * range contains no genuine payout.
+   * Returns, in command-line syntax, the call that cancels the first forged payout. If the
+   * contracts can cancel a range, it includes the forged payouts whose ids follow without a gap; a
+   * gap could be a genuine payout.
    */
   private String cancellation() throws IOException {
     BigInteger first = payouts.getFirst().number();

@@ -31,7 +31,7 @@ public final class TokenSetup {
 
   private TokenSetup() {}
 
-  /** Returns whether {@code origin} has bound the other chain's TokenBridge. */
+  /** Returns whether {@code origin} has registered the TokenBridge of {@code other} as its peer. */
   public static boolean isConnected(WritableChain origin, WritableChain other) throws IOException {
     return !origin.peer(other.number()).equals(BridgeAddress.ZERO);
   }
@@ -104,8 +104,9 @@ public final class TokenSetup {
   }
 
   /**
-   * Returns the metadata of the wrapped token on a destination, if it already exists. It cannot be
-   * changed, so this throws if it conflicts with the original's decimals or the given metadata.
+   * Returns the metadata of the wrapped token on a destination, if it already exists. That metadata
+   * is permanent, so this method throws if it conflicts with the original token's decimals or with
+   * {@code given}.
    */
   private static Optional<TokenMetadata> existing(
       OriginToken token, TokenMetadata given, WritableChain destination) throws IOException {
@@ -159,8 +160,9 @@ public final class TokenSetup {
   }
 
   /**
-   * Describes a limit in whole tokens. The contract stores a rate per second, so the daily refill
-   * is rarely a round number, and is shown with six significant digits.
+   * Describes a rate limit's capacity and daily refill in whole tokens. The contract stores a rate
+   * per second, so the daily refill is rarely a round number, and is shown with six significant
+   * digits.
    */
   public static String describe(TokenMetadata token, BigInteger capacity, BigInteger perSecond) {
     BigInteger perDay = perSecond.multiply(DAY_SECONDS);

@@ -91,7 +91,7 @@ public final class Audit {
       }
     }
     if (cut.first().block() < earlyA.block() || cut.second().block() < earlyB.block()) {
-      return Optional.empty(); // The history includes blocks beyond the cut.
+      return Optional.empty(); // A reorg shortened a chain; its log scan went too far.
     }
     return Optional.of(new AuditReport(chains, streams, tokens, covers, mismatches, warnings));
   }

@@ -39,8 +39,8 @@ public record AuditReport(
   }
 
   /**
-   * Returns a copy of this report with additional faults and warnings that were not read from the
-   * chains.
+   * Returns a copy of this report with {@code faults} added to its mismatches and {@code
+   * moreWarnings} to its warnings.
    */
   public AuditReport with(List<StreamFault> faults, List<String> moreWarnings) {
     return new AuditReport(
@@ -82,17 +82,22 @@ public record AuditReport(
   public record Roles(
       String contract, BridgeAddress admin, boolean isCouncil, BridgeAddress guardian) {}
 
-  /** Why tokens that the escrow backs are not part of the wrapped supply. */
+  /**
+   * The kinds of amounts in flight: amounts that are locked in escrow on the origin chain, but do
+   * not currently exist as wrapped tokens.
+   */
   public enum InFlight {
     /** Transfers that the destination has not executed. */
     TRANSFERS,
-    /** Refunds that have not reached the source. */
+    /** Refunds of failed transfers that have not yet reached the sender's chain. */
     REFUNDS,
-    /** Refunds that failed on the source, and are kept for a retry. */
+    /**
+     * Refunds whose execution failed on the sender's chain, and which its Inbox keeps for a retry.
+     */
     RETRIES,
     /** Delayed payouts of the wrapped token, which are not minted yet. */
     DELAYED,
-    /** Cancelled transfers and refunds that can still be claimed. */
+    /** Transfers and refunds whose payout was cancelled, and whose amount can still be claimed. */
     CLAIMS
   }
 
@@ -101,10 +106,10 @@ public record AuditReport(
    *
    * @param address the token's address; zero for the native token
    * @param escrow the amount held for the other chain of this connection
-   * @param voidPayouts the amount of forged payouts that are void, and return to the escrow when
-   *     cancelled
-   * @param delayed the amount of delayed payouts, from any chain, that have left the escrow and are
-   *     not yet paid
+   * @param voidPayouts the amount of delayed payouts that will never be paid because of a rewind;
+   *     it returns to the escrow when they are cancelled
+   * @param delayed the amount of delayed payouts, from any chain, that are already deducted from
+   *     the escrow but not yet paid
    * @param otherEscrow the amount held for third chains
    * @param balance the TokenBridge's balance; zero if the token does not report it
    */
@@ -132,7 +137,8 @@ public record AuditReport(
       RsmId chain, Optional<BridgeAddress> address, BigInteger supply, Optional<RateLimit> limit) {}
 
   /**
-   * The balance sheet of one token over both directions.
+   * The balance sheet of one token on a connection: its escrow on the origin chain, its wrapped
+   * supply on the other chain, and the amounts in flight between them.
    *
    * @param symbol the wrapped token's symbol, or the origin address if there is no wrapped token
    * @param decimals the wrapped token's decimals, or 0 if there is no wrapped token
@@ -158,8 +164,9 @@ public record AuditReport(
     }
 
     /**
-     * Returns the escrow minus everything that it backs. The result is negative after a forgery,
-     * and positive after a lost transfer.
+     * Returns the escrow plus void payouts, minus the wrapped supply and the amounts in flight. The
+     * result should be zero; a forged payout makes it negative, and a transfer that was neither
+     * paid nor refunded makes it positive.
      */
     public BigInteger difference() {
       return origin

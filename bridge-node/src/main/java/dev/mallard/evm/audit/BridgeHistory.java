@@ -22,9 +22,9 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.tx.Contract;
 
 /**
- * The tokens, payouts and claims of a bridge that can only be enumerated from a chain's logs. The
- * audit scans the logs in advance and then extends the scan to its pinned block, because a long
- * scan would outlast the RPC's retention of that block's state.
+ * The tokens, payouts and claims on one chain, which can only be listed by scanning its logs. An
+ * RPC keeps a block's state only briefly, and a full scan may take longer. The audit therefore
+ * scans first, then chooses the block to audit, and scans only the few blocks added in between.
  */
 final class BridgeHistory {
   /** The tokens of this chain that are registered for deposits. */
@@ -37,20 +37,21 @@ final class BridgeHistory {
   final Set<BigInteger> released = new HashSet<>();
 
   /**
-   * The indexes of the other chain's answer entries (receipts) that the receiving application
-   * failed to handle.
+   * The entry indexes of the incoming receipts that the application on this chain failed to handle,
+   * and that have not been retried successfully.
    */
   final Set<Long> refusedAnswers = new TreeSet<>();
 
   /**
-   * The causes (entry hashes, in hex) for which a claim was opened on the connection with the other
-   * chain.
+   * The claims that were opened on this chain for the audited connection. Each is identified by the
+   * hash, in hex, of the incoming entry that caused it.
    */
   final Set<String> claims = new LinkedHashSet<>();
 
   /**
-   * The causes (entry hashes, in hex) of cancellations that were deferred instead of being sent to
-   * the other chain at once.
+   * The payout cancellations that the Outbox deferred instead of reporting them to the other chain
+   * at once, because its rate of system entries was used up. Each is identified by the hash, in
+   * hex, of the incoming entry that caused the payout.
    */
   final Set<String> deferredCancellations = new LinkedHashSet<>();
 
@@ -103,8 +104,8 @@ final class BridgeHistory {
   }
 
   /**
-   * Throws if the RPC lacks the logs of the deployment. Without old logs no token would be found,
-   * and the audit would pass vacuously.
+   * Throws if the RPC no longer has the logs from when the contracts were deployed. The audit finds
+   * tokens through old logs, so without them it would check no token and still pass.
    */
   private void requireOldestLogs(PinnedChain pinned) throws IOException {
     if (logs(pinned, pinned.outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {

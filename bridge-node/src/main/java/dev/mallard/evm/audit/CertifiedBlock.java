@@ -34,8 +34,9 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
   private static final int BUNDLE_ENTRIES_MAX = 64;
 
   /**
-   * The number of earlier epochs to try, because a re-signed bundle keeps its original epoch in its
-   * header ([EPOCH-8]).
+   * How many epochs before a certificate's own epoch are tried when its bundle header is rebuilt. A
+   * bundle that a later validator set has signed again keeps its original epoch in its header
+   * ([EPOCH-8]).
    */
   private static final int EPOCHS_MAX = 1_024;
 
@@ -43,8 +44,9 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
   private record Certified(long epoch, long sequence, Hash32 header) {}
 
   /**
-   * Returns a fault if the certified block has been replaced; empty if it is unchanged or no
-   * certificate names a block. The caller must have checked that the stream's entries match.
+   * Returns a fault if the source block that the stream's last delivery was certified for has been
+   * replaced. Returns empty if the block is unchanged, or if no delivered certificate identifies a
+   * block. The caller must have checked that the Inbox's entries match the Outbox's.
    *
    * @throws IOException if a chain cannot be read, or an RPC lacks the logs or the transaction
    */
@@ -56,11 +58,11 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
     }
     Log delivery = lastDelivery();
     if (!Arrays.equals(Inbox.getDeliveredEventFromLog(delivery).acc, inbox.component4())) {
-      return Optional.empty(); // A rewind has voided that delivery ([EPOCH-9]).
+      return Optional.empty(); // A rewind has undone the last delivery ([EPOCH-9]).
     }
     Certified certified = certificateOf(delivery);
     if (certified.header().equals(Hash32.ZERO)) {
-      return Optional.empty(); // The Inbox accepts a certificate that names no header.
+      return Optional.empty(); // The Inbox allows a zero hash, which identifies no block.
     }
     List<Sent> entries = entriesBackFrom(count);
     Sent last = entries.getFirst();
@@ -98,8 +100,9 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
   }
 
   /**
-   * Returns, newest first, the entries up to {@code index} that may share a bundle with that entry,
-   * followed by the entry that precedes them, if any.
+   * Returns entry {@code index} and the entries before it that could be in the same bundle (same
+   * block, within the bundle size limit), newest first. The list ends with one more entry, if there
+   * is one, whose accumulator is needed to rebuild the bundle header.
    */
   private List<Sent> entriesBackFrom(long index) throws IOException {
     List<Sent> entries = new ArrayList<>();

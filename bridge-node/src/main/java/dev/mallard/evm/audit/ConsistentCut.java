@@ -7,22 +7,24 @@ import java.time.Duration;
 
 /**
  * One block of each chain, such that neither chain has executed an entry that the other has not yet
- * sent. No such pair exists after a forgery, after a reorg of finalized blocks, or if an RPC has
- * stopped following its chain. The cut then uses the newest block of the chain that is behind.
+ * sent. Such a pair may not exist after a forgery, after a reorg of finalized blocks, or if an RPC
+ * has stopped following its chain. In those cases the record holds the newest block of the chain
+ * that lacks the sent entries, and the condition does not hold.
  */
 record ConsistentCut(PinnedChain first, PinnedChain second) {
   private static final int ROUNDS_MAX = 8;
 
   /**
-   * The number of polls of a lagging RPC after which its chain is considered not to have sent an
-   * entry.
+   * How many times the source's RPC is polled for an entry that the destination has already
+   * executed, before concluding that the source never sent it.
    */
   private static final int POLLS_MAX = 20;
 
   private static final Duration POLL = Duration.ofMillis(250);
 
   /**
-   * Finds a cut at or after the given blocks. Only a chain that is behind the other is advanced.
+   * Finds a consistent pair of blocks, starting from the given ones. A chain is moved to a newer
+   * block only if the other chain has executed more of its entries than it shows as sent.
    */
   static ConsistentCut from(PinnedChain first, PinnedChain second) throws IOException {
     PinnedChain[] sides = {first, second};
@@ -46,8 +48,9 @@ record ConsistentCut(PinnedChain first, PinnedChain second) {
   }
 
   /**
-   * Returns the source at its newest block, after waiting briefly for it to show at least {@code
-   * needed} sent entries.
+   * Returns the source pinned at its newest block, after waiting up to five seconds for its Outbox
+   * to show at least {@code needed} entries sent to the destination. After that time the result may
+   * show fewer.
    */
   static PinnedChain catchUp(PinnedChain source, PinnedChain destination, long needed)
       throws IOException {

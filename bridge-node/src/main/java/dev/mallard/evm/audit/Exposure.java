@@ -39,8 +39,9 @@ public final class Exposure {
   }
 
   /**
-   * Returns the directions in which the tokens have no rate limit. For a token without a wrapped
-   * form, only returns to the origin chain can be paid, so only that direction is checked.
+   * Returns the transfer directions in which the tokens have no rate limit. If a token has no
+   * wrapped token on the other chain, nothing can be paid out there, so only the direction towards
+   * its origin chain is checked.
    */
   public static List<MissingLimit> missingLimits(List<Token> tokens) {
     List<MissingLimit> missing = new ArrayList<>();
@@ -59,8 +60,8 @@ public final class Exposure {
   }
 
   /**
-   * Compares the escrow of the tokens that originate on {@code local} with the remote stake that
-   * can be slashed for it.
+   * Compares the escrow of the tokens that originate on {@code local} with the stake that the
+   * remote validators would lose by forging a payout from that escrow.
    */
   static EscrowCover cover(
       PinnedChain local, PinnedChain remote, List<Token> tokens, Optional<BigDecimal> rate)
@@ -79,8 +80,8 @@ public final class Exposure {
   }
 
   /**
-   * Returns a warning if a forgery would cost the signers nothing, or less than the native token's
-   * escrow is worth.
+   * Returns a warning if remote validators that forge a payout from a non-empty escrow would lose
+   * no stake, or less stake than the escrowed native tokens are worth.
    */
   static Optional<String> warning(EscrowCover cover) {
     boolean isFree = cover.slashableStake().filter(stake -> stake.signum() == 0).isPresent();

@@ -46,24 +46,19 @@ final class GovernanceReader {
   private GovernanceReader(PinnedChain pinned) {
     this.pinned = pinned;
     Instant wall = Instant.now();
-    // An idle chain's newest block may be old.
+    // Use the wall clock if it is later, because an idle chain's newest block may be old.
     this.now = wall.isAfter(pinned.time()) ? wall : pinned.time();
   }
 
-  /**
-   * Reads the governance notices at the pinned block.
-   *
-   * @param remotes the connected chains to check
-   * @param proposalsMax the maximum number of each council's newest proposals to read
-   */
+  /** unused the maximum number of each council's newest proposals to read */
   static Governance read(PinnedChain pinned, List<RsmId> remotes, int proposalsMax)
       throws IOException {
     return read(pinned, remotes, proposalsMax, new PriceNotices());
   }
 
   /**
-   * Reads the governance notices at the pinned block, for repeated polls: {@code prices} caches
-   * price data that has not changed.
+   * Reads the pending governance actions at the pinned block. Callers that poll pass the same
+   * {@code prices} each time, so that unchanged message price data is not read again.
    */
   static Governance read(
       PinnedChain pinned, List<RsmId> remotes, int proposalsMax, PriceNotices prices)
@@ -117,8 +112,9 @@ final class GovernanceReader {
   }
 
   /**
-   * Returns advice for holders about a replacement that the remote chain has announced. The advice
-   * also covers a lapsed announcement, because the remote chain does not report a lapse.
+   * Returns advice for holders when the remote chain has announced that it will replace this
+   * chain's validator set. The remote chain does not report when its announcement lapses, so the
+   * text explains both cases.
    */
   private static String remoteAdvice(RsmId remote) {
     return "; only chain "
@@ -180,8 +176,9 @@ final class GovernanceReader {
   }
 
   /**
-   * Reads an administrator's proposals if it is a council. A failure becomes a notice, so that
-   * neither an oversized proposal nor the administrator's own code can hide the other notices.
+   * Reads an administrator's proposals if it is a council. A failure is added to the results
+   * instead of being thrown. Otherwise an oversized proposal, or an administrator contract that
+   * misbehaves, could hide all other governance actions from holders.
    */
   private void readCouncil(String admin, int proposalsMax) {
     try {
@@ -195,8 +192,9 @@ final class GovernanceReader {
   }
 
   /**
-   * Adds a notice for each open proposal, newest first. Proposals expire in the order of their ids,
-   * so the first expired one ends the search.
+   * Adds each open proposal among the newest {@code proposalsMax} to the results, with a warning if
+   * older ones are left unread. Proposals expire in the order of their ids, so the first expired
+   * one ends the search.
    */
   private void readProposals(Council council, int proposalsMax) throws IOException {
     long count = callView(council.count()).longValueExact();

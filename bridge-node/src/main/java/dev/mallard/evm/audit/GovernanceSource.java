@@ -27,8 +27,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the governance of one chain for a node to display. It trusts the first RPC that responds,
- * because nothing that the node signs depends on the result. Not thread-safe.
+ * Reads one chain's pending governance actions, such as council proposals and pauses, for a node to
+ * display. It trusts the first RPC that responds, because nothing that the node signs depends on
+ * the result. Not thread-safe.
  */
 public final class GovernanceSource implements AutoCloseable {
   /** The maximum number of a council's newest proposals that each poll reads. */
@@ -47,7 +48,7 @@ public final class GovernanceSource implements AutoCloseable {
   private record Deployment(ChainFile file, ContractsVersion version) {}
 
   /**
-   * Creates a source without contacting the chain.
+   * Creates a reader of the governance actions on chain {@code id}, without contacting that chain.
    *
    * @param remotes the connected chains to check
    */
@@ -65,8 +66,8 @@ public final class GovernanceSource implements AutoCloseable {
   }
 
   /**
-   * Returns a source for the node's own chain if it has contracts, then one for each remote chain
-   * with a known RPC.
+   * Returns a {@code GovernanceSource} for the node's own chain if it has contracts, then one for
+   * each remote chain with a known RPC.
    */
   public static List<GovernanceSource> of(NodeConfig config, List<ChainFile> files) {
     RsmId own = config.chain().id();
@@ -100,7 +101,7 @@ public final class GovernanceSource implements AutoCloseable {
   }
 
   /**
-   * Reads the governance at the newest block. This call blocks.
+   * Reads the pending governance actions at the newest block. This call blocks.
    *
    * @throws IOException if no RPC responds
    */

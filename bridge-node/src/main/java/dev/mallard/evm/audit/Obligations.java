@@ -28,9 +28,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All amounts that the two TokenBridges of a connection will still pay, at a {@link ConsistentCut}.
- * It counts whatever the contracts would pay, genuine or forged, so that a forgery shows up as a
- * mismatch with the escrow.
+ * All amounts that the two TokenBridges of a connection have yet to pay, as of the two blocks of a
+ * {@link ConsistentCut}. It counts whatever the contracts would pay, genuine or forged, so that a
+ * forgery shows up as a mismatch with the escrow.
  */
 final class Obligations {
   private final Side first;
@@ -50,16 +50,16 @@ final class Obligations {
     final SentEntries sent;
 
     /**
-     * The highest entry index of the incoming stream that a rewind has undone; 0 if there was no
-     * rewind.
+     * The highest index of an incoming entry that a rewind of this chain's Inbox has undone; 0 if
+     * there was no rewind.
      */
     final long voidUntil;
 
     final Set<Hash32> refundsCounted = new HashSet<>();
 
     /**
-     * The sums of payable delayed payouts from the other chain, by local token. {@link
-     * #delayedVoid} holds the void payouts, and {@link #delayedElsewhere} those from third chains.
+     * The total of the delayed payouts that this chain will still pay for entries from the
+     * connection's other chain, by token address on this chain.
      */
     final Map<BridgeAddress, BigInteger> delayed = new HashMap<>();
 
@@ -82,7 +82,10 @@ final class Obligations {
     this.second = second;
   }
 
-  /** Reads the obligations at a cut. Each history must extend to its chain's block in the cut. */
+  /**
+   * Reads the obligations at the two blocks of {@code cut}. Each history must already have scanned
+   * its chain's logs up to that chain's block.
+   */
   static Obligations read(
       ConsistentCut cut, BridgeHistory firstHistory, BridgeHistory secondHistory)
       throws IOException {
@@ -92,7 +95,7 @@ final class Obligations {
             new Side(cut.second(), secondHistory, cut.first()));
     List<Side> sides = List.of(all.first, all.second);
     for (Side side : sides) {
-      all.readDelayed(side); // This runs first, so that a delayed refund is not counted again.
+      all.readDelayed(side); // Runs first, so that the later reads skip delayed refunds.
     }
     for (Side side : sides) {
       all.readUndelivered(side);
@@ -116,21 +119,25 @@ final class Obligations {
   }
 
   /**
-   * Returns the sum of a local token's payable delayed payouts from the connection's other chain.
+   * Returns the total of a token's delayed payouts that {@code chain} will still pay for entries
+   * from the connection's other chain. {@code token} is its address on {@code chain}.
    */
   BigInteger delayed(RsmId chain, BridgeAddress token) {
     return side(chain).delayed.getOrDefault(token, BigInteger.ZERO);
   }
 
   /**
-   * Returns the sum of a local token's void delayed payouts from the connection's other chain,
-   * which will never be paid.
+   * Returns the total of a token's delayed payouts on {@code chain} that came from the connection's
+   * other chain, and will never be paid because of a rewind.
    */
   BigInteger delayedVoid(RsmId chain, BridgeAddress token) {
     return side(chain).delayedVoid.getOrDefault(token, BigInteger.ZERO);
   }
 
-  /** Returns the sum of a local token's delayed payouts from third chains. */
+  /**
+   * Returns the total of a token's delayed payouts on {@code chain} that came from chains outside
+   * the audited connection.
+   */
   BigInteger delayedElsewhere(RsmId chain, BridgeAddress token) {
     return side(chain).delayedElsewhere.getOrDefault(token, BigInteger.ZERO);
   }
@@ -163,8 +170,8 @@ final class Obligations {
   }
 
   /**
-   * Returns whether a delayed payout will be paid. Only a rewind can void a payout or duplicate a
-   * refund.
+   * Returns whether a delayed payout will be paid. It will not if a rewind has voided it, or if it
+   * repeats a refund that is already paid or counted, which can only happen after a rewind.
    */
   private boolean isPayable(Side side, BigInteger id) throws IOException {
     if (!side.pinned.version().has(REWIND) || first.voidUntil + second.voidUntil == 0) {
@@ -187,7 +194,7 @@ final class Obligations {
     for (Entry entry : source.sent.undelivered()) {
       boolean isRewound = entry.index() <= destination.voidUntil;
       if (isRewound && isVoid(destination, entry.hash())) {
-        continue; // The entry ran before the rewind, and its effects are already counted.
+        continue; // Executed before the rewind; its effects are counted elsewhere.
       }
       if (!(entry instanceof Transfer transfer)) {
         add(entry instanceof Answer ? InFlight.REFUNDS : InFlight.CLAIMS, refundOf(source, entry));
@@ -221,7 +228,7 @@ final class Obligations {
       if (cancelled.isPresent() && (incoming.isPresent() || !isVoid(side, cause))) {
         add(InFlight.CLAIMS, refundOf(side, cancelled.get()));
       } else if (incoming.isPresent() && side.sent.hasTransfer(subject)) {
-        add(InFlight.CLAIMS, refundOf(other, incoming.get())); // This chain has cancelled a refund.
+        add(InFlight.CLAIMS, refundOf(other, incoming.get())); // A cancelled refund.
       }
     }
   }
@@ -241,8 +248,9 @@ final class Obligations {
   }
 
   /**
-   * Returns the refund that an entry leads to. A cancellation is followed back to the entry that it
-   * cancels; the result is empty if that entry was never sent.
+   * Returns the refund that belongs to an entry: for a transfer, its possible refund; for a
+   * receipt, the refund that it triggers; for a cancellation, the refund of the entry whose payout
+   * was cancelled, or empty if that entry was never sent.
    */
   private Optional<Refund> refundOf(Side source, Entry entry) throws IOException {
     Side from = source;
@@ -265,18 +273,19 @@ final class Obligations {
   }
 
   /**
-   * Returns whether the refund is due and has been neither paid nor counted, and marks it as
-   * counted.
+   * Returns whether a refund must be added to the obligations, and remembers it so that it is added
+   * only once. The result is false if the refund is already paid, or its transfer was never sent.
+   * It is always true for old contracts that do not track refunds.
    */
   private boolean countOnce(Refund refund) throws IOException {
     PinnedChain payer = refund.payer().pinned;
     if (!payer.version().has(CLAIMS)) {
-      return true; // These contracts do not deduplicate refunds.
+      return true; // This contracts version pays a repeated refund again.
     }
     BigInteger other = other(refund.payer()).pinned.number();
     if (payer.version().has(RECORDED_TRANSFERS)
         && !callView(payer.bridge().isSent(other, refund.name().toBytes()))) {
-      return false; // The receipt for a forged transfer pays nothing.
+      return false; // The payer never sent this transfer, so it will not refund it.
     }
     return refund.payer().refundsCounted.add(refund.name())
         && !callView(payer.bridge().isRefunded(other, refund.name().toBytes()));

@@ -29,8 +29,8 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
   }
 
   /**
-   * Returns the fault for entries that match, but were certified in a different block than the
-   * source now has.
+   * Returns the fault for a stream whose executed entries match the source's, but whose last
+   * certificate names a different block than the one that now holds entry {@code index}.
    */
   static StreamFault ofBlock(StreamId stream, long index, long block) {
     return new StreamFault(

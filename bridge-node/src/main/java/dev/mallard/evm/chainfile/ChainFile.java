@@ -78,7 +78,10 @@ public record ChainFile(
             listing.publicRpc().filter(url -> !url.equals(Urls.withoutSecrets(rpc))));
   }
 
-  /** Creates a chain file without profile overrides, listing or gateway. */
+  /**
+   * Creates a chain file without profile overrides, a gateway, or public details such as the
+   * chain's name.
+   */
   public ChainFile(
       RsmId id,
       URI rpc,
@@ -112,7 +115,10 @@ public record ChainFile(
     return copy(rpc, tokens, overrides, listing, gateway);
   }
 
-  /** Returns a copy with another listing. */
+  /**
+   * Returns a copy with the given public details (chain name, native token, explorer and public RPC
+   * URL).
+   */
   public ChainFile with(ChainListing other) {
     return copy(rpc, tokens, profile, other, gateway);
   }
@@ -163,13 +169,14 @@ public record ChainFile(
   }
 
   /**
-   * Returns the RPC URL to publish: the listing's URL, or else {@link #rpc} without its secrets.
+   * Returns the RPC URL to publish: the public URL, if one is set, or else {@link #rpc} without its
+   * secrets.
    */
   public URI publicRpc() {
     return listing.publicRpc().orElseGet(() -> Urls.withoutSecrets(rpc));
   }
 
-  /** Returns the chain's name from the listing, or a default made from its id. */
+  /** Returns the chain's name as the file gives it, or else "Chain" followed by its id. */
   public String name() {
     return listing.name().orElse("Chain " + id);
   }
@@ -199,8 +206,8 @@ public record ChainFile(
   }
 
   /**
-   * Replaces a chain file atomically. A private {@link #rpc} is written to the {@link
-   * PrivateRpcFile} instead.
+   * Replaces a chain file atomically. If {@link #rpc} differs from the public URL, it is written to
+   * the {@link PrivateRpcFile} beside the chain file; otherwise that private file is deleted.
    */
   public void write(Path file) throws IOException {
     PrivateRpcFile secret = PrivateRpcFile.beside(file);

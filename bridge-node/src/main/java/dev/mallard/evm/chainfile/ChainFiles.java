@@ -80,8 +80,9 @@ public final class ChainFiles {
   }
 
   /**
-   * Returns the remedy if a chain file is a duplicate or contradicts the node's configuration. A
-   * user who is given other contracts would send messages that no node relays.
+   * Returns advice for the operator if a chain file is a duplicate or contradicts the node's
+   * configuration; otherwise empty. The node passes these files on to users, so a wrong contract
+   * address would make them send messages that no node relays.
    */
   private Optional<String> remedy(ChainFile chain) {
     if (chains.stream().anyMatch(other -> other.id().equals(chain.id()))) {

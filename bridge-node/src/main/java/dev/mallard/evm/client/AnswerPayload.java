@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The payload of an answer entry (a receipt), in the layout of SystemPayload.sol. Only an Outbox
- * writes such payloads, so they are not validated.
+ * The payload of a receipt entry (which the contracts call an answer), in the layout of
+ * SystemPayload.sol. Only an Outbox writes such payloads, so they are not validated.
  */
 public record AnswerPayload(Bytes payload) {
   private static final int KIND = 2;

@@ -84,8 +84,8 @@ public final class ChainClient implements AutoCloseable {
   private final Web3j web3j;
 
   /**
-   * The client for receipts, which must be requested singly because batched requests drop their
-   * logs.
+   * The client for transaction receipts. It sends each request on its own, because the batching
+   * client drops the logs from a receipt.
    */
   private final Web3j unbatched;
 
@@ -138,8 +138,8 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Connects to an RPC node and reads its chain id. The overrides take precedence over the probed
-   * profile.
+   * Connects to an RPC node and reads its chain id. The overrides take precedence over the chain
+   * properties that the client detects.
    */
   public static ChainClient connect(URI rpc, ChainProfile overrides) throws IOException {
     EvmNode node = new EvmNode(rpc, overrides);
@@ -277,7 +277,8 @@ public final class ChainClient implements AutoCloseable {
 
   /**
    * Returns the estimated gas plus a margin of 25 %, because the state may change before the
-   * transaction is mined. The margin is capped at the chain's gas limit.
+   * transaction is mined. The margin is reduced if the total would exceed the chain's transaction
+   * gas limit.
    */
   private long gasFor(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
     Transaction call =
@@ -384,8 +385,8 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Returns the name of the error with which a transaction reverted, or else the RPC node's
-   * message.
+   * Replays a reverted transaction and returns the name of its contract error. Returns the RPC
+   * node's message if there is no revert data, and "unknown" if the failure cannot be reproduced.
    */
   public String revertError(String hash) throws IOException {
     return replayFailure(hash).map(response -> reason(response, ERRORS::nameOf)).orElse("unknown");

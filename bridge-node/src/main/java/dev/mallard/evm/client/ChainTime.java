@@ -32,9 +32,10 @@ public final class ChainTime {
   }
 
   /**
-   * Returns a step to put before a call that a contract accepts only from {@code seconds} on. Gas
-   * is estimated at the newest block's timestamp, so if that time has come and no block shows it,
-   * the payer produces a block with an empty transfer to itself.
+   * Returns a step to put before a call that a contract accepts only from the time {@code seconds}
+   * on. Gas estimation uses the newest block's timestamp, so on an idle chain it would fail even
+   * after that time. In that case the step sends an empty transfer from the payer to itself, which
+   * makes the chain produce a block.
    */
   public static Step planBlockAt(Wallet payer, BigInteger seconds) {
     ChainClient chain = payer.chain();

@@ -11,7 +11,9 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** Calls the view functions of contracts through their generated wrappers. */
 public final class ContractViews {
-  /** The Outbox's {@code DESTINATIONS_MAX}. */
+  /**
+   * The maximum number of chains that an Outbox can connect, equal to its {@code DESTINATIONS_MAX}.
+   */
   private static final int DESTINATIONS_MAX = 31;
 
   private ContractViews() {}

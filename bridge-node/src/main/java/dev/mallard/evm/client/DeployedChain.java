@@ -106,8 +106,8 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
   }
 
   /**
-   * Returns a wrapper for any ERC-20 token. The wrapped token's wrapper class has all ERC-20
-   * functions.
+   * Returns a web3j contract wrapper for any ERC-20 token. {@code BridgedToken} serves as its type
+   * because it has all ERC-20 functions.
    */
   public BridgedToken token(BridgeAddress address) {
     return load(BridgedToken::load, address);
@@ -220,15 +220,17 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
   }
 
   /**
-   * Returns the remote Outbox that the connection's attestations name, or zero if they use the
-   * version 1 digest.
+   * Returns the remote Outbox address that was recorded when the stream to that chain was opened,
+   * and that attestations include. It is zero if the stream is not open, or uses version 1
+   * attestations, which include no Outbox address.
    */
   public BridgeAddress outboxAt(BigInteger remote) throws IOException {
     return version().has(OPENING) ? callAddressView(outbox.outboxAt(remote)) : BridgeAddress.ZERO;
   }
 
   /**
-   * Returns the address of the TokenBridge that is bound for a remote chain, or zero if none is.
+   * Returns the address of a remote chain's TokenBridge as registered in the local TokenBridge, or
+   * zero if none is registered.
    */
   public BridgeAddress peer(BigInteger remote) throws IOException {
     return callAddressView(bridge.peers(remote));

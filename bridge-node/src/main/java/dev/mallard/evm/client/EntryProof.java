@@ -13,9 +13,10 @@ import org.web3j.protocol.core.methods.response.Log;
 
 /**
  * Proves to the StakeRegistry, from a user's account, that an entry was sent. It records the
- * Outbox's current accumulator in the registry, then walks back to the entry by submitting entry
- * hashes in batches. Unlike a node's report, it reaches entries of any age. Batches end at fixed
- * counts, so that a later run can resume.
+ * Outbox's current accumulator in the registry. It then proves ever earlier accumulators, back to
+ * the entry, by submitting batches of the entry hashes in between. This works for an entry of any
+ * age, whereas a bridge node's misbehaviour report reaches only recent ones. The batch boundaries
+ * are fixed, so an interrupted proof can be resumed.
  */
 public final class EntryProof {
   private static final int STEP_ENTRIES = 1_024;
@@ -66,8 +67,9 @@ public final class EntryProof {
   }
 
   /**
-   * Returns the entry count whose accumulator an earlier run of this proof recorded last. If there
-   * is none, records the current accumulator in the registry and returns its entry count.
+   * Returns the entry count from which the proof works back to entry {@code index}: the lowest
+   * batch boundary whose accumulator the StakeRegistry already holds. If there is none, sends a
+   * transaction that records the Outbox's current accumulator, and returns the entry count of that.
    */
   private long lowestRecordedCount(long index) throws IOException {
     long before = count();

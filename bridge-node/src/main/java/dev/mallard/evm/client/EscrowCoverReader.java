@@ -21,7 +21,10 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 
-/** Computes the stake that can be slashed for an escrow, using only view functions. */
+/**
+ * Computes how much stake the remote validators would lose by forging a payout from a chain's
+ * escrow, and compares it with the escrow. It calls only view functions.
+ */
 public final class EscrowCoverReader {
   /** The owner that version 1 registries report for a slashed key. */
   private static final String TOMBSTONE = "0x" + "f".repeat(40);
@@ -48,8 +51,9 @@ public final class EscrowCoverReader {
   }
 
   /**
-   * Returns the escrow for a connected chain that has no chain file. Its slashable stake is zero
-   * for a ledger, and unknown otherwise.
+   * Returns the escrow held for a remote chain that cannot be read because its chain file is
+   * missing. The remote stake that can be slashed is reported as zero if that chain is a ledger,
+   * and as unknown otherwise.
    */
   public static EscrowCover withoutFile(DeployedChain local, RsmId remote, List<Holding> escrow)
       throws IOException {
@@ -94,9 +98,10 @@ public final class EscrowCoverReader {
   }
 
   /**
-   * Derives the exchange rate from the message prices: both directions charge the same value for a
-   * unit of gas, each in its own native token. It uses the centre of each Outbox's range of allowed
-   * prices, which a temporary price change does not move.
+   * Derives the value of one local native token in remote native tokens from the two Outboxes'
+   * message prices, which are meant to be of equal value. Each price is taken from the centre of
+   * the Outbox's range of allowed prices, so that a temporary price change has no effect. Returns
+   * empty if a price is not set.
    */
   private Optional<BigDecimal> rateOfPrices() throws IOException {
     BigInteger localPrice = callView(local.outbox().priceBounds(remote.number())).component2();

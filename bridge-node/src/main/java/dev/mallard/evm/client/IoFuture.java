@@ -8,7 +8,7 @@ import java.util.concurrent.FutureTask;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * The result of a chain read that runs concurrently with others, and fails with an {@code
+ * The result of a chain read that runs concurrently with others, and may fail with an {@code
  * IOException}.
  */
 public final class IoFuture<T> {

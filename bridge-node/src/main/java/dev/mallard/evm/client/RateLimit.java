@@ -15,7 +15,10 @@ import java.util.Optional;
  * @param room the unused capacity, which can be paid now
  */
 public record RateLimit(BigInteger capacity, BigInteger perSecond, BigInteger room) {
-  /** Reads the limit on a token's payouts from one chain; returns empty if there is none. */
+  /**
+   * Reads a deployment's rate limit on a token's payouts for transfers from chain {@code from};
+   * returns empty if there is none.
+   */
   public static Optional<RateLimit> read(
       DeployedChain deployment, BridgeAddress token, BigInteger from) throws IOException {
     var limit = callView(deployment.bridge().limitOf(token.toHex(), from));

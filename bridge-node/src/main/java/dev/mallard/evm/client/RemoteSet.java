@@ -28,18 +28,29 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
   public enum State {
     /** The Inbox has no validator set for the source. */
     MISSING,
-    /** The source has not opened its stream, so an epoch may still end before the stream begins. */
+    /**
+     * The Inbox holds a genuine validator set, but the source has not opened its stream yet. The
+     * stream may begin in a later epoch, and then needs a different set.
+     */
     PROVISIONAL,
     /**
-     * Nothing has been delivered, and the stream begins in a different epoch than that of the
-     * Inbox's set.
+     * The Inbox's validator set cannot certify the stream's first entries, because the stream
+     * begins in a different epoch. Nothing has been delivered yet.
      */
     STALE,
-    /** The source's registry has no such set: keys, stakes or the expiry differ. */
+    /**
+     * The Inbox's validator set is not one that the source's StakeRegistry has recorded: its epoch
+     * is unknown, or its keys, stakes, fault bounds or expiry differ.
+     */
     FOREIGN,
-    /** The set is genuine, but its trusting period has ended. */
+    /**
+     * The Inbox's validator set matches the source's registry, but its trusting period has ended.
+     */
     EXPIRED,
-    /** The set is genuine, and certifies the source's next entries. */
+    /**
+     * The Inbox's validator set matches the source's registry, and can certify the source's next
+     * entries.
+     */
     RIGHT
   }
 
@@ -49,8 +60,8 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
   }
 
   /**
-   * Returns whether each Inbox trusts the other chain's genuine, unexpired set, so that bridged
-   * tokens could return.
+   * Returns whether each Inbox trusts the other chain's genuine, unexpired set, so that tokens can
+   * be bridged in both directions.
    */
   public static boolean areBothValid(DeployedChain one, DeployedChain other) throws IOException {
     return read(other, one).state() == State.RIGHT && read(one, other).state() == State.RIGHT;
@@ -65,7 +76,8 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     BigInteger epoch = stream.component3();
     BigInteger end = callView(destination.inbox().tableEnd(source.number()));
     if (!callView(destination.inbox().stream(source.number())).component3().equals(epoch)) {
-      // The epoch has changed, so the expiry may be the next set's.
+      // The Inbox adopted a new validator set between the reads, so the expiry may not belong to
+      // the epoch that was read. Start over.
       return read(source, destination);
     }
     BigInteger first = source.firstEpoch(destination.number());
@@ -114,10 +126,11 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
   }
 
   /**
-   * Returns whether the expiry in the Inbox is legitimate. A later expiry than the source's would
-   * trust keys that have unbonded. An earlier one would let the administrator replace the set while
-   * holders cannot leave; it is accepted only if the Inbox itself shortened the trusting period
-   * when the set arrived.
+   * Returns whether the expiry that the Inbox holds for a validator set ({@code held}) is
+   * consistent with the source's ({@code genuine}). A later expiry is not, because the Inbox would
+   * trust keys whose stake has unbonded. An earlier one could let the administrator replace the
+   * expired set while holders cannot withdraw. It is therefore accepted only if it results from the
+   * Inbox's own cap on the trusting period.
    */
   private static boolean isGenuineEnd(
       DeployedChain source, DeployedChain destination, BigInteger held, BigInteger genuine)
@@ -141,8 +154,9 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
   }
 
   /**
-   * Returns whether the Inbox's set is a later one that replaced the stream's first set. Such a set
-   * certifies the whole stream ([EPOCH-8]).
+   * Returns whether the Inbox's validator set, of {@code epoch}, has replaced the set of the
+   * stream's {@code first} epoch. A replacement set may also certify entries that were sent before
+   * its epoch ([EPOCH-8]).
    */
   private static boolean isReplacement(
       DeployedChain source, DeployedChain destination, BigInteger epoch, BigInteger first)

@@ -10,7 +10,7 @@ import java.time.Instant;
  * set.
  *
  * @param version the version of the contracts on {@code chain}
- * @param end the end of the trusting period, in seconds; 0 if the chains are not connected
+ * @param end the end of the trusting period, in epoch seconds; 0 if the chains are not connected
  * @param isLapsed whether the replacement announced in {@code notice} can no longer be executed
  */
 public record RemoteSetStatus(
@@ -41,7 +41,7 @@ public record RemoteSetStatus(
         notice.isLapsed(now.get()));
   }
 
-  /** Returns a clause that says when the validator set expired. */
+  /** Returns a sentence fragment for the user that says when the validator set expired. */
   public String describeExpiry() {
     return "the validator set of chain "
         + remote

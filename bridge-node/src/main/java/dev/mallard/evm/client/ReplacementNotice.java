@@ -33,8 +33,8 @@ public record ReplacementNotice(
    */
   public static ReplacementNotice read(
       DeployedChain deployment, ContractsVersion version, BigInteger remote) throws IOException {
-    // This flag is read first, so that a local announcement between the two calls does not appear
-    // to be a remote one.
+    // isUnderNotice is true if either chain has announced a replacement. It is read before the
+    // local announcement, so that one made between the two reads is not taken for a remote one.
     boolean isUnderNotice =
         version.has(SHARED_NOTICE) && callView(deployment.outbox().isUnderNotice(remote));
     BigInteger ready =
@@ -53,12 +53,18 @@ public record ReplacementNotice(
     return new ReplacementNotice(chain, remote, Optional.of(ready), lapsesAt, false);
   }
 
-  /** Returns whether this chain's announcement has lapsed by the given time. */
+  /**
+   * Returns whether this chain has announced a replacement whose deadline has passed at {@code
+   * now}, in epoch seconds.
+   */
   public boolean isLapsed(BigInteger now) {
     return lapsesAt.filter(last -> now.compareTo(last) > 0).isPresent();
   }
 
-  /** Returns a clause that says when the announcement lapsed. */
+  /**
+   * Returns a sentence fragment for the user that says when the announced replacement of the
+   * validator set lapsed.
+   */
   public String describeLapse() {
     return "the announcement on chain "
         + chain
@@ -68,7 +74,10 @@ public record ReplacementNotice(
         + RemoteSetStatus.time(lapsesAt.orElseThrow());
   }
 
-  /** Returns a clause that says how a lapsed announcement is withdrawn. */
+  /**
+   * Returns a sentence fragment that tells the user how to withdraw a lapsed announcement, which
+   * reopens deposits.
+   */
   public String describeWithdrawal() {
     return "deposits stay closed until it is withdrawn, which any account can do with"
         + " `mallard council call Outbox.withdrawReplacement "
@@ -78,7 +87,10 @@ public record ReplacementNotice(
         + "`";
   }
 
-  /** Returns a clause that reports the remote chain's announcement. */
+  /**
+   * Returns a sentence fragment for the user that says that the remote chain has announced it will
+   * replace its record of this chain's validator set.
+   */
   public String describeRemote() {
     return "the administrator of chain "
         + remote

@@ -36,7 +36,9 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
    * @param block the number of the block in which the entry was sent
    */
   public record Sent(StreamId stream, OutboxEntry entry, Hash32 acc, long block) {
-    /** Returns the entry hash that [OUT-1] defines. */
+    /**
+     * Returns the entry's hash, which is the value that the stream's accumulator chains ([OUT-1]).
+     */
     public Hash32 hash() {
       return ACCUMULATOR.entryHash(stream, entry);
     }
@@ -53,11 +55,11 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
     }
 
     /**
-     * Returns the time, in seconds, until which an Inbox keeps this entry for a retry; zero if it
-     * does not keep it.
+     * Returns the time, in epoch seconds, until which an Inbox stores this entry for a retry after
+     * a failed execution; zero if the Inbox does not store it.
      */
     public BigInteger keptUntil(Inbox inbox) throws IOException {
-      // The key is the hash of the ABI-encoded arguments of the Inbox's retry function.
+      // The Inbox's kept mapping is keyed by the hash of the ABI-encoded source id and entry.
       String arguments =
           FunctionEncoder.encodeConstructor(
               List.of(new Uint64(stream.source().value()), forInbox()));

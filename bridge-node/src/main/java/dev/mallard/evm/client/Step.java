@@ -13,7 +13,7 @@ import java.io.IOException;
  * @param task sends the transaction and waits until it is mined
  */
 public record Step(String description, long gas, Check isDone, Task task) {
-  /** Creates a step that is never skipped, because no earlier run can have completed it. */
+  /** Creates a step without a completion check, so that it is never skipped. */
   public Step(String description, long gas, Task task) {
     this(description, gas, () -> false, task);
   }
@@ -32,8 +32,9 @@ public record Step(String description, long gas, Check isDone, Task task) {
     void execute() throws IOException;
 
     /**
-     * Returns a task that ignores a failure of this task if another account has already completed
-     * the step. An unconfirmed transaction is still reported.
+     * Returns a task that runs this task, and ignores its failure if {@code isDoneByOther} shows
+     * that another account has completed the step. An {@code UnconfirmedException} is always
+     * rethrown, because the transaction may still be mined.
      */
     default Task unlessPreempted(Check isDoneByOther) {
       return () -> {

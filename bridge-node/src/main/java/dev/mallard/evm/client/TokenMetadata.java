@@ -32,7 +32,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
 
   private static final int CODE_POINTS_MAX = 64;
 
-  /** Matches control and format characters, and line and paragraph separators. */
+  /**
+   * Matches control, format, private-use and unassigned characters, and line and paragraph
+   * separators.
+   */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   private static final int WORD = 32;
@@ -72,8 +75,8 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   }
 
   /**
-   * Decodes a {@code string}, or a {@code bytes32} as MKR returns it. Returns an empty string if
-   * the data is neither.
+   * Decodes a {@code string}, or a {@code bytes32} as some old tokens such as MKR return. Returns
+   * an empty string if the data is neither.
    */
   static String text(Bytes response) {
     Bytes content = response;
@@ -142,10 +145,11 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   }
 
   /**
-   * Describes the first field that both sides know and that differs, as in "18 decimals, but X has
-   * 6". Returns empty if there is none.
+   * Describes the first difference between {@code given} and this metadata, as in "18 decimals, but
+   * X has 6". Fields that are unknown in either are ignored. Returns empty if there is no
+   * difference.
    *
-   * @param owner the name that the text uses for the owner of this metadata
+   * @param owner the name for the source of this metadata, "X" in the example
    */
   public Optional<String> mismatch(TokenMetadata given, String owner) {
     String but = ", but " + owner + " has ";
@@ -164,7 +168,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
     return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
   }
 
-  /** Returns whether the name and symbol can be registered unchanged. */
+  /**
+   * Returns whether the name and symbol can be given to a wrapped token unchanged: they have no
+   * invisible characters or outer spaces, and at most 64 bytes each.
+   */
   public boolean isRegistrable() {
     return fit(name).equals(name) && fit(symbol).equals(symbol);
   }

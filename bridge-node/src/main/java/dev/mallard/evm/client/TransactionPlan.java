@@ -52,7 +52,7 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
       try {
         step.task().execute();
       } catch (UnconfirmedException pending) {
-        throw pending; // Reporting "could not" would invite a second payment.
+        throw pending; // It may still be mined; reporting a failure could make the user pay twice.
       } catch (IOException failure) {
         throw new IOException(
             "could not " + step.description() + ": " + failure.getMessage(), failure);

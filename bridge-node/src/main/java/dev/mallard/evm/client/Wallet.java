@@ -121,7 +121,10 @@ public final class Wallet {
     return chain.revertReason(address(), to.getContractAddress(), call.encodeFunctionCall());
   }
 
-  /** Returns a plan of steps that this account pays for and that transfer no native tokens. */
+  /**
+   * Returns a transaction plan with the given steps, whose gas this account pays. The steps must
+   * not transfer native tokens.
+   */
   public TransactionPlan plan(List<Step> steps) {
     return new TransactionPlan(this, BigInteger.ZERO, steps);
   }
@@ -144,7 +147,10 @@ public final class Wallet {
     nonce = nonce.add(BigInteger.ONE);
   }
 
-  /** Skips the current nonce, and any others below {@code firstFree}. */
+  /**
+   * Advances the next nonce to {@code firstFree}, and by at least one, after another program has
+   * used the current nonce.
+   */
   void skipTo(BigInteger firstFree) {
     nonce = firstFree.max(nonce.add(BigInteger.ONE));
   }

@@ -20,8 +20,8 @@ public final class WritableChain extends DeployedChain {
   private final Wallet wallet;
 
   /**
-   * The cached contracts version. Each read downloads the Outbox's code, which never changes once
-   * deployed.
+   * The contracts version. It is cached because reading it downloads the Outbox's code, which never
+   * changes once deployed.
    */
   private volatile Optional<ContractsVersion> version = Optional.empty();
 
@@ -38,7 +38,7 @@ public final class WritableChain extends DeployedChain {
     }
     ContractsVersion read = super.version();
     if (!read.equals(ContractsVersion.UNVERSIONED)) {
-      // This value is not cached, because an undeployed Outbox also yields it.
+      // UNVERSIONED is never cached, because it is also read while the Outbox is not yet deployed.
       version = Optional.of(read);
     }
     return read;
@@ -106,7 +106,10 @@ public final class WritableChain extends DeployedChain {
     }
   }
 
-  /** Returns a plan of steps that the wallet pays for and that transfer no native tokens. */
+  /**
+   * Returns a transaction plan with the given steps, whose gas the wallet pays. The steps must not
+   * transfer native tokens.
+   */
   public TransactionPlan plan(List<Step> steps) {
     return wallet.plan(steps);
   }

@@ -66,10 +66,12 @@ public final class ChainCapacity {
   }
 
   /**
-   * Checks that every possible bundle fits into a transaction on its destination, in both
-   * directions. A stream that is already connected passes, because its limits can no longer change.
+   * Checks, in both directions, that the source can have bundle limits with which every bundle fits
+   * into a transaction on the destination. A stream that is already connected passes, because its
+   * limits can no longer change.
    *
-   * @throws IOException with a remedy, if an oversized bundle could block a stream
+   * @throws IOException with a remedy, if there are no such limits, so that an oversized bundle
+   *     could block a stream
    */
   public static void requireConnectable(WritableChain left, WritableChain right)
       throws IOException {
@@ -79,9 +81,9 @@ public final class ChainCapacity {
 
   /**
    * Checks that every possible bundle from a ledger fits into a transaction on the given chain,
-   * unless the stream is already connected. A ledger has the bundle limits of version 1, and no
-   * registry caps its validator set. The check therefore assumes {@link #LEDGER_VALIDATORS}
-   * validators, or the current number if that is higher.
+   * unless the stream is already connected. A ledger uses the fixed bundle limits of version 1
+   * contracts. Its validator set, and so its certificates, can grow without a cap, so the check
+   * assumes {@link #LEDGER_VALIDATORS} validators, or {@code validators} if that is higher.
    */
   public static void requireConnectable(WritableChain destination, RsmId ledger, int validators)
       throws IOException {
@@ -172,8 +174,8 @@ public final class ChainCapacity {
   }
 
   /**
-   * Returns whether the Inbox has registered the remote chain as a source. That step also connects
-   * the Outbox's stream to the remote chain.
+   * Returns whether the Inbox has registered the remote chain as a source. That registration also
+   * connects the local Outbox to the remote chain.
    */
   public static boolean isConnected(DeployedChain deployment, BigInteger remote)
       throws IOException {

@@ -74,8 +74,9 @@ public final class ConnectionComparison {
   }
 
   /**
-   * Checks both deployments and both streams, but leaves out the accumulators. It serves callers
-   * that compare the accumulators at blocks of their own choice.
+   * Checks both deployments, and compares each chain's record of the other's contract addresses and
+   * validator set with the real ones. Unlike {@link #compare}, it does not compare the
+   * accumulators.
    */
   public static List<Finding> compareBindings(DeployedChain one, DeployedChain other)
       throws IOException {
@@ -166,8 +167,9 @@ public final class ConnectionComparison {
   }
 
   /**
-   * Adds an error if the bound address differs from the actual address. The zero address means that
-   * the contract is not bound yet, and passes.
+   * Adds an error if the address that the source has registered for one of the destination's
+   * contracts ({@code bound}) differs from {@code actual}. A zero address means that none is
+   * registered yet, which is not an error.
    */
   private void requireSame(String contract, BridgeAddress bound, BridgeAddress actual) {
     if (!bound.equals(BridgeAddress.ZERO) && !bound.equals(actual)) {
@@ -204,8 +206,9 @@ public final class ConnectionComparison {
   }
 
   /**
-   * Warns if the Inbox accepts an unusually long trusting period. A first validator set with a late
-   * expiry raises that limit for all later sets, even after it has been replaced.
+   * Warns if the Inbox's cap on trusting periods is above its default. That happens if the first
+   * validator set was registered with a later expiry than the default allows, and the raised cap
+   * then applies to all later sets.
    */
   private void compareTrustingPeriod() throws IOException {
     if (!destination.version().has(REWIND)) {
@@ -260,7 +263,7 @@ public final class ConnectionComparison {
           .at(count.longValue())
           .map(sent -> sent.acc().toBytes());
     } catch (IOException pruned) {
-      // This call throws if the chain is unreachable rather than pruned.
+      // Tell pruned logs from an unreachable chain: this call throws only for the latter.
       long _ = source.chain().latestBlock();
       return Optional.empty();
     }

@@ -65,10 +65,10 @@ public record ContractDeployment(
   }
 
   /**
-   * Returns whether this account began the deployment with an earlier release, and stopped before
-   * the last contract. Such a deployment was never usable, and versions cannot be mixed, so it must
-   * be started again. The result is false if the registry holds a bond, because the chain file must
-   * then be kept.
+   * Returns whether the wallet's account began this deployment with an earlier release and stopped
+   * before the last contract. Such a deployment was never usable and cannot be finished with newer
+   * contracts, so it can be started again with a new chain file. Returns false if the StakeRegistry
+   * holds a bond, because the old chain file is needed to find it.
    */
   public static boolean isAbandoned(WritableChain end) throws IOException {
     return end.isDeployed(end.outbox())
@@ -84,8 +84,9 @@ public record ContractDeployment(
   }
 
   /**
-   * Returns one line of text for each permanent parameter of the contracts that are not deployed
-   * yet.
+   * Returns lines of text for the operator about the values that the deployment is about to set:
+   * the administrator, the guardian and the StakeRegistry's permanent rules. Values of contracts
+   * that are already deployed are omitted.
    */
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
@@ -106,8 +107,9 @@ public record ContractDeployment(
   }
 
   /**
-   * Returns descriptions of the safeguards, or an empty list once the Outbox exists, because an
-   * earlier run may then have set different values.
+   * Returns lines of text for the operator about the notice period and the limits on stake. The
+   * list is empty once the Outbox is deployed, because an earlier run may then have set different
+   * values.
    */
   public List<String> describeSafeguards() throws IOException {
     return end.isDeployed(end.outbox())
@@ -181,9 +183,9 @@ public record ContractDeployment(
   }
 
   /**
-   * Returns the steps that set the safeguards and register the TokenBridge with the Outbox. They
-   * must run before {@code setWriters}, without which no epoch can begin and no chain can be
-   * connected.
+   * Returns the steps that set the notice period and the limits on stake, and register the
+   * TokenBridge with the Outbox. They must run before {@code Outbox.setWriters}, because that call
+   * completes the deployment and allows epochs to begin and chains to be connected.
    */
   private List<Step> settings() {
     Outbox outbox = end.outbox();
@@ -220,8 +222,9 @@ public record ContractDeployment(
   }
 
   /**
-   * Returns whether the registry has the configured stake floor. A higher floor also counts once
-   * the first epoch has begun, because epochs raise it.
+   * Returns whether the registry's stake floor (the minimum total stake of an epoch) is the
+   * configured one. Once the first epoch has begun, a higher value is also accepted, because the
+   * registry then raises the floor by itself.
    */
   private boolean hasStakeFloor(StakeRegistry registry) throws IOException {
     int order = callView(registry.stakeFloor()).compareTo(safeguards.stakeFloor());

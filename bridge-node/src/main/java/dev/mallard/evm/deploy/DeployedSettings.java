@@ -42,8 +42,8 @@ public record DeployedSettings(DeployedChain deployment) {
   }
 
   /**
-   * Checks that the StakeRegistry has the given stake location, and the trusting period that
-   * follows from the given unbonding period.
+   * Checks that the deployed StakeRegistry agrees with {@code rules} on whether a staking module
+   * holds the stake, and on the trusting period.
    */
   public void requireStakeRules(RegistryRules rules) throws IOException {
     if (deployment.isDeployed(deployment.registry())) {

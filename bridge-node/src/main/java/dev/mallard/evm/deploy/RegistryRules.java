@@ -65,10 +65,10 @@ public record RegistryRules(
   }
 
   /**
-   * Returns the rules for a chain with a staking module. No chain may trust keys whose stake has
-   * unbonded. The trusting period and the evidence period therefore total at most 11/12 of the
-   * unbonding period; the margin covers the up to one hour that the registry may take to notice an
-   * undelegation.
+   * Returns the rules for a chain with a staking module. A validator must stay slashable while
+   * other chains trust its key and while evidence can be submitted. The trusting period is
+   * therefore at most 2/3 of the unbonding period, and the evidence period at most 1/4. The
+   * remainder allows for the registry noticing an undelegation up to one hour late.
    *
    * @param unbonding how long the module holds stake after it was undelegated
    */
@@ -116,8 +116,9 @@ public record RegistryRules(
   }
 
   /**
-   * Returns one warning for each of a registry's delays that is shorter than the value that {@code
-   * mallard deploy} sets.
+   * Returns a warning if the minimum epoch length is shorter than {@code mallard deploy} sets it,
+   * and another if the evidence period is. The evidence period is not checked with a staking
+   * module.
    */
   static List<String> describeShortenedDelays(
       StakeLocation location, Duration epochMin, Duration evidence) {

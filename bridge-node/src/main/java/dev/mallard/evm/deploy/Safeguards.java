@@ -24,8 +24,8 @@ public record Safeguards(
   static final String TESTS_ONLY = " (for test networks only)";
 
   /**
-   * Returns safeguards with no cap on new stake and a floor of 1 wei, so that stake can enter and
-   * leave at once.
+   * Returns safeguards with no cap on new stake and a minimum total stake of 1 wei, so that tests
+   * can add and remove any amount of stake.
    */
   public static Safeguards forTestNetwork(Duration notice) {
     return new Safeguards(notice, BigInteger.ONE, Duration.ZERO, false);
@@ -59,7 +59,10 @@ public record Safeguards(
         + (isGrowthFast() ? TESTS_ONLY : "");
   }
 
-  /** Returns one warning for each delay that is shorter than its default. */
+  /**
+   * Returns a warning if the notice is shorter than the default, and another if new bonds may raise
+   * the stake faster than by default. The latter is not checked with a staking module.
+   */
   List<String> describeShortenedDelays(RegistryRules.StakeLocation location) {
     List<String> lines = new ArrayList<>();
     if (isNoticeShort()) {

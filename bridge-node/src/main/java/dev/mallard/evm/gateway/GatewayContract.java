@@ -106,16 +106,17 @@ public final class GatewayContract {
   }
 
   /**
-   * Returns a step that deploys a gateway with the account as its administrator. The recorder is
-   * called only once the gateway exists, so an interrupted run leaves at most an unused contract.
+   * Returns a step that deploys a gateway with the wallet's account as its administrator. {@code
+   * recorder} saves the updated chain file only after the gateway exists, so an interrupted run
+   * leaves at most an unused contract.
    */
   public static Step installStep(WritableChain end, Recorder recorder) {
     return new Step("deploy the ERC-7786 gateway", DEPLOY_GAS, () -> recorder.record(install(end)));
   }
 
   /**
-   * Deploys a gateway with the account as its administrator, and returns the chain file with the
-   * gateway's address added.
+   * Deploys a gateway with the wallet's account as its administrator, and returns the chain file
+   * with the gateway's address added.
    */
   public static ChainFile install(WritableChain end) throws IOException {
     ChainClient chain = end.chain();
@@ -127,8 +128,8 @@ public final class GatewayContract {
   }
 
   /**
-   * Returns a description of the administrator's role, which deploying the gateway assigns
-   * permanently.
+   * Returns a text that tells the user, before the gateway is deployed, which account will be its
+   * administrator and what that account can do. The administrator cannot be changed later.
    */
   public static String describePermanent(WritableChain end) {
     return "the gateway's administrator is "
@@ -156,12 +157,18 @@ public final class GatewayContract {
     return BridgeAddress.fromHex(contract.getContractAddress());
   }
 
-  /** Returns the account that may link further chains, or empty once the gateway is sealed. */
+  /**
+   * Returns the account that may link this gateway with gateways on further chains, or empty once
+   * that account has sealed the gateway, which permanently ends its role.
+   */
   public Optional<BridgeAddress> admin() throws IOException {
     return callView(contract.isSealed()) ? Optional.empty() : Optional.of(admin);
   }
 
-  /** Returns whether the account may link further chains. */
+  /**
+   * Returns whether the account is the gateway's administrator and can still link it with gateways
+   * on further chains.
+   */
   public boolean isAdministeredBy(Wallet account) throws IOException {
     return admin().equals(Optional.of(BridgeAddress.fromHex(account.address())));
   }
@@ -181,7 +188,8 @@ public final class GatewayContract {
   }
 
   /**
-   * Returns a plan that adds to the payer's credit for an application.
+   * Returns a plan that deposits {@code wei} in the gateway as the payer's prepaid credit for the
+   * fees of an application's messages.
    *
    * @throws IOException if {@code app} is neither a contract nor the payer's own address
    */
@@ -202,7 +210,8 @@ public final class GatewayContract {
   }
 
   /**
-   * Returns a plan that pays out the payer's whole credit for an application.
+   * Returns a plan that withdraws all of the credit that the payer has prepaid for an application's
+   * message fees.
    *
    * @throws IOException if the payer has no credit
    */

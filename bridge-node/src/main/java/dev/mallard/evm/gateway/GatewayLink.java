@@ -21,7 +21,8 @@ import java.util.Optional;
  */
 public final class GatewayLink {
   private static final String REMEDY =
-      "; links are permanent, so check both chain files, or run `mallard gateway deploy FILE --replace` for both";
+      "; links are permanent, so check both chain files, or run `mallard gateway deploy FILE"
+          + " --replace` for both";
 
   /** The outcome of checking a link. */
   public enum State {
@@ -40,12 +41,15 @@ public final class GatewayLink {
   private final String detail;
   private final List<OneWayLink> linkable;
 
-  /** The links that are missing, including those that must wait for the chains' connection. */
+  /**
+   * The gateway links that do not exist yet, including those that cannot be created until the two
+   * chains are connected.
+   */
   private final List<OneWayLink> missing;
 
   /**
-   * One direction of the link, from a verified gateway to the other. The administrator of the first
-   * gateway creates it.
+   * One direction of the link between two verified gateways: {@code from} records {@code to} as its
+   * counterpart. The administrator of {@code from} creates it.
    */
   private record OneWayLink(GatewayContract from, GatewayContract to) {}
 
@@ -153,16 +157,16 @@ public final class GatewayLink {
   }
 
   /**
-   * Returns a plan for each missing link that one of the given accounts administers and can create
-   * now.
+   * Returns a plan for each missing gateway link that can be created now, if a wallet in {@code
+   * ends} belongs to the administrator of the gateway that lacks the link.
    */
   public List<TransactionPlan> planLinks(List<WritableChain> ends) throws IOException {
     return plans(linkable, ends);
   }
 
   /**
-   * Returns descriptions of the missing links that the given account can create once the chains are
-   * connected.
+   * Describes the missing gateway links that the wallet of {@code end} can create once the two
+   * chains are connected.
    */
   public List<String> stepsAfterConnection(WritableChain end) throws IOException {
     return plans(missing, List.of(end)).stream()
@@ -171,7 +175,10 @@ public final class GatewayLink {
         .toList();
   }
 
-  /** Returns whether both gateways are genuine, and only links between them are missing. */
+  /**
+   * Returns whether both gateways are deployed and verified, but at least one is not yet linked
+   * with the other. The chains need not be connected yet.
+   */
   public boolean lacksOnlyLinks() {
     return !missing.isEmpty();
   }

@@ -82,7 +82,8 @@ public final class GatewayMessages {
   }
 
   /**
-   * Returns the unpaid messages of the last {@code blocks} blocks, newest first.
+   * Returns up to {@link #LISTED_MAX} unpaid messages of the last {@code blocks} blocks, newest
+   * first.
    *
    * @param app if present, only messages from or to this contract are returned
    */
@@ -107,7 +108,8 @@ public final class GatewayMessages {
   }
 
   /**
-   * Returns the stored failed messages of the last {@code blocks} blocks, newest first.
+   * Returns up to {@link #LISTED_MAX} messages that failed in the last {@code blocks} blocks and
+   * that the gateway still stores, newest first.
    *
    * @param app if present, only messages from or to this contract are returned
    */
@@ -131,7 +133,8 @@ public final class GatewayMessages {
   /**
    * Returns a plan that pays the fees of unpaid messages.
    *
-   * @param id a send ID, or the hash of a transaction that sent any number of messages
+   * @param id one message's ERC-7786 send ID, or the hash of a transaction that sent any number of
+   *     messages
    * @param sent receives each message's ID once the message has been dispatched
    * @return a plan without steps if none of the messages is unpaid in this gateway
    */
@@ -200,8 +203,8 @@ public final class GatewayMessages {
 
   /**
    * Returns the failure event of a message that can be retried, as a list of at most one element.
-   * Void entries are skipped, because after a rewind forged entries have the same ID as the genuine
-   * entry.
+   * After a rewind, a forged and a genuine entry can have the same message ID, so the failures of
+   * void entries are skipped.
    */
   private List<Gateway.MessageFailedEventResponse> stored(MessageId id, long fromBlock)
       throws IOException {
@@ -247,8 +250,9 @@ public final class GatewayMessages {
   }
 
   /**
-   * Returns whether the gateway still stores a failed message. A message that arrived before the
-   * link was made, from a sender other than the linked gateway, can never run and does not count.
+   * Returns whether the gateway still stores a failed message. Returns false if the gateway has
+   * since been linked with a remote gateway other than the message's sender, because the message
+   * can then never be executed.
    */
   private boolean isStored(Gateway.MessageFailedEventResponse failure) throws IOException {
     BridgeAddress sender = BridgeAddress.fromHex(failure.gateway);
@@ -290,8 +294,8 @@ public final class GatewayMessages {
   }
 
   /**
-   * Returns whether the number is a chain ID that nodes support. The contracts also accept IDs
-   * outside that range.
+   * Returns whether the number is a chain ID that bridge nodes support, which is a positive {@code
+   * long}. The contracts accept any {@code uint64}.
    */
   private static boolean isSupportedChainId(BigInteger id) {
     return id.longValue() > 0;

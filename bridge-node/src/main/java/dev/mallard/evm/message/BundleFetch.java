@@ -23,8 +23,8 @@ import java.util.Optional;
  */
 final class BundleFetch {
   /**
-   * The limits for assembling a delivery. Only the number of entries applies here, and the gas
-   * limit normally ends a transaction long before that number is reached.
+   * Limits a delivery to 256 entries; the other two values are unused here. A transaction normally
+   * reaches its gas limit with far fewer entries.
    */
   private static final DeliveryLimits LIMITS = new DeliveryLimits(256, 1, 1);
 

@@ -32,8 +32,8 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
 
 /**
- * Reads a message's details from the receipts of its transactions, with at most four RPC requests.
- * The node therefore does not need to store payloads.
+ * Reads a message's details from the receipts of the transactions that sent and delivered it, with
+ * at most four RPC requests. Reading them on demand saves the bridge node from storing payloads.
  */
 public final class MessageReceipts {
   private static final BigInteger NEVER = BigInteger.valueOf(Long.MAX_VALUE);
@@ -145,8 +145,8 @@ public final class MessageReceipts {
   }
 
   /**
-   * Returns the recipient's return data, which the delivery sends back to the source in a system
-   * entry. The contracts write that entry, so it is well formed.
+   * Returns the recipient's return data, read from the receipt entry that the delivery sent back to
+   * the source. The result is empty if the delivery sent no receipt of a successful execution.
    */
   private static Optional<Bytes> result(
       MessageId id, TransactionReceipt delivery, DeployedChain destination) {
@@ -179,9 +179,9 @@ public final class MessageReceipts {
   }
 
   /**
-   * Returns the time, in seconds, until which the message can be retried: the Inbox's deadline, or
-   * the message's own deadline if that is earlier. The result is empty if the Inbox does not keep
-   * the message.
+   * Returns the time, in seconds, until which the message can be retried: the time until which the
+   * Inbox stores it, or the message's own deadline if that is earlier. The result is empty if the
+   * Inbox does not store the message for a retry.
    */
   private static OptionalLong keptUntil(Sent sent, DeployedChain destination) throws IOException {
     BigInteger until = sent.keptUntil(destination.inbox());

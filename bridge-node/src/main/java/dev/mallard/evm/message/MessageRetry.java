@@ -17,11 +17,15 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
- * Retries an entry that an Inbox has kept: a failed message whose sender asked for it to be kept,
- * or a response that the sender's contract failed to handle.
+ * Retries an entry that an Inbox has stored after a failure. That is either a message whose sender
+ * asked for it to be stored, or a message's receipt (its response) that the sending contract failed
+ * to handle.
  */
 public final class MessageRetry {
-  /** The gas estimate for a retry, which must have {@code Inbox.RETRY_GAS} available. */
+  /**
+   * The gas estimate for a retry transaction. It includes {@code Inbox.RETRY_GAS}, which the Inbox
+   * requires to be available.
+   */
   private static final long GAS = 2_300_000;
 
   private final WritableChain end;
@@ -37,7 +41,9 @@ public final class MessageRetry {
   }
 
   /**
-   * Returns a plan that retries the message or, if the message cannot be retried, its response.
+   * Returns a plan that retries a failed message on the destination. If that is not possible, the
+   * plan retries the message's receipt on the source, provided that the sending contract failed to
+   * handle it.
    *
    * @return empty if the message was executed and nothing is left to retry
    * @throws IOException with the reason, if no retry is possible
@@ -46,7 +52,8 @@ public final class MessageRetry {
       MessageId id, WritableChain source, WritableChain destination) throws IOException {
     Sent sent = SentSearch.of(id, source);
     MessageRetry message = new MessageRetry(sent, destination);
-    // A message that can no longer be retried may still have a response that can be.
+    // If the message cannot be retried, the error is postponed: a retry of its receipt on the
+    // source may still be possible.
     Optional<String> obstacle = Optional.empty();
     if (message.isKept()) {
       obstacle = message.obstacle();

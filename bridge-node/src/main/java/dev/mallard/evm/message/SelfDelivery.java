@@ -77,7 +77,7 @@ public final class SelfDelivery {
     Position at = start;
     try {
       while (at.count() < target.index()) {
-        // Only the first transaction can be simulated before anything is sent.
+        // Only the first transaction can be simulated now; later ones need it to be mined.
         Delivery delivery =
             transactions == 0 ? fetchAndSimulate(at) : fetch(at, /* isSimulated= */ false);
         gas += Math.min(DeliveryCost.gas(delivery), chain.gasMax());
@@ -102,8 +102,8 @@ public final class SelfDelivery {
   }
 
   /**
-   * Returns the last entry, such as a receipt or refund, that this account's deliveries sent back
-   * to the source, or empty if they sent none.
+   * Returns the last entry, such as a receipt or refund, that the deliveries made by this instance
+   * sent back to the source, or empty if they sent none.
    */
   public Optional<MessageId> reply() {
     StreamId back = target.stream().reverse();

@@ -36,8 +36,8 @@ final class CouncilCallTest {
   }
 
   /**
-   * A call to a renamed contract function would be proposed and approved, and revert only at
-   * execution.
+   * Every call that a council can propose must exist in its contract's bytecode. Otherwise a call
+   * to a renamed function could be proposed and approved, and would revert only at execution.
    */
   @Test
   void everyCallExistsInItsContract() {
@@ -114,7 +114,10 @@ final class CouncilCallTest {
         .toList();
   }
 
-  /** An approver must be able to see or verify every value that the contract will read. */
+  /**
+   * A proposal's text omits the validator set that the call carries, so decoding must return that
+   * set for approvers to verify.
+   */
   @Test
   void decodedCallExposesItsValidatorSet() {
     CouncilCall renew = CouncilCall.named("Inbox.renewTable").orElseThrow();
