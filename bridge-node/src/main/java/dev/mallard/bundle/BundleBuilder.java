@@ -12,9 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts one stream's finalized entries into bundles: one per block, or several if a limit is reached
- * or an epoch ends ([OUT-3], [EPOCH-1]). The result depends only on the chain, so all correct
- * replicas build the same bundles however they split their reads.
+ * Groups one stream's finalized entries into bundles: one per block, or several if a limit is
+ * reached or an epoch ends ([OUT-3], [EPOCH-1]). The result depends only on the chain, so all
+ * correct replicas build the same bundles no matter how many blocks each passes to {@link #build}
+ * at a time.
  */
 public final class BundleBuilder {
   private final StreamId stream;

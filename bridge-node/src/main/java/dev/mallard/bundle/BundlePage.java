@@ -14,7 +14,10 @@ public record BundlePage(List<CertifiedBundle> bundles, Next next) {
   /** The maximum number of bundles in a page. */
   public static final int BUNDLES_MAX = 64;
 
-  /** The size of entries and signatures, in bytes, at which a page accepts no further bundle. */
+  /**
+   * A page is full once the entries and signatures of its bundles reach this many bytes. Its last
+   * bundle may take it over the limit.
+   */
   public static final int BYTES_MAX = 64 * 1024;
 
   /** Why a page ends. */
@@ -23,7 +26,7 @@ public record BundlePage(List<CertifiedBundle> bundles, Next next) {
     MORE,
     /** The node has not yet seen a certificate for the next bundle. */
     UNCERTIFIED,
-    /** The stream has moved past the next bundle, and the node does not store it. */
+    /** The bundle after this page has already been certified, but the node does not store it. */
     PRUNED;
 
     /** Returns this value's name in JSON. */

@@ -20,20 +20,19 @@ public final class EntriesCodec {
   private static final int FIELDS = 8;
 
   /**
-   * The exact length of an account. Shorter or longer accounts could hash like others, so that one
-   * certificate would match several bundle bodies ([G-1]).
+   * The required length of an entry's sender and recipient address. An address with leading zero
+   * bytes added or removed gives the same entry hash, so without this rule one certificate would
+   * match several encodings of a bundle ([G-1]).
    */
   private static final int ACCOUNT_BYTES = 20;
 
   private static final int FLAGS_MAX = 0xff;
   private static final int FEE_BYTES_MAX = 12;
 
-  /**
-   * The highest byte that RLP encodes as itself. {@code SHORT_MAX} is the longest content whose
-   * length fits in the RLP prefix byte.
-   */
+  /** The highest byte value that RLP encodes as itself, without a length prefix. */
   private static final int SINGLE_MAX = 0x7f;
 
+  /** The longest content, in bytes, whose length fits in a one-byte RLP prefix. */
   private static final int SHORT_MAX = 55;
 
   private static final int VALUE_TAG = 0x80;
@@ -47,8 +46,8 @@ public final class EntriesCodec {
   }
 
   /**
-   * Encodes directly into one array. The RLP library's writer chains many small arrays, which is
-   * several times slower.
+   * Returns the RLP encoding of the entries, written directly into one array. The RLP library's
+   * writer is not used, because it concatenates many small arrays and is several times slower.
    */
   private static byte[] encoded(List<OutboxEntry> entries) {
     long contentBytes = entriesBytes(entries);
@@ -130,8 +129,9 @@ public final class EntriesCodec {
   }
 
   /**
-   * Returns the encoded length, including the prefix, of a list or of a value that is not encoded
-   * as a single byte by itself.
+   * Returns the length of an RLP list or byte string with {@code contentBytes} bytes of content,
+   * including its length prefix. It does not apply to a single byte below 0x80, which has no
+   * prefix.
    */
   private static long listBytes(long contentBytes) {
     return contentBytes <= SHORT_MAX

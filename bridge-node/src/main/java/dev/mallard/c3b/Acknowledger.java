@@ -28,13 +28,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Sweeps are simple, but their traffic grows with the product of the two validator sets' sizes.
  * A large source therefore uses collectors: the ack for a bundle goes to only two source replicas,
  * which share the resulting quack with their peers. Sweeps remain as the fallback, so that liveness
- * does not depend on collectors. They cover nodes too old to support collectors, and all source
- * replicas while this replica is stuck at a gap.
+ * does not depend on collectors. They always include nodes that are too old to support collectors,
+ * and they include all source replicas while this replica is held up by a missing bundle.
  */
 final class Acknowledger {
   /**
-   * The source's newest validator set, with the schedule, announced progress and bundle check that
-   * are rebuilt whenever a validator set changes.
+   * The state that is rebuilt whenever a validator set changes: the source's newest validator set,
+   * the transmission schedule, the bundle numbers that source replicas have announced, and the
+   * checks for incoming bundles.
    */
   record Source(StakeTable table, Schedule schedule, SourceProgress progress, OfferCheck check) {}
 
@@ -46,7 +47,10 @@ final class Acknowledger {
   private LastCrossing lastCrossing = LastCrossing.NONE;
   private @Nullable PhiList phiOfStep;
 
-  /** The last time at which the cumulative ack grew or no bundle was missing. */
+  /**
+   * The last time at which this replica either raised its cumulative ack number or lacked no
+   * bundle. It shows how long the replica has been waiting for a missing bundle.
+   */
   private long lastProgressAt;
 
   private boolean isStuck;
@@ -64,7 +68,7 @@ final class Acknowledger {
     reset(source, self);
   }
 
-  /** Resets the state for new validator sets. Every source replica is then owed an ack. */
+  /** Resets the state for new validator sets. It schedules an ack to every source replica. */
   void reset(Source newest, int self) {
     source = newest;
     sweeps = new AckSchedule(newest.table().size(), Math.max(self, 0), parameters);
@@ -107,8 +111,8 @@ final class Acknowledger {
               ? new LastCrossing(source.table().keyOf(sender), sequence)
               : LastCrossing.NONE;
       if (isByFirstPair && !isSampled) {
-        // Ack the first such bundle to all source replicas, so that each can measure the delay
-        // without waiting until it is a collector.
+        // Once, ack a bundle that arrived through its first pair to all source replicas, so that
+        // each can measure this replica's ack delay without waiting to become a collector.
         isSampled = true;
         collectors.onDurable(
             collecting(IntStream.range(0, source.table().size()).boxed()), sample, bytes);
@@ -120,7 +124,11 @@ final class Acknowledger {
     }
   }
 
-  /** Records that a bundle beyond the cumulative ack was received or announced. */
+  /**
+   * Resets the back-off between repeated acks, so that missing bundles are reported promptly.
+   * Called when bundles have become durable, or enough source replicas have announced a higher
+   * bundle number.
+   */
   void onNews() {
     sweeps.resetSweepBackoff();
   }
@@ -135,8 +143,9 @@ final class Acknowledger {
   }
 
   /**
-   * Handles a source replica's announcement, and schedules an ack if the announcement shows that
-   * the replica needs one.
+   * Schedules an ack to a source replica if the bundle numbers that it has announced show that it
+   * needs one: it knows of a bundle beyond this replica's cumulative ack, or its quack frontier is
+   * below that ack.
    */
   void onAnnounced(int sender) {
     if (needsAck(sender)) {
@@ -145,9 +154,9 @@ final class Acknowledger {
   }
 
   /**
-   * Responds to an announcement by a former validator of the source. Such a replica is in no sweep,
-   * but it keeps sending the bundles of its epoch until it learns that all of them are held
-   * ([EPOCH-4]).
+   * Sends a rate-limited ack to a former validator of the source, if its announcement shows that it
+   * needs one. A former validator gets no regular acks, but keeps sending the bundles of its epoch
+   * until acks show that the destination holds them all ([EPOCH-4]).
    */
   void respondToFormerValidator(Input.Announced announced, Consumer<Effect.Receiver> out) {
     boolean needsAck =
@@ -177,10 +186,11 @@ final class Acknowledger {
   }
 
   /**
-   * Falls back to acking to all source replicas if this replica lacks a bundle that a sender calls
-   * quacked, or has had a gap for twice the initial loss timeout. Fetching needs announcements from
-   * a quorum of source replicas ([GC-2]), and they respond only to replicas whose acks they
-   * receive.
+   * Decides whether to ack to all source replicas instead of only to collectors. That happens while
+   * this replica lacks a bundle, if a source replica has announced that bundle as quacked or the
+   * cumulative ack has not advanced for twice the initial loss timeout. The reason is that this
+   * replica fetches a missing bundle only after a quorum of source replicas has announced it as
+   * quacked ([GC-2]), and they send that announcement in response to an ack.
    */
   private void updateStuck(boolean isOutstanding, long now) {
     if (!isOutstanding) {
@@ -198,8 +208,8 @@ final class Acknowledger {
   }
 
   /**
-   * Sends an ack. All acks of one step carry the same phi-list, so it is built lazily and at most
-   * once.
+   * Sends an ack to the source replica with index {@code sender}. All acks from one call of {@link
+   * #sendDue} carry the same phi-list, so only the first builds it.
    */
   private void send(int sender, LastCrossing crossing, Consumer<Effect.Receiver> out) {
     PhiList phi = phiOfStep;
@@ -212,9 +222,10 @@ final class Acknowledger {
   }
 
   /**
-   * Builds the phi-list. It covers only bundles that this replica would accept, so that later ones
-   * are not reported missing and resent ([G-4]). It does cover a bundle that only one source
-   * replica has announced, because that replica may be right.
+   * Builds the phi-list. The list ends at the last bundle that this replica can accept now, because
+   * reporting later bundles as missing would cause useless resends ([G-4]). Within that limit it
+   * extends to the highest bundle that is held or that any source replica has announced, because a
+   * single replica may be the only one that knows of a bundle.
    */
   private PhiList phi() {
     PhiBuilder phi =
@@ -225,9 +236,9 @@ final class Acknowledger {
   }
 
   /**
-   * Returns whether a bundle beyond the cumulative ack is known to exist. An announcement counts
-   * only with a quorum; otherwise one Byzantine replica could keep this replica from ever becoming
-   * idle.
+   * Returns whether this replica lacks a bundle that it can accept now and knows to exist, because
+   * it holds a later one or a quorum of source replicas has announced it. One announcement is not
+   * enough, or a Byzantine replica could keep this replica from ever becoming idle.
    */
   private boolean isOutstanding() {
     return lastKnown(source.progress().top()) > held.cumulative();
@@ -237,7 +248,10 @@ final class Acknowledger {
     return Math.min(source.check().last(), Math.max(held.highest(), announced));
   }
 
-  /** Returns whether no bundle is missing and only heartbeats are due. */
+  /**
+   * Returns whether no bundle is missing and no ack is waiting to be sent, apart from periodic
+   * heartbeats.
+   */
   boolean isIdle() {
     return !isOutstanding() && sweeps.isSettled() && collectors.isSettled();
   }

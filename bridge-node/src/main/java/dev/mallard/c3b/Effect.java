@@ -36,17 +36,17 @@ public sealed interface Effect {
       implements Sender {}
 
   /**
-   * Announces the highest certified and highest quacked bundle to a destination replica, which
-   * responds with an ack ([SEND-3]).
+   * Tells a destination replica the highest certified bundle ({@code top}) and the quack frontier
+   * ({@code quacked}), and thereby asks it for an ack ([SEND-3]).
    */
   record SendAnnounce(ReplicaId receiver, long top, long quacked) implements Sender {}
 
   /**
    * Reports that all bundles up to {@code quacked} are quacked. The runtime persists this number,
-   * the quack frontier, and drops the outbound state behind it ([GC-1]).
+   * the quack frontier, and discards the state that it kept for sending those bundles ([GC-1]).
    *
-   * @param proofs the newest signed acks of the replicas that support the frontier, which form the
-   *     quack's certificate ([QUACK-2])
+   * @param proofs the newest signed ack of each replica that has acknowledged at least {@code
+   *     quacked}; together they prove the quack ([QUACK-2])
    */
   record QuackAdvanced(long quacked, Map<ReplicaId, SignedAck> proofs) implements Sender {
     public QuackAdvanced {
@@ -96,7 +96,9 @@ public sealed interface Effect {
   /**
    * Signs an ack and sends it to a source replica ([ACK-1], [ACK-2]).
    *
-   * @param crossing the last bundle that this replica received directly from the source ([LOSS-1])
+   * @param crossing the bundle whose transmission delay the source may measure ([LOSS-1]): the last
+   *     one received directly from the source or, in an ack to a collector, one that arrived
+   *     through its first pair
    */
   record SendAck(ReplicaId receiver, long cumulative, PhiList phi, LastCrossing crossing)
       implements Receiver {}

@@ -19,10 +19,16 @@ import java.util.List;
  */
 record FormerSenders(
     StakeTable formerSet, StakeTable currentSet, ReplicaId self, Schedule schedule) {
-  /** The sender index of this replica if it has left the validator set. */
+  /**
+   * The placeholder that a {@code SendPair} has in place of a sender index if the sender is this
+   * replica and has left the validator set.
+   */
   static final int SELF_GONE = -1;
 
-  /** The sender index of any other replica that has left the validator set. */
+  /**
+   * The placeholder that a {@code SendPair} has in place of a sender index if the sender has left
+   * the validator set and is not this replica.
+   */
   private static final int OTHER_GONE = -2;
 
   boolean isForEpoch(Epoch epoch) {

@@ -67,8 +67,8 @@ public sealed interface Input {
   }
 
   /**
-   * The source has lowered the highest certified and quacked bundle numbers that it announces, as
-   * it does after a rewind ([EPOCH-9]).
+   * The source's replicas now announce lower bundle numbers than before, as they do after a rewind
+   * ([EPOCH-9]). The receiver must forget their earlier announcements.
    */
   record SourceRewound() implements Receiver {}
 
@@ -79,8 +79,8 @@ public sealed interface Input {
    * A destination replica's ack has arrived, and its signature has been verified ([ACK-1]).
    *
    * @param cumulative the number p up to which the replica holds every bundle
-   * @param crossing the last bundle that the replica received directly from the source; not signed
-   *     ([LOSS-1])
+   * @param crossing the bundle whose transmission delay may be measured ([LOSS-1]), usually the
+   *     last one that the replica received directly from the source; not signed
    */
   record AckArrived(
       ReplicaId replica, long cumulative, PhiList phi, LastCrossing crossing, SignedAck proof)
@@ -124,7 +124,8 @@ public sealed interface Input {
   }
 
   /**
-   * A source replica has announced its progress, as it does on every frame ([SEND-3]).
+   * A source replica has announced its progress, as it does with every bundle that it sends and in
+   * separate messages ([SEND-3]).
    *
    * @param top the highest bundle that the replica knows to be certified
    * @param quacked the number up to which the replica knows all bundles to be quacked

@@ -13,8 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the first pair and the resend order for a bundle of any epoch. Senders are identified by
- * their indices in the source's newest validator set.
+ * Computes, for a bundle of any epoch, its first pair and its resend order: the sequence of
+ * sender-receiver pairs that transmit it in turn while it is lost. Senders are identified by their
+ * indices in the source's newest validator set.
  */
 final class ResendOrders {
   private final ReplicaId replica;
@@ -55,10 +56,11 @@ final class ResendOrders {
   }
 
   /**
-   * Returns the bundle's resend order. For a bundle of an earlier epoch it alternates between that
-   * epoch's schedule and the current one. A replica with a full window stops reading the chain, and
-   * may not know of the new validator set yet; if the others followed only the new schedule, each
-   * group would wait for the other.
+   * Returns the sender-receiver pairs that transmit the bundle in turn while it is lost. For a
+   * bundle of an earlier epoch, pairs from that epoch's schedule alternate with pairs from the
+   * current schedule. The earlier schedule is needed because a replica whose send window is full
+   * stops reading the chain, and so may still follow it. If the other replicas followed only the
+   * current schedule, each group could wait for the other to resend.
    */
   List<SendPair> resendOrder(CertifiedBundle bundle) {
     List<SendPair> currentPairs = schedule.pairs(bundle.sequence());

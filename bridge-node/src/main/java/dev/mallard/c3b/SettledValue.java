@@ -3,9 +3,9 @@ package dev.mallard.c3b;
 import dev.mallard.c3b.base.StepClock;
 
 /**
- * Tracks an increasing number and reports the value that it had at least a given delay ago. A
- * replica behind this settled value is really late, whereas one that is only behind the current
- * value may just have messages in flight.
+ * Tracks an increasing number and reports the value that it had at least a given delay ago. Callers
+ * apply it to the quack frontier: a replica that is behind the delayed value really lags, whereas
+ * one that is only behind the current value may just have messages in flight.
  */
 public final class SettledValue {
   private final long delayMillis;
@@ -16,7 +16,8 @@ public final class SettledValue {
   /**
    * Creates a tracker with the initial value {@code start}.
    *
-   * @param delayMillis the minimum age of a settled value; a value settles within twice this time
+   * @param delayMillis the minimum age of the value that {@link #settled} returns; with frequent
+   *     observations, that value is at most about twice as old
    */
   public SettledValue(long delayMillis, long start) {
     this.delayMillis = delayMillis;

@@ -34,9 +34,10 @@ final class SourceRequests {
   }
 
   /**
-   * Serves quacked bundles to a destination replica, within its budget. A quack proves that a
-   * correct replica holds a bundle, not that it always will: it may lose its disk, or too much
-   * stake may be Byzantine. So the source keeps serving the bundle for a while ([EPOCH-4]).
+   * Serves quacked bundles to a destination replica, within that replica's rate limit. A quack
+   * proves that a correct replica holds a bundle, not that it always will: it may lose its disk, or
+   * too much stake may be Byzantine. So the source keeps serving the bundle for a while
+   * ([EPOCH-4]).
    */
   void onFetchRequested(Input.FetchRequested request, long quacked, Consumer<Effect.Sender> out) {
     OptionalInt receiver = destination.indexOf(request.peer());
@@ -54,9 +55,10 @@ final class SourceRequests {
   }
 
   /**
-   * Handles a request to re-sign a bundle whose signers' trusting period has ended. A current
-   * validator attests it again ([EPOCH-8]), even if it built the bundle and never saw its
-   * certificate.
+   * Handles a destination replica's request to re-sign a bundle whose signers' trusting period has
+   * ended ([EPOCH-8]). Within that replica's rate limit, it asks the runtime for a new attestation.
+   * The bundle need not be known here as certified, because this node may have built it without
+   * ever seeing its certificate.
    */
   void onRenewalRequested(Input.RenewalRequested request, Consumer<Effect.Sender> out) {
     OptionalInt receiver = destination.indexOf(request.peer());

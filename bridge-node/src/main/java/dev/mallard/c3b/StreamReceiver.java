@@ -47,13 +47,13 @@ import java.util.function.Consumer;
  */
 public final class StreamReceiver {
   /**
-   * The limit on unverified bytes, as a multiple of the send window. The source moves on as soon as
-   * other replicas hold a bundle, so a slightly slower replica has both that bundle and the next
-   * ones to verify.
+   * The limit on the total size of received bundles that await verification, as a multiple of the
+   * send window's size in bytes. One window is not enough: the source sends further bundles as soon
+   * as faster replicas have quacked the earlier ones, which this replica may still be verifying.
    */
   private static final int UNVERIFIED_WINDOWS = 2;
 
-  /** The index of a replica that is not in the newest validator set. */
+  /** The placeholder index for a replica that is not in the newest validator set. */
   private static final int NO_INDEX = -1;
 
   private final StreamId stream;
@@ -126,8 +126,8 @@ public final class StreamReceiver {
   }
 
   /**
-   * Rebuilds the state that depends on the newest validator sets. Earlier announcements are
-   * discarded, so source replicas must repeat them.
+   * Rebuilds the state that depends on the newest validator sets. The bundle numbers that source
+   * replicas have announced so far are forgotten until they announce them again.
    *
    * @param quacked a bundle that is known to be quacked
    */
@@ -180,8 +180,8 @@ public final class StreamReceiver {
   }
 
   /**
-   * Handles a validator set change. Local peers keep their used-up fetch budgets if the
-   * destination's members are unchanged.
+   * Rebuilds the state after a validator set change. If the destination's members are unchanged,
+   * the rate limits on their fetch requests carry over instead of being reset.
    */
   private void onValidatorSetsChanged() {
     List<ReplicaId> before = destination.replicas();
@@ -235,8 +235,9 @@ public final class StreamReceiver {
   }
 
   /**
-   * Handles a further copy of a bundle that is already held. A resend from the source means that
-   * other replicas lack the bundle, so it is verified and broadcast again ([RECV-2]).
+   * Handles a duplicate of a bundle that is already held. If the source resent it and it is neither
+   * quacked nor executed, local peers may lack it. The duplicate is then verified so that it can be
+   * broadcast to them, subject to a rate limit ([RECV-2]).
    */
   private void relay(ReplicaId from, OfferedBundle bundle, Consumer<Effect.Receiver> out) {
     long sequence = bundle.header().sequence();
@@ -254,7 +255,7 @@ public final class StreamReceiver {
   private void onVerified(ReplicaId from, CertifiedBundle bundle, Consumer<Effect.Receiver> out) {
     PendingBundle verified = pending.get(bundle.sequence());
     if (verified == null || !verified.isVerifying(from)) {
-      return; // The bundle was executed in the meantime.
+      return; // The copy is no longer needed, e.g. because the bundle was executed meanwhile.
     }
     if (verified.stage() == Stage.VERIFYING_TO_RELAY) {
       pending.remove(bundle.sequence());
@@ -302,13 +303,13 @@ public final class StreamReceiver {
   }
 
   /**
-   * Broadcasts a bundle to local peers, unless its sender has used up its budget for bundles whose
-   * scheduled first receiver is not this replica. In that case the peers get the bundle only
-   * through a later resend.
+   * Broadcasts a bundle from the source to local peers. Each sender may cause only a limited number
+   * of broadcasts of bundles that the schedule assigns to a different receiver. Beyond that limit
+   * the broadcast is skipped, and the peers get the bundle through a later resend or fetch.
    */
   private void broadcast(ReplicaId from, CertifiedBundle bundle, Consumer<Effect.Receiver> out) {
     relays.onBroadcast(bundle.sequence(), clock.now());
-    // All former validators share one budget.
+    // All former validators of the source share one extra index, and so one broadcast limit.
     int sender = source.indexOf(from).orElse(source.size());
     if (crossings.takeBroadcast(sender, isFirstReceiver(bundle.header()))
         && destination.size() > 1) {
@@ -317,16 +318,17 @@ public final class StreamReceiver {
   }
 
   /**
-   * Returns whether this replica is the bundle's first receiver, by the schedule of the bundle's
-   * epoch.
+   * Returns whether the schedule of the bundle's epoch names this replica as the receiver of the
+   * bundle's first transmission.
    */
   private boolean isFirstReceiver(BundleHeader header) {
     return scheduleOf(header.epoch()).firstPair(header.sequence()).receiver() == self;
   }
 
   /**
-   * Returns whether a copy is the bundle's first transmission or the broadcast of it, and therefore
-   * not a resend ([LOSS-1]).
+   * Returns whether the bundle arrived through its first pair, so that its delay can be measured
+   * ([LOSS-1]). That means from the pair's sender if this replica is the pair's receiver, and
+   * otherwise from that receiver. Always false for a bundle outside the source's newest epoch.
    */
   private boolean isByFirstPair(ReplicaId from, BundleHeader header) {
     if (!header.epoch().equals(source.epoch())) {
@@ -397,7 +399,7 @@ public final class StreamReceiver {
     acks.onAnnounced(sender);
   }
 
-  // --- fetching from local peers ---
+  // --- fetching missing bundles ---
 
   /**
    * Requests the missing bundles that were quacked a while ago, and so should have arrived by
@@ -420,7 +422,7 @@ public final class StreamReceiver {
   private void onFetchRequested(Input.FetchRequested request, Consumer<Effect.Receiver> out) {
     int peer = destination.indexOf(request.peer()).orElse(NO_INDEX);
     if (peer == NO_INDEX) {
-      return; // The requester is no longer a validator.
+      return; // The requester is not in the current validator set.
     }
     long last = Math.min(held.highest(), request.from() + request.count() - 1L);
     if (request.from() < 1
@@ -446,7 +448,10 @@ public final class StreamReceiver {
     return held.cumulative();
   }
 
-  /** Returns the highest bundle that is durable here, which may be beyond a gap. */
+  /**
+   * Returns the highest bundle that is durable at this replica or executed by the local chain.
+   * Earlier bundles may be missing.
+   */
   public long highest() {
     return held.highest();
   }
@@ -471,14 +476,17 @@ public final class StreamReceiver {
     return pending.offeredBytes();
   }
 
-  /** Returns the number of past broadcasts that are tracked to limit repeats ([G-4]). */
+  /**
+   * Returns the number of bundles whose last broadcast time is remembered to rate-limit repeated
+   * broadcasts. This number must stay bounded ([G-4]).
+   */
   public int trackedRelays() {
     return relays.size();
   }
 
   /**
-   * Returns whether no bundle is missing or pending, and no ack is owed. The caller may then tick
-   * rarely until the next input.
+   * Returns whether no bundle is missing, being verified or being written, and no ack is waiting to
+   * be sent. Until the next input, the caller may then send {@code Tick} inputs less often.
    */
   public boolean isIdle() {
     return pending.size() == 0 && fetches.size() == 0 && acks.isIdle();

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state machine for the source side of one stream at one replica. It sends the bundles that the
  * schedule assigns to it ([SEND-1]) within a window ([SEND-2]), combines acks into quacks
- * ([QUACK-1]), and resends in its turn the bundles that a quorum reports missing ([LOSS-1],
- * [LOSS-2]). It takes over a first transmission if the senders before it in the bundle's resend
- * order are suspected to be down ([DLV-5]).
+ * ([QUACK-1]), and resends a bundle that a quorum reports missing when the schedule selects it for
+ * that resend ([LOSS-1], [LOSS-2]). It takes over a first transmission if the senders before it in
+ * the bundle's resend order are suspected to be down ([DLV-5]).
  *
  * <p>Every source replica tracks every bundle and computes the same sequence of sender and receiver
  * pairs for it, so without faults a bundle is sent once and replicas need no coordination. Acks
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * pair is down.
  */
 public final class StreamSender {
-  /** The index of a replica that is not in the newest validator set. */
+  /** The placeholder index for a replica that is not in the newest validator set. */
   private static final int NO_INDEX = FormerSenders.SELF_GONE;
 
   private final StreamId stream;
@@ -191,7 +191,8 @@ public final class StreamSender {
   private void onTick(Consumer<Effect.Sender> out) {
     isStarted = true;
     settledQuack.observe(quacked(), clock.now());
-    // A former validator gets only the acks that it requests ([EPOCH-4]).
+    // A former validator gets an ack only in response to an announcement, so it keeps sending
+    // announcements to all destination replicas ([EPOCH-4]).
     boolean hasNoAcks = self == NO_INDEX;
     announcer.sendDue(
         clock.now(),
@@ -208,8 +209,8 @@ public final class StreamSender {
   }
 
   /**
-   * Returns whether this replica relies on collectors. A former validator does not: it collects for
-   * no bundle, and keeps requesting acks from all destination replicas.
+   * Returns whether collectors are enabled and this replica is a current validator. A former
+   * validator does not rely on collectors; it requests acks directly from all destination replicas.
    */
   private boolean hasCollectors() {
     return routes.hasCollectors() && self != NO_INDEX;
@@ -261,9 +262,9 @@ public final class StreamSender {
   }
 
   /**
-   * Handles a change of the local or remote validator set ([EPOCH-3]). Bundles in flight have
-   * already been sent, so they are treated as after a restart: the current validators resend them
-   * only if they are lost.
+   * Handles a change of the local or remote validator set ([EPOCH-3]). Rebuilds the state and puts
+   * the bundles in flight back into the send window without sending them again. The current
+   * validators resend them if they turn out to be lost.
    */
   private void onValidatorSetsChanged(Consumer<Effect.Sender> out) {
     List<CertifiedBundle> flight = window.inFlightBundles();
@@ -281,9 +282,10 @@ public final class StreamSender {
   // --- suspected peers ---
 
   /**
-   * Reassigns first transmissions whose sender or receiver is now suspected to be down, because
-   * they may be lost. A quacked bundle is skipped because a correct replica holds it, and a bundle
-   * in a resend round is left to loss recovery ([LOSS-2]).
+   * Updates the set of replicas that are suspected to be down. A bundle in flight whose sender or
+   * receiver is suspected may be lost, so it is assigned to a substitute pair and sent again. This
+   * skips bundles that are quacked, because a correct replica holds them, and bundles already
+   * declared lost, because the regular resends handle them ([LOSS-2]).
    */
   private void onPeers(Set<ReplicaId> nowDown, Consumer<Effect.Sender> out) {
     down = nowDown;
@@ -313,7 +315,7 @@ public final class StreamSender {
   private void onAck(Input.AckArrived ack, Consumer<Effect.Sender> out) {
     int receiver = destination.indexOf(ack.replica()).orElse(NO_INDEX);
     if (receiver == NO_INDEX || !destinations.isBelieved(destination.epoch())) {
-      return; // The ack's signer is no longer a trusted validator.
+      return; // The signer is not in the newest validator set, or that set has expired.
     }
     long cumulative = Math.clamp(ack.cumulative(), 0, C3bParameters.SEQUENCE_MAX);
     long before = quacks.cumulativeOf(receiver);
@@ -331,7 +333,7 @@ public final class StreamSender {
         shareIfDue(out);
       }
     }
-    if (cumulative >= before) { // An older, reordered ack shows outdated gaps.
+    if (cumulative >= before) { // Skip an ack that a newer one overtook: its phi-list is stale.
       losses.onMissing(receiver, cumulative, ack.phi(), bundle -> onLost(bundle, out));
     }
     if (quacks.cumulativeOf(receiver) < settledQuack.settled()) {
@@ -422,9 +424,10 @@ public final class StreamSender {
   }
 
   /**
-   * Opens the next resend round, which belongs to the next pair in the bundle's resend order. Every
-   * replica computes the pair, and only its sender resends ([LOSS-2]). Eventually a pair joins two
-   * correct replicas ([G-2]).
+   * Starts the next attempt to resend a lost bundle, with the next sender-receiver pair that the
+   * schedule lists for it. Every source replica computes the same pair, and only the pair's sender
+   * resends ([LOSS-2]). Eventually a pair consists of two correct replicas, so the bundle arrives
+   * ([G-2]).
    */
   private void openRound(OutboundBundle bundle, Consumer<Effect.Sender> out) {
     List<SendPair> pairs = bundle.pairs();
@@ -450,8 +453,8 @@ public final class StreamSender {
   // --- views ---
 
   /**
-   * Returns whether all bundles are quacked and no quack waits to be shared. The caller may then
-   * tick rarely until the next input.
+   * Returns whether all bundles are quacked and no quack waits to be shared. Until the next input,
+   * the caller may then send {@code Tick} inputs less often.
    */
   public boolean isIdle() {
     return top == quacked() && sharing.isSettled();
@@ -473,7 +476,8 @@ public final class StreamSender {
   }
 
   /**
-   * Returns the number of bundles from the oldest unquacked bundle to the last bundle in flight.
+   * Returns the number of bundles in flight: those beyond the quack frontier that some source
+   * replica has sent or is due to send.
    */
   public int inFlight() {
     return window.inFlight();
@@ -496,7 +500,8 @@ public final class StreamSender {
   }
 
   /**
-   * Returns the oldest unquacked bundle in flight, with the replicas that have not acknowledged it.
+   * Returns the first bundle beyond the quack frontier, with the replicas that have not
+   * acknowledged it; empty if no bundle is in flight.
    */
   public Optional<SenderStatus.Waiting> oldest() {
     @Nullable OutboundBundle bundle = window.get(quacked() + 1);

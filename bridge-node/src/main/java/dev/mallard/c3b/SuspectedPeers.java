@@ -10,9 +10,10 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
- * The replicas that one source replica suspects to be down ([DLV-5]). Other replicas may disagree,
- * so a suspicion only shortens waits. A wrong one costs a duplicate transmission, or the wait for
- * loss detection ([LOSS-1]) that would be needed without suspicions too.
+ * The replicas that one source replica suspects to be down ([DLV-5]). A bundle whose sender or
+ * receiver is suspected is reassigned at once, without waiting for loss detection ([LOSS-1]).
+ * Replicas need not agree on their suspicions: at worst a bundle is sent twice, or no replica sends
+ * it until it is detected as lost.
  *
  * @param locals the suspected replicas' indices in the source's validator set
  * @param remotes the suspected replicas' indices in the destination's validator set
@@ -42,12 +43,14 @@ record SuspectedPeers(Set<Integer> locals, Set<Integer> remotes) {
   }
 
   /**
-   * Returns the pair that transmits a bundle instead: the first sender and the first receiver in
-   * its resend order, from those of {@code pair} on, that are not suspected. It never returns to an
-   * earlier replica, so peers that keep reconnecting cannot cause endless transmissions.
+   * Returns the pair that replaces {@code pair} for a bundle. The sender is the first unsuspected
+   * sender in {@code resendOrder}, searching from the position of the current sender; if there is
+   * none, it stays the same. The receiver is chosen in the same way. The search never goes
+   * backwards, so peers that keep reconnecting cannot cause endless transmissions.
    *
    * @param pair an element of {@code resendOrder}, or an earlier result of this method
-   * @param resendOrder the bundle's resend order ([SCHED-3])
+   * @param resendOrder the pairs that the schedule assigns to the bundle's successive transmissions
+   *     ([SCHED-3])
    */
   SendPair substitute(SendPair pair, List<SendPair> resendOrder) {
     return new SendPair(

@@ -51,8 +51,8 @@ class EntriesCodecTest {
   }
 
   /**
-   * The decoder accepts only the shortest encoding and checks that by its computed length, so the
-   * length must be right for every field value.
+   * The decoder rejects input whose length differs from the length that it computes for the decoded
+   * entries. A wrong computation for any field value would therefore make this round trip fail.
    */
   @Property(tries = 2000)
   @net.jqwik.api.Tag("G-1")
@@ -120,8 +120,9 @@ class EntriesCodecTest {
   }
 
   /**
-   * A padded body hashes like the genuine one and would match the same certificate, but could not
-   * be submitted to the Inbox.
+   * An entry whose sender address has an extra leading zero byte hashes like the genuine entry, so
+   * it would match the same certificate. It must be rejected, because it could not be submitted to
+   * the Inbox.
    */
   @Test
   @Tag("G-1")

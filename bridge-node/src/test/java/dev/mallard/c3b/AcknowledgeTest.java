@@ -68,7 +68,10 @@ final class AcknowledgeTest {
     assertTrue(acks.stream().allMatch(a -> a.cumulative() == 2));
   }
 
-  /** Otherwise the source's window, here 64 bundles, would fill long before the next ack. */
+  /**
+   * Under load the receiver must ack after every 4 bundles, 1/16 of the send window. If it waited
+   * for the ack interval, the source's window of 64 bundles would fill up first.
+   */
   @Test
   @Tag("ACK-2")
   void underLoadEachFractionOfTheWindowIsAcked() {
@@ -228,7 +231,10 @@ final class AcknowledgeTest {
             .allMatch(f -> f.fault() == PeerFault.FLOOD));
   }
 
-  /** A correct peer requests each bundle once, or twice if a response is lost. */
+  /**
+   * Throttling does not harm a correct peer, which requests each bundle once, or twice if a
+   * response is lost.
+   */
   @Test
   @Tag("G-4")
   void endlesslyRepeatedFetchesAreThrottled() {

@@ -24,7 +24,11 @@ final class BacklogTest {
               C3bParameters.defaults(), 0, Tables.bft(1, 1, 1, 1, 1), Tables.bft(2, 1, 1, 1, 1), 0)
           .started();
 
-  /** Makes all replicas acknowledge {@code bundlesPerStep} more bundles every 250 ms. */
+  /**
+   * Raises every destination replica's cumulative ack from {@code from} to {@code to}, by {@code
+   * bundlesPerStep} every 250 ms. Each ack reports the later bundles, up to {@code top}, as
+   * missing.
+   */
   private void drain(int from, int to, int bundlesPerStep, int top) {
     for (int held = from + bundlesPerStep; held <= to; held += bundlesPerStep) {
       harness.advance(250);

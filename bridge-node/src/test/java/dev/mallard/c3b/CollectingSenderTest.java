@@ -22,9 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a sender with collectors and 40 equal replicas on each side, of which 14 form a quack or
- * report a loss. Sender k + i is at position i in the resend order of bundle k. The timeout is 3 s
- * until delays are measured.
+ * Tests a {@code StreamSender} with collectors enabled. Each chain has 40 replicas of equal stake,
+ * and it takes 14 destination replicas to form a quack or to declare a bundle lost. Source replica
+ * k sends bundle k first, and replica k + i is responsible for its i-th resend. The loss timeout is
+ * 3 s until delays have been measured.
  */
 final class CollectingSenderTest {
   private static final int SIZE = 40;
@@ -59,8 +60,9 @@ final class CollectingSenderTest {
   }
 
   /**
-   * Returns the milliseconds until the sender resends, or -1 if it does not within a minute, while
-   * {@code complainers} replicas respond to each poll that they lack the bundle.
+   * Returns the milliseconds until the sender resends a bundle, or -1 if it does not within a
+   * minute. Whenever the sender asks for acks, {@code complainers} destination replicas respond
+   * that they hold all bundles up to {@code p} and lack the next one.
    */
   private static long untilResend(SenderHarness harness, int complainers, long p) {
     for (long millis = 100; millis <= 60_000; millis += 100) {

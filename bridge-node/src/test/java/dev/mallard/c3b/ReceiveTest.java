@@ -81,8 +81,9 @@ final class ReceiveTest {
   }
 
   /**
-   * Former validators' keys may have been compromised since. A peer that is an epoch ahead of this
-   * replica is not at fault.
+   * A validator set must not certify bundles after its epoch has ended, because its keys may be
+   * compromised by then. In contrast, a bundle from an epoch that this replica does not know yet is
+   * dropped without blaming the sender.
    */
   @Test
   @Tag("RECV-1")

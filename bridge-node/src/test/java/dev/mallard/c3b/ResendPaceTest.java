@@ -31,9 +31,10 @@ final class ResendPaceTest {
       new SenderHarness(PARAMETERS, 0, SOURCE, DESTINATION, 0).started();
 
   /**
-   * The Byzantine replica makes the pair of the first resend round look slow, by complaining about
-   * a bundle that it received and then reporting its arrival. A slow pair is allowed twice the
-   * initial timeout, 6 s, in total and not per round.
+   * A Byzantine receiver makes its link from one sender look slow: it reports bundle 2 as missing,
+   * and later reports that the bundle arrived over that link. The first resend of the lost bundle 1
+   * uses the same link. The extra time for a slow link, at most 6 s, must count from the bundle's
+   * certification and not start again with each resend.
    */
   @Test
   @Tag("LOSS-1")

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a sender with four equal replicas on each side and u = r = 1, so that two replicas form a
- * quack or report a loss.
+ * Tests a {@code StreamSender}. Each chain has four replicas of equal stake and u = r = 1, so it
+ * takes two destination replicas to form a quack or to declare a bundle lost.
  */
 final class StreamSenderTest {
   private static final int SELF = 1;
@@ -77,8 +77,8 @@ final class StreamSenderTest {
   }
 
   /**
-   * If too much stake was Byzantine or a disk was lost, no destination replica may still have the
-   * bundle, and only the source can serve it.
+   * If too much stake was Byzantine or a disk was lost, a quacked bundle may be missing at every
+   * destination replica. Only the source can then supply it.
    */
   @Test
   @Tag("EPOCH-4")
@@ -253,8 +253,8 @@ final class StreamSenderTest {
   // --- losses ---
 
   /**
-   * Returns a sender that has certified bundles 1 to 4, and whose given replicas have repeatedly
-   * acked bundles 1, 3 and 4 with bundle 2 missing.
+   * Returns a sender that has certified bundles 1 to 4, and has received repeated acks from the
+   * destination replicas {@code complainers} that show only bundle 2 as missing.
    */
   private static SenderHarness withLoss(int self, int... complainers) {
     SenderHarness harness = harness(self, 16, 1 << 20, 0).started();

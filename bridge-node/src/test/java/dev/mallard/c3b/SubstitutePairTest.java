@@ -17,8 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests first transmissions between four equal replicas on each side, some of which are suspected
- * to be down. The resend order of bundle 1 is sender 1 to receiver 1, then 2 to 2, then 3 to 3.
+ * Tests how a bundle's first transmission is reassigned when its sender or receiver is suspected to
+ * be down. Each chain has four replicas of equal stake. The schedule assigns bundle 1 to sender 1
+ * and receiver 1, its first resend to sender 2 and receiver 2, and its second to sender 3 and
+ * receiver 3.
  */
 @Tag("DLV-5")
 final class SubstitutePairTest {
@@ -111,8 +113,8 @@ final class SubstitutePairTest {
   }
 
   /**
-   * If replicas disagree about which peers are down, none may send the bundle. It is then recovered
-   * as an ordinary loss.
+   * If replicas disagree about which peers are down, each may expect another to send a bundle. The
+   * bundle is then detected as lost and resent as usual.
    */
   @Test
   void aWrongSuspicionCostsNoMoreThanALoss() {
@@ -128,8 +130,9 @@ final class SubstitutePairTest {
   }
 
   /**
-   * Sampling the wait for a substitute sender would lengthen the timeout, and later losses would be
-   * detected more slowly.
+   * A bundle whose scheduled sender is down waits until another sender takes over. Counting that
+   * wait as network delay would lengthen the loss timeout, so later losses would be detected more
+   * slowly.
    */
   @Test
   @Tag("LOSS-1")
@@ -162,7 +165,10 @@ final class SubstitutePairTest {
     }
   }
 
-  /** Returns the milliseconds until bundle 42, which never arrives, counts as lost. */
+  /**
+   * Certifies bundle 42, has two destination replicas report it missing every 100 ms, and returns
+   * the milliseconds until the sender declares it lost.
+   */
   private static long lostAfter(SenderHarness harness) {
     harness.certify(42, 42);
     for (long millis = 100; ; millis += 100) {

@@ -34,7 +34,10 @@ final class ValidatorSetChangeTest {
   private static final C3bParameters PARAMETERS =
       new C3bParameters(WINDOW, 1 << 20, WINDOW, 4, 50, 3_000, 1_000, 30_000, 100, 3_000, 64);
 
-  /** Returns the sender that has index 1 before the change and index 0 after it. */
+  /**
+   * Returns a harness for the source replica that has index 1 in the first validator set and index
+   * 0 in the next.
+   */
   private static SenderHarness sender() {
     return new SenderHarness(PARAMETERS, 1, SOURCE, DESTINATION, 0).started();
   }
@@ -71,7 +74,10 @@ final class ValidatorSetChangeTest {
         "bundles 9 to 12 follow the schedule of the epoch in which they were built");
   }
 
-  /** The receiver of the new epoch's first bundle must already know which signers to expect. */
+  /**
+   * The last bundle of an epoch announces the next validator set, and a receiver needs that set to
+   * verify the next epoch's bundles.
+   */
   @Test
   void theNextEpochsBundlesWaitUntilAllEarlierOnesAreQuacked() {
     SenderHarness harness = sender();
@@ -90,7 +96,11 @@ final class ValidatorSetChangeTest {
     assertEquals(4, harness.sender.inFlight());
   }
 
-  /** All replicas must agree on the sender, no matter when each learns of the new validator set. */
+  /**
+   * A bundle's first sender is chosen by the schedule of the bundle's own epoch, even if that
+   * sender has left since. All source replicas then agree on the sender, no matter when each learns
+   * of the new validator set.
+   */
   @Test
   void formerValidatorsSendTheBundlesOfTheirEpochFirst() {
     SenderHarness unaware = sender();
@@ -146,7 +156,10 @@ final class ValidatorSetChangeTest {
     assertFalse(sentTo.contains(LEAVER));
   }
 
-  /** Without the broadcast, the stream would stall until the source detected the bundle as lost. */
+  /**
+   * If the receiver did not pass a former validator's bundle on to its local peers, the stream
+   * would stall until the source detected the bundle as lost.
+   */
   @Test
   @Tag("RECV-2")
   void bundlesFromAFormerValidatorAreBroadcast() {

@@ -10,16 +10,16 @@ import java.util.function.IntPredicate;
 /**
  * Decides when a destination replica sends an ack to each source replica ([ACK-2]).
  *
- * <p>Acks are sent in sweeps. Each increase of the cumulative ack number p makes one ack due to
- * every source replica, and these acks are sent in steps one ack interval apart. While bundles are
- * missing, sweeps repeat with exponential back-off until something changes, so that no peer can
- * provoke a flood of acks. An idle stream only sends a slow heartbeat to each source replica in
- * turn.
+ * <p>Acks are sent in sweeps: each increase of the cumulative ack number schedules one ack to every
+ * source replica. A sweep is divided into steps, one ack interval apart, each of which sends a few
+ * of these acks. While bundles are missing, sweeps repeat with exponential back-off until something
+ * changes, so that no peer can provoke a flood of acks. An idle stream only sends a slow heartbeat
+ * to each source replica in turn.
  */
 public final class AckSchedule {
   /**
-   * The maximum number of steps in a sweep (one ack to every source replica), regardless of the
-   * number of source replicas.
+   * The maximum number of batches over which the acks to all source replicas are spread. With more
+   * source replicas than this, a batch contains several acks.
    */
   static final int SWEEP_STEPS_MAX = 8;
 
@@ -40,8 +40,8 @@ public final class AckSchedule {
   private long lastStepAt;
   private long sweepGapMillis;
 
-  // These count the data that has become durable since the last step. They can trigger a step
-  // early, because the source's window may fill up before the next step is due.
+  // The bundles and bytes that have become durable since the last batch of acks. High counts
+  // trigger the next batch early, because the source's send window could otherwise fill up.
   private int unackedBundles;
   private long unackedBytes;
 
@@ -49,8 +49,8 @@ public final class AckSchedule {
    * Creates a schedule in which an ack is due to every source replica.
    *
    * @param sources the number of source replicas
-   * @param self this replica's index, so that different replicas start their sweeps at different
-   *     source replicas
+   * @param self this replica's index, which selects the source replica that is acked first, so that
+   *     destination replicas do not all start with the same one
    */
   public AckSchedule(int sources, int self, C3bParameters parameters) {
     this.sources = sources;
@@ -68,8 +68,9 @@ public final class AckSchedule {
   }
 
   /**
-   * Restricts sweeps (rounds of one ack per source replica) to the given source replicas. Any other
-   * replica is skipped once it has been sent one ack ([ACK-3]).
+   * Restricts the regular acks to the source replicas whose indices match {@code replicas}. The
+   * other source replicas rely on collectors, and get only a first ack, heartbeats and the acks
+   * that they request ([ACK-3]).
    */
   public void sweepOnly(IntPredicate replicas) {
     isSwept = replicas;
@@ -81,7 +82,10 @@ public final class AckSchedule {
     sentOnce.set(replica);
   }
 
-  /** Resets the back-off between responses to ack requests, for all source replicas. */
+  /**
+   * Resets, for every source replica, the minimum interval between the acks that are sent at its
+   * request. The interval otherwise grows with each such ack.
+   */
   public void resetResponseBackoff() {
     Arrays.fill(responseGapMillis, 2 * ackIntervalMillis);
   }
@@ -102,24 +106,24 @@ public final class AckSchedule {
   }
 
   /**
-   * Returns whether enough data is unacknowledged to take the next step without waiting for the ack
-   * interval.
+   * Returns whether so many bundles or bytes have become durable since the last batch of acks that
+   * the next batch should not wait for the ack interval.
    */
   private boolean isUrgent() {
     return unackedBundles >= unackedBundlesMax || unackedBytes >= unackedBytesMax;
   }
 
   /**
-   * Resets the back-off between sweeps, so that gaps are reported promptly. Called when a bundle
-   * beyond the cumulative ack number has been received, or announced by a quorum.
+   * Resets the growing interval at which acks are repeated while bundles are missing, so that a
+   * newly missing bundle is reported promptly.
    */
   public void resetSweepBackoff() {
     sweepGapMillis = 2 * ackIntervalMillis;
   }
 
   /**
-   * Records that a source replica appears to lack an ack. The replica is sent one soon, unless a
-   * sweep reaches it first.
+   * Records that a source replica appears to lack an ack. It is sent an extra ack after a short
+   * delay, unless a regular ack goes to it first.
    */
   public void onRequested(int replica, long now) {
     if (!requesting.get(replica)) {
@@ -142,8 +146,8 @@ public final class AckSchedule {
   }
 
   /**
-   * Returns whether only heartbeats are due: every source replica has been sent the current ack,
-   * and no ack request is pending.
+   * Returns whether no ack is waiting to be sent, whether regular or requested, apart from periodic
+   * heartbeats.
    */
   public boolean isSettled() {
     return owed == 0 && requesting.isEmpty();

@@ -19,8 +19,9 @@ public final class CollectorAcks {
   private final BitSet owed = new BitSet();
 
   /**
-   * For each collector, the delay sample for its next ack: the oldest bundle not yet acknowledged
-   * to it that arrived through its first pair.
+   * For each collector, the bundle that the next ack to it names so that it can measure the
+   * transmission delay. This is the first bundle to arrive through its first pair since the
+   * previous ack to that collector, or {@code NONE}.
    */
   private final LastCrossing[] samples;
 
@@ -56,7 +57,10 @@ public final class CollectorAcks {
     }
   }
 
-  /** Makes the next step send all due acks, ignoring the limit per step. */
+  /**
+   * Makes the next batch that {@link #sendDue} sends include all waiting acks, instead of only a
+   * few.
+   */
   public void flushOnNextStep() {
     isFlushRequested = true;
   }
@@ -70,8 +74,9 @@ public final class CollectorAcks {
   }
 
   /**
-   * Sends the next step of acks if it is due. {@code send} receives each collector's delay sample,
-   * or {@code LastCrossing.NONE}, and the collector's index.
+   * Sends the next batch of waiting acks, if the ack interval has passed or much data is
+   * unacknowledged. For each ack, {@code send} receives the bundle whose delay the collector should
+   * measure, or {@code LastCrossing.NONE}, and the collector's index.
    */
   public void sendDue(long now, ObjIntConsumer<LastCrossing> send) {
     boolean isUrgent =
@@ -93,7 +98,7 @@ public final class CollectorAcks {
     }
   }
 
-  /** Returns whether no acks are due. */
+  /** Returns whether no ack is waiting to be sent to a collector. */
   public boolean isSettled() {
     return owed.isEmpty();
   }

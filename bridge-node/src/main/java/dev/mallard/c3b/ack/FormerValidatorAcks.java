@@ -10,7 +10,8 @@ import java.util.Map;
  */
 public final class FormerValidatorAcks {
   /**
-   * The maximum number of former validators that are tracked. Each was a validator in some epoch.
+   * The maximum number of former validators whose last ack time is remembered. When it is reached,
+   * all the times are forgotten.
    */
   static final int REPLICAS_MAX = 1_024;
 

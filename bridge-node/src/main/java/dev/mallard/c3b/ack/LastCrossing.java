@@ -8,9 +8,9 @@ import dev.mallard.stake.BridgeAddress;
  * <p>Acks carry this value so that the source can measure the delay of each sender-receiver pair,
  * even for bundles that other pairs have since resent, and can distinguish slow pairs from offline
  * ones ([LOSS-1]). It is unsigned: the connection authenticates the reporter, and a Byzantine
- * reporter can only cause a bounded extra wait for the bundles that it carries itself. In an ack to
- * a collector it instead names a bundle that arrived through its first pair, directly or by way of
- * a local peer ([ACK-3]).
+ * reporter can only delay, by a bounded time, the resend of bundles that were addressed to it. In
+ * an ack to a collector, the value may instead name a bundle that arrived through its first pair,
+ * either directly or in the broadcast by that pair's receiver ([ACK-3]).
  *
  * @param sender the bridge key of the source replica that sent the bundle
  * @param sequence the bundle's sequence number, or 0 if no bundle has arrived yet

@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * A bitmap of the bundles held just beyond a cumulative ack number p: bit i stands for bundle p + 1
  * + i ([ACK-1]). A correct replica never sets bit 0, because holding that bundle would have raised
- * p. The list is deliberately unsigned, because it is never relayed.
+ * p. The list carries no signature, because it is never relayed.
  */
 public final class PhiList {
   /** The list of length 0, which reports no bundle as either held or missing. */
@@ -37,12 +37,18 @@ public final class PhiList {
     return new PhiList(copy, length);
   }
 
-  /** Returns the number of bits. The list covers bundles p + 1 to p + length. */
+  /**
+   * Returns the number of bits. The list covers that many bundles, starting right after the
+   * cumulative ack number.
+   */
   public int length() {
     return length;
   }
 
-  /** Returns whether bundle p + 1 + offset is held, or false if the offset is outside the list. */
+  /**
+   * Returns whether bundle {@code p + 1 + offset} is held, where p is the cumulative ack number.
+   * Returns false if the offset is outside the list.
+   */
   public boolean isHeld(int offset) {
     return offset >= 0 && offset < length && (words[offset / Long.SIZE] >>> offset & 1) != 0;
   }

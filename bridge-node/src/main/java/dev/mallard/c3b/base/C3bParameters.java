@@ -9,12 +9,13 @@ package dev.mallard.c3b.base;
  * @param windowBytes B, the maximum payload bytes in flight ([SEND-2])
  * @param phiBits φ, the number of bundles beyond the cumulative ack that a phi-list can cover
  *     ([ACK-1]); at most {@code windowBundles}
- * @param quantum q, the number of slots that a schedule apportions ([SCHED-1]); must be the same at
- *     all replicas
+ * @param quantum q, the length of the repeating cycle of slots in the transmission schedule, which
+ *     are divided among a chain's replicas by stake ([SCHED-1]); must be the same at all replicas
  * @param tickMillis the interval at which the state machines need a {@code Tick} input while
  *     bundles are outstanding
- * @param lossTimeoutMillisInitial the loss timeout before any delay has been measured; a single
- *     slow replica or link is allowed up to twice this time ([LOSS-1])
+ * @param lossTimeoutMillisInitial the time after which an unacknowledged bundle is overdue, until
+ *     delays have been measured; the timeout for a single slow replica or link can grow to twice
+ *     this value ([LOSS-1])
  * @param lossTimeoutMillisMin the lower bound of the loss timeout, so that a busy machine is not
  *     mistaken for message loss
  * @param lossTimeoutMillisMax the upper bound of the loss timeout, including back-off
@@ -130,8 +131,9 @@ public record C3bParameters(
   }
 
   /**
-   * Returns how long a sender with outstanding bundles stays silent before its first announcement
-   * ([SEND-3]). The interval then doubles, up to the heartbeat interval.
+   * Returns how long a source replica with unquacked bundles waits without progress before it
+   * announces its bundle numbers to the destination, which prompts acks ([SEND-3]). The wait
+   * doubles with each repetition, up to {@code heartbeatMillis}.
    */
   public long announceMillis() {
     return Math.max(ackIntervalMillis, lossTimeoutMillisMin / 2);

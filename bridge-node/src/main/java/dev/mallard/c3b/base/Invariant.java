@@ -3,8 +3,8 @@ package dev.mallard.c3b.base;
 import java.util.function.Supplier;
 
 /**
- * Checks the conditions that must hold after every step of the core. The checks also run in
- * production. A violation always indicates a bug in this code, never peer misbehaviour.
+ * Checks the conditions that must hold after every input to a protocol state machine. The checks
+ * also run in production. A violation always indicates a bug in this code, never peer misbehaviour.
  */
 public final class Invariant {
   private Invariant() {}

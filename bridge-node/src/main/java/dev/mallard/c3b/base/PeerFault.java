@@ -7,7 +7,7 @@ package dev.mallard.c3b.base;
 public enum PeerFault {
   /** The message belongs to a stream that this node does not serve. */
   UNKNOWN_STREAM,
-  /** No validator set is known for the bundle's epoch. */
+  /** No validator set is known that may certify the bundle in the epoch that it names. */
   UNKNOWN_EPOCH,
   /** The bundle is beyond the receive window ([G-4]). */
   OUTSIDE_WINDOW,
@@ -24,7 +24,10 @@ public enum PeerFault {
   BAD_SIGNATURE,
   /** The frame cannot be decoded or exceeds the size limits. */
   BAD_FRAME,
-  /** The peer sent more than a correct peer ever would. */
+  /**
+   * The peer exceeded a limit on the rate or size of its messages, or sent an invalid fetch
+   * request.
+   */
   FLOOD,
   /** The peer signed two statements that contradict each other ([CERT-3]). */
   EQUIVOCATION;

@@ -24,16 +24,14 @@ public final class StepClock {
   /**
    * Creates a clock.
    *
-   * @param pauseMillisMax the longest gap between two steps that counts in full as active time
+   * @param pauseMillisMax the most that one call of {@link #advance} adds to {@link #active}; the
+   *     rest of a longer gap counts as a pause of this process
    */
   public StepClock(long pauseMillisMax) {
     this.pauseMillisMax = pauseMillisMax;
   }
 
-  /**
-   * Advances the clock to the time of the current step, which must not precede that of the last
-   * step.
-   */
+  /** Advances the clock to {@code nowMillis}, which must not be less than in the previous call. */
   public void advance(long nowMillis) {
     if (isStarted) {
       long passed = nowMillis - lastReading;

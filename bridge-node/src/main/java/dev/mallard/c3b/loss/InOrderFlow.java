@@ -5,7 +5,8 @@ import dev.mallard.c3b.base.StepClock;
 /**
  * Detects that a destination replica is working through a backlog, because it acknowledges many
  * first transmissions in order. Bundles that such a replica lacks are queued, not lost ([LOSS-1]).
- * A loss interrupts the flow, and a low rate of acknowledged bundles does not count as a flow.
+ * Only acks that cover at least {@link #BUNDLES_MIN} bundles within one loss timeout count, so a
+ * replica that is held up by a lost bundle, or that advances slowly, does not qualify.
  */
 final class InOrderFlow {
   /**

@@ -27,14 +27,14 @@ import java.util.stream.LongStream;
  * sender-receiver pair ({@link SlowPairs}). Delays run from certification to ack on the local
  * clock, so no clocks are compared. A single late ack proves little, because it may have waited in
  * a queue. A complaint therefore takes two acks some time apart: one that arrives when the bundle
- * is already overdue, and a later one that still shows it missing. A bundle is lost once replicas
- * with at least {@code r_r + 1} stake complain. At least one of them is correct, so Byzantine
- * replicas alone cannot cause a resend.
+ * is already overdue, and a later one that still shows it missing. A bundle is lost once the
+ * complaining replicas have more stake than may be Byzantine in the destination. At least one of
+ * them is correct, so Byzantine replicas alone cannot cause a resend.
  */
 public final class LossDetector {
   /**
-   * The window counts as holding a backlog when it is filled beyond its capacity divided by this
-   * number.
+   * Bundles in flight count as a backlog once they fill more than {@code 1 / BACKLOG_DIVISOR} of
+   * the send window, by number or by bytes.
    */
   private static final int BACKLOG_DIVISOR = 4;
 
@@ -75,21 +75,26 @@ public final class LossDetector {
     private LastCrossing crossing = LastCrossing.NONE;
 
     /**
-     * The time at which an ack from this replica was last checked for missing bundles. A bundle
-     * counts as reported missing only if it was already overdue at that time and a later ack still
-     * lacks it.
+     * The time at which an ack from this destination replica was last checked for missing bundles.
+     * The next checked ack counts as a loss report only for bundles that were already overdue at
+     * this time, because a single late ack may just have waited in a queue.
      */
     private long checkedAt = StepClock.LONG_AGO;
 
-    /** The certification time of the newest bundle that this replica holds. */
+    /**
+     * The certification time of the newest bundle that this destination replica has acknowledged.
+     */
     private long heldCertifiedAt = StepClock.LONG_AGO;
 
-    /** Whether {@code onHeld} must take no further delay sample from the ack being processed. */
+    /**
+     * Whether the delay measurement for the ack being processed is finished. It ensures that {@code
+     * onHeld} measures at most one bundle per ack.
+     */
     private boolean isMeasured;
 
     /**
-     * The last bundle that this destination replica named in an ack to its collectors and whose
-     * delay was then sampled.
+     * The last bundle whose delay {@code onCollectedAck} measured for this destination replica, or
+     * 0 if there is none. It prevents measuring a bundle twice.
      */
     private long sampled;
 
@@ -98,9 +103,10 @@ public final class LossDetector {
     }
 
     /**
-     * Returns how long this replica may take to acknowledge the bundle in its current round.
-     * Back-off applies only while the replica is silent: if it holds a bundle that was certified a
-     * full timeout after the round began, waiting longer is pointless.
+     * Returns how long this destination replica may take to acknowledge the bundle's latest
+     * transmission. The limit normally grows with the number of resends. It does not if the replica
+     * has acknowledged a bundle that was certified at least one timeout after that transmission,
+     * because the replica is then evidently reachable and keeping up.
      */
     private long waitLimitMillis(OutboundBundle bundle) {
       long base = delays.timeoutMillis();
@@ -163,8 +169,9 @@ public final class LossDetector {
   }
 
   /**
-   * Discards the delay estimates that a backlog has inflated, because they predict nothing once the
-   * queues have drained.
+   * Resets each receiver's loss timeout that has grown beyond the initial value. Called once a
+   * backlog of bundles has drained, because the delays measured during it were mostly queueing
+   * time.
    */
   private void resetAfterBacklog() {
     hasHadBacklog = false;
@@ -186,11 +193,10 @@ public final class LossDetector {
   }
 
   /**
-   * Begins processing an ack, and measures the sender-to-receiver delay of the bundle that the
-   * receiver last got directly from the source. Only the pair scheduled for the bundle's first
-   * transmission is measured, not a substitute for an offline replica. If the resend rounds have
-   * wrapped around to that pair, the sample may stem from a resend, which merely overestimates the
-   * delay.
+   * Begins processing an ack. If {@code crossing} names a new bundle that the receiver got directly
+   * from the source, records its delay for that sender-receiver pair, provided that this is the
+   * bundle's first pair. After many resends the same pair sends the bundle again, so the delay may
+   * be that of a resend; that only overestimates it.
    */
   public void onAck(int receiver, LastCrossing crossing) {
     ReceiverState state = receivers[receiver];
@@ -206,8 +212,9 @@ public final class LossDetector {
   }
 
   /**
-   * Updates backlog detection. Called after {@link #onAck} for a replica that acks to all source
-   * replicas, and whose acks are therefore frequent enough to reveal an in-order flow.
+   * Counts the bundles that an ack newly covers, to detect a receiver that is steadily working
+   * through a queue of bundles. Called after {@link #onAck}, and only for a receiver that does not
+   * use collectors, because only its acks arrive often enough.
    *
    * @param before the cumulative ack number of the replica's earlier acks
    */
@@ -220,10 +227,11 @@ public final class LossDetector {
   }
 
   /**
-   * Takes a delay sample. Called after {@link #onAck} for a replica that acks to collectors. Acks
-   * sent on request arrive late, so only a bundle's collectors measure it, and only if it arrived
-   * by its first transmission. The exception is the receiver's first such bundle, which it reports
-   * to all source replicas ([ACK-3]).
+   * Measures a receiver's ack delay for the bundle that {@code crossing} names, which must have
+   * arrived through its first pair. Called after {@link #onAck} for a receiver that acks to
+   * collectors. Only the bundle's collectors measure it, because other source replicas get acks
+   * only on request, and therefore late. As an exception, every source replica measures the first
+   * bundle that a receiver names, because that ack goes to all of them at once ([ACK-3]).
    */
   public void onCollectedAck(int receiver, LastCrossing crossing, int self) {
     ReceiverState state = receivers[receiver];
@@ -247,8 +255,9 @@ public final class LossDetector {
   }
 
   /**
-   * Returns the time after a bundle's certification at which replicas with enough stake to declare
-   * it lost can begin to count as reporting it missing.
+   * Returns how long after its certification a bundle is overdue at enough destination replicas, by
+   * stake, to be declared lost. Each replica has its own timeout, and those with the shortest are
+   * counted first.
    */
   public long timeoutMillis() {
     if (quorumTimeoutMillis == 0) {
@@ -269,9 +278,10 @@ public final class LossDetector {
   }
 
   /**
-   * Records that an ack shows, for the first time, that the receiver holds a bundle. Only the
-   * oldest such bundle of an ack is sampled, because it has waited longest. A delay that a slow
-   * pair explains is not attributed to the receiver.
+   * Records that an ack shows, for the first time, that the receiver holds a bundle. Also measures
+   * the receiver's delay from certification to ack, for at most one bundle per ack: the oldest that
+   * cannot have been resent. The measurement is discarded if the bundle's sender-receiver pair is
+   * known to be slow enough to explain it.
    */
   public void onHeld(int receiver, OutboundBundle bundle) {
     ReceiverState state = receivers[receiver];
@@ -286,7 +296,8 @@ public final class LossDetector {
 
   /**
    * Counts a complaint (one replica's report of a loss) for each overdue bundle that an ack shows
-   * as missing. On a stream without losses this examines at most one bundle.
+   * as missing. Ignores an ack that follows the receiver's last examined ack too closely to be
+   * separate evidence.
    *
    * @param cumulative the ack's cumulative number; the receiver holds every bundle up to it
    * @param phi the ack's phi-list, which covers the bundles after {@code cumulative}
@@ -308,8 +319,8 @@ public final class LossDetector {
         excludeFromSampling(k);
         if (bundle.onComplaint(receiver)) {
           if (bundle.onLost()) {
-            // Only the first loss counts against a pair, because a later round may not have given
-            // the pair its full time.
+            // Only a bundle's first loss counts towards treating its pair as offline, because a
+            // resend may be declared lost before a slow pair has had its full timeout.
             slowPairs.onLost(bundle.pair());
           }
           lost.accept(bundle);
@@ -321,9 +332,10 @@ public final class LossDetector {
 
   /**
    * Returns whether the bundle was already overdue when the receiver's previous ack was checked.
-   * The allowance for a slow pair runs from certification in every round. Otherwise Byzantine
-   * replicas could each make their pair as slow as is tolerated, and the waits would add up across
-   * rounds.
+   * Three waits must have ended by then: the receiver's timeout since the bundle's latest
+   * transmission, its timeout since it was last seen working through a backlog, and the timeout of
+   * a slow sender-receiver pair. The last runs from the bundle's certification even for a resend;
+   * otherwise Byzantine replicas that pretend to be slow could add that wait to every resend.
    */
   private boolean isOverdue(OutboundBundle bundle, ReceiverState state) {
     return state.checkedAt >= bundle.openedAt() + state.waitLimitMillis(bundle)
@@ -342,14 +354,17 @@ public final class LossDetector {
   }
 
   /**
-   * Returns whether the bundle's delay reflects the network, and not a resend or a restart of this
-   * node.
+   * Returns whether the bundle is suitable for measuring network delay: its certification time is
+   * known, and it cannot have been resent.
    */
   private boolean isValidSample(long sequence) {
     return isKnown(sequence) && !excludedFromSampling.get(slot(sequence));
   }
 
-  /** Returns the time since a known bundle was certified, capped at the maximum loss timeout. */
+  /**
+   * Returns the time since the bundle was certified, capped at the maximum loss timeout. The bundle
+   * must satisfy {@link #isKnown}.
+   */
   private long delayMillis(long sequence) {
     return Math.min(clock.active() - certifiedAt[slot(sequence)], delayMillisMax);
   }

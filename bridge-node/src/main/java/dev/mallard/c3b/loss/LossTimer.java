@@ -5,13 +5,15 @@ import dev.mallard.stake.internal.Backoff;
 /**
  * Estimates how long a destination replica may take to acknowledge a bundle before the bundle
  * counts as overdue ([LOSS-1]). As in TCP's retransmission timer (RFC 6298), the timeout is the
- * smoothed delay plus four times its variation. It doubles only every second resend round, because
- * a bundle's first pairs often include offline replicas, and each such pair costs a round.
+ * smoothed delay plus four times its variation. Unlike in TCP, it doubles only with every second
+ * resend, because several attempts in a row often fail merely because their sender or receiver is
+ * offline.
  *
- * <p>A loss that another sender repaired looks like a slow bundle, so samples can raise the timeout
- * only to the larger of two caps: twice the initial timeout, or eight times the delay of {@link
- * QuickDelays fast bundles}. The first cap keeps a network or a single replica that has just become
- * slow from being treated as lossy while the older, fast samples still count.
+ * <p>A lost bundle that another source replica resent looks like a slow bundle, and would inflate
+ * the estimate. The estimate is therefore capped at eight times the delay of {@link QuickDelays the
+ * fastest recent bundles}, or at twice the initial timeout if that is more. The latter lets the
+ * timeout grow when the network has just become slow and the recent samples still include fast
+ * ones.
  */
 final class LossTimer {
   private static final int VARIATION_FACTOR = 4;

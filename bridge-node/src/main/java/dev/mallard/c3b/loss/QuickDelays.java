@@ -1,9 +1,10 @@
 package dev.mallard.c3b.loss;
 
 /**
- * Tracks a low percentile of a replica's recent ack delays. While at most u stake is offline on
- * each side, at least a quarter of all first transmissions find both replicas online. The third
- * smallest of sixteen samples is therefore rarely the delay of a loss that another sender repaired.
+ * Tracks the third smallest of a destination replica's last 16 ack delays, as an estimate of the
+ * delay of a bundle that needed no resend. Even with the tolerated stake offline on both chains, at
+ * least 1/4 of first transmissions have both their sender and their receiver online. So about 4 of
+ * the 16 samples, or more, involve no resend, and the third smallest is usually one of them.
  */
 final class QuickDelays {
   private static final int RECENT = 16;

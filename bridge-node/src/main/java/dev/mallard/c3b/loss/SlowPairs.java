@@ -4,10 +4,11 @@ import dev.mallard.c3b.schedule.SendPair;
 import java.util.LinkedHashMap;
 
 /**
- * Tracks sender-receiver pairs that are slower than the others ([LOSS-1]). Their bundles are
- * overtaken by those of other pairs and show as missing long before they are late, so {@link
- * LossTimer} alone would resend every one. A pair is marked as slow when it delivers a bundle that
- * had been reported missing. A pair that stops delivering counts as offline and gets no extra time.
+ * Tracks sender-receiver pairs that are slower than the others ([LOSS-1]). A receiver's {@link
+ * LossTimer} mostly reflects its faster senders, so without a separate timeout every bundle of a
+ * slow pair would be declared lost and resent. A pair is marked as slow when it delivers a bundle
+ * that had been reported missing. A pair that stops delivering counts as offline and gets no extra
+ * time.
  *
  * <p>A replica that withholds bundles could pretend to be slow. No pair is therefore allowed more
  * than twice the initial timeout, and longer delays are ignored.
@@ -55,8 +56,8 @@ final class SlowPairs {
   }
 
   /**
-   * Returns the time that a slow pair is allowed before its bundles can be overdue, or 0 if the
-   * pair is not known to be slow.
+   * Returns how long after certification a bundle sent by this slow pair can first count as
+   * overdue, or 0 if the pair is not known to be slow.
    */
   public long timeoutMillis(SendPair pair) {
     SlowPair known = slow.get(pair);
@@ -76,7 +77,8 @@ final class SlowPairs {
    * Records the receiver's report that a bundle arrived from the pair's sender.
    *
    * @param delayMillis the time from the bundle's local certification to that report
-   * @param isInTime whether no replica had reported the bundle missing
+   * @param isInTime whether the bundle was neither reported missing nor reassigned to another pair;
+   *     if false, the pair may be marked as slow
    */
   public void onCrossing(SendPair pair, long delayMillis, boolean isInTime) {
     SlowPair known = slow.get(pair);

@@ -3,7 +3,7 @@ package dev.mallard.c3b.quack;
 import dev.mallard.c3b.base.StepClock;
 
 /**
- * Decides when a source replica shares a quack that it has gathered with its local peers
+ * Decides when a source replica that has assembled a quack from acks sends it to its local peers
  * ([QUACK-3]). The bundle's first collector shares it as soon as the rate limit allows. Any other
  * replica waits, and shares it only if no peer has done so.
  */
@@ -11,7 +11,8 @@ public final class QuackSharing {
   private static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * The number of distinct waiting times over which non-collectors are spread, by replica index.
+   * A replica that is not a bundle's collector waits before it shares the bundle's quack. Its index
+   * selects one of this many waiting times, so that such replicas do not all share at once.
    */
   private static final int SPREAD = 4;
 

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the quack frontier: the highest bundle that destination replicas with at least {@code u_r
- * + 1} stake have cumulatively acknowledged ([QUACK-1]).
+ * Tracks the quack frontier: the highest bundle that destination replicas with at least {@code u +
+ * 1} stake have cumulatively acknowledged ([QUACK-1]).
  *
- * <p>At most {@code u_r} of the destination's stake may fail, so such a quorum includes a correct
+ * <p>At most {@code u} of the destination's stake may fail, so such a quorum includes a correct
  * replica, and a correct replica acknowledges only bundles that are on its disk or finally
  * executed. The source can therefore stop sending every bundle up to the frontier, although the
  * destination chain may not have executed them yet. A Byzantine replica can claim any number, but
@@ -68,7 +68,7 @@ public final class QuackTracker {
 
   /**
    * Returns the highest signed ack of each replica that has acknowledged at least {@link
-   * #quacked()}. Together they form the quack certificate ([QUACK-2]).
+   * #quacked()}. Together they prove the quack to third parties ([QUACK-2]).
    */
   public Map<ReplicaId, SignedAck> proofs() {
     Map<ReplicaId, SignedAck> supporting = new TreeMap<>();

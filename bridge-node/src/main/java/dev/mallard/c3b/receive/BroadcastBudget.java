@@ -3,8 +3,9 @@ package dev.mallard.c3b.receive;
 import java.util.Arrays;
 
 /**
- * Tracks the bundles that each source replica sends directly to this replica, and limits the
- * off-schedule broadcasts that each sender can cause ([RECV-2]). Some off-schedule bundles are
+ * Tracks the bundles that each source replica sends directly to this replica, and limits how many
+ * off-schedule bundles from each sender it broadcasts to its local peers ([RECV-2]). A bundle is
+ * off-schedule if its first pair has a different receiver. Some off-schedule bundles are
  * legitimate: resends, and bundles redirected from an offline peer ([DLV-5]). Without a limit,
  * however, one Byzantine sender could send every bundle to every receiver, and each receiver would
  * broadcast it.
@@ -17,9 +18,10 @@ public final class BroadcastBudget {
   public static final int OFF_SCHEDULE_MAX = 64;
 
   /**
-   * The number of bundles scheduled for this receiver after which every sender earns one more
-   * broadcast of a bundle scheduled for another. With a third of each side offline, a sender with a
-   * third of the stake needs one for every six scheduled bundles.
+   * Each time this replica has broadcast this many bundles that the schedule assigns to it, every
+   * sender may cause one more broadcast of a bundle assigned to a different receiver. That is twice
+   * what a correct sender with 1/3 of the stake needs for its resends while 1/3 of each chain's
+   * stake is offline.
    */
   private static final int BUNDLES_PER_REFILL = 3;
 
@@ -40,7 +42,8 @@ public final class BroadcastBudget {
 
   /**
    * Records a bundle from a sender, and returns whether its sequence number exceeds all earlier
-   * ones from that sender. Repeats of older bundles are not worth reporting in an ack.
+   * ones from that sender. Only such a bundle is named in acks as the last one received from the
+   * source.
    */
   public boolean isNew(int sender, long sequence) {
     boolean isNew = sequence > last[sender];
@@ -49,8 +52,9 @@ public final class BroadcastBudget {
   }
 
   /**
-   * Returns whether a bundle from the sender should be broadcast to local peers, and charges an
-   * off-schedule bundle to the sender's budget.
+   * Returns whether a bundle from the sender should be broadcast to local peers. A scheduled bundle
+   * always should. Any other bundle uses up one unit of the sender's budget, and is not broadcast
+   * if none is left.
    *
    * @param isScheduled whether the schedule names this replica as the bundle's first receiver
    *     ([SCHED-2])

@@ -154,10 +154,12 @@ public final class FetchPlan {
   }
 
   /**
-   * Returns the next peer to ask, or null if none is available now. If no responsive current
-   * validator is free, the three groups take turns, because many former validators may have stopped
-   * their nodes long ago. Unresponsive peers are asked only one at a time: with two concurrent
-   * requests, each would keep going to the same peer, because the other peer is busy.
+   * Returns the next peer to ask, or null if none is available now. Prefers a current local
+   * validator that is responsive and has no request in flight. Otherwise it rotates among current
+   * validators, former validators and source replicas, so that former validators whose nodes were
+   * stopped long ago cannot hold up the fetch. Source replicas and unresponsive peers are asked
+   * only when no request is in flight. With two concurrent requests and two unresponsive peers,
+   * each request would keep returning to the same peer, because the other would always be busy.
    */
   private @Nullable ReplicaId nextPeer() {
     List<Group> groups = List.of(current, former, sourceReplicas);

@@ -10,8 +10,9 @@ import dev.mallard.stake.StreamId;
 import java.util.OptionalInt;
 
 /**
- * Runs the checks of [RECV-1] on a bundle received from a peer that need neither hashing nor
- * signature verification, cheapest first.
+ * Checks the header of a bundle received from a peer before the expensive hashing and signature
+ * verification: its stream, its epoch, the receive window, and whether it duplicates or contradicts
+ * a held bundle ([RECV-1]).
  */
 public final class OfferCheck {
   private final StreamId stream;
@@ -42,8 +43,9 @@ public final class OfferCheck {
   }
 
   /**
-   * Returns the highest bundle that this replica accepts now. It is within the window and not too
-   * far ahead of the local chain's execution ([G-4]).
+   * Returns the highest bundle that this replica accepts now. It is at most {@code windowBundles}
+   * beyond the cumulative ack number, and does not take this replica more than {@code
+   * heldAheadBundles} beyond the last executed bundle ([G-4]).
    */
   public long last() {
     return Math.min(
@@ -52,15 +54,16 @@ public final class OfferCheck {
   }
 
   /**
-   * Checks a received header's stream and epoch, then the window, duplicates and continuity, in the
-   * order of [RECV-1].
+   * Checks, in this order, that a received header belongs to this stream, names a valid epoch, is
+   * within the receive window, is not already held, and is consistent with the adjacent held
+   * bundles ([RECV-1]).
    */
   public OfferVerdict check(ReplicaId from, BundleHeader header) {
     if (!header.stream().equals(stream)) {
       return new OfferVerdict.Invalid(PeerFault.UNKNOWN_STREAM);
     }
-    // A bundle of an epoch that is no longer trusted skips this check, because the trusted
-    // validators can re-sign it ([EPOCH-8]).
+    // Check that the header's epoch covers this sequence number. Skip that if the epoch's validator
+    // set is no longer trusted, because a later set may have re-signed the bundle ([EPOCH-8]).
     if (sources.isBelieved(header.epoch())
         && sources.of(header.epoch(), header.sequence()).isEmpty()) {
       boolean isAhead = header.epoch().compareTo(newest.epoch()) > 0;
@@ -82,9 +85,10 @@ public final class OfferCheck {
   }
 
   /**
-   * Returns whether a source replica sent a bundle more than one window beyond the last bundle that
-   * it announced as quacked, which a correct one never does. Always false for a local peer, which
-   * may be arbitrarily far ahead of this replica.
+   * Returns whether a current source validator sent a bundle that no correct one would send: more
+   * than one send window beyond both this replica's cumulative ack and the quack frontier announced
+   * by that sender or by a quorum. Always false for other peers, such as local ones, which may be
+   * arbitrarily far ahead of this replica.
    */
   private boolean isBeyondAnyWindow(ReplicaId from, long sequence) {
     long frontier = Math.max(held.cumulative(), progress.quacked());

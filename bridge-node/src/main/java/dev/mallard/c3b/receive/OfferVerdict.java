@@ -16,6 +16,6 @@ public sealed interface OfferVerdict {
    */
   record Premature() implements OfferVerdict {}
 
-  /** The bundle is invalid: no correct peer would have sent it. */
+  /** The bundle is rejected, and {@code fault} is counted against the peer that sent it. */
   record Invalid(PeerFault fault) implements OfferVerdict {}
 }

@@ -100,7 +100,7 @@ public final class PendingBundle {
     return next;
   }
 
-  /** Moves the bundle to the journaling stage and discards all unverified copies. */
+  /** Marks the bundle as verified and being written to disk, and discards all unverified copies. */
   public void onVerified() {
     stage = Stage.JOURNALING;
     offer = null;

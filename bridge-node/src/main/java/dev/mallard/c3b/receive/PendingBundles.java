@@ -135,8 +135,8 @@ public final class PendingBundles {
   }
 
   /**
-   * Checks that at most {@code bundlesMax} bundles are pending, and that the byte count is
-   * consistent.
+   * Checks that at most {@code bundlesMax} bundles are pending, and that the recorded size of the
+   * unverified copies is not negative, and is zero if no bundle is pending.
    */
   public void checkInvariants(int bundlesMax) {
     Invariant.check(

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Uses the crash fault model, in which one replica's report of a missing bundle declares a loss.
- * The initial loss timeout is 3 s.
+ * Tests loss detection under the crash fault model, in which one replica's reports suffice to
+ * declare a bundle lost. The initial loss timeout is 3 s.
  */
 @Tag("LOSS-1")
 final class LossDetectorTest {
@@ -118,8 +118,8 @@ final class LossDetectorTest {
   }
 
   /**
-   * Another sender may have resent the bundle before this sender received enough reports that it is
-   * missing.
+   * Once a bundle has been reported missing, another source replica may have resent it, so the time
+   * until its ack must not influence the loss timeout.
    */
   @Test
   void possiblyResentBundleIsNotSampled() {

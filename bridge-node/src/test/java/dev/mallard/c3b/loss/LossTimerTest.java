@@ -24,8 +24,8 @@ final class LossTimerTest {
   }
 
   /**
-   * With a third of the stake offline, losses that other senders repaired must not drive the
-   * timeout to its maximum.
+   * Simulates a third of the stake being offline: two in three bundles are acked very late, after a
+   * resend by another source replica. These delays must not drive the timeout to its maximum.
    */
   @Test
   void lossesRepairedByOtherSendersDoNotInflateTheTimeout() {

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class QuackTest {
-  private static final StakeTable GRADED = Tables.bft(2, 40, 30, 20, 10); // u = r = 33
+  /** Four validators with 100 units of stake in total, of which 33 may fail or be Byzantine. */
+  private static final StakeTable GRADED = Tables.bft(2, 40, 30, 20, 10);
 
   @Test
   @Tag("QUACK-2")

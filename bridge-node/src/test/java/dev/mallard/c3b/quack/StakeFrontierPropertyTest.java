@@ -15,7 +15,8 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 final class StakeFrontierPropertyTest {
-  private static final StakeTable GRADED = Tables.bft(2, 40, 30, 20, 10); // u = r = 33
+  /** Four validators with 100 units of stake in total, of which 33 may fail or be Byzantine. */
+  private static final StakeTable GRADED = Tables.bft(2, 40, 30, 20, 10);
 
   @Property(tries = 300)
   @Tag("QUACK-1")

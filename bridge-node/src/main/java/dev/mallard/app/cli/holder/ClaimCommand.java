@@ -63,8 +63,9 @@ public final class ClaimCommand extends BaseCommand {
   }
 
   /**
-   * Settles each claim or payout and returns the exit code. One failure does not stop the others,
-   * unless it leaves a transaction unconfirmed.
+   * Claims each refund and releases each delayed payout that can be collected now, prints why the
+   * others cannot, and returns the exit code. After a failure it continues with the next item,
+   * unless a transaction was sent and remains unconfirmed.
    */
   private int collect(List<Claimable> found) throws IOException {
     int code = ExitCode.OK;

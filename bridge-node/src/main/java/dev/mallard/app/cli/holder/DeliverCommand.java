@@ -79,9 +79,9 @@ public final class DeliverCommand extends BaseCommand {
   }
 
   /**
-   * Returns whether the source chain shows that the message has not been sent. Returns false if a
-   * chain is unreachable, because a delivery needs only the nodes' bundles and not the source
-   * chain.
+   * Returns whether the source chain shows that the message has not been sent. Returns false if
+   * either chain cannot be read, so that an unreachable source chain does not prevent the delivery:
+   * the bundles come from bridge nodes.
    */
   private static boolean isUnsent(MessageId id, ChainFile source, ChainFile destination) {
     try (MessageTracker tracker = MessageTracker.open(source, destination)) {

@@ -15,20 +15,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The outcome in the ERC-7786 gateway of a message that the Inbox has executed. The gateway catches
- * and stores its application's failure, so the Inbox records a success.
+ * Whether a message that the Inbox has executed then failed in the ERC-7786 gateway. The gateway
+ * contract passes the message on to an application. If that call fails, the gateway stores the
+ * message for a retry instead of reverting, so the Inbox records a success.
  *
  * @param failure the reason why the application failed, present while the gateway stores the
  *     message
  * @param error the reason why the gateway could not be read
  */
 record GatewayOutcome(Optional<String> failure, Optional<String> error) {
-  /** The outcome of a message for which the gateway stores no failure. */
+  /** The outcome that reports neither a failure in the ERC-7786 gateway nor an error reading it. */
   static final GatewayOutcome NONE = new GatewayOutcome(Optional.empty(), Optional.empty());
 
   /**
-   * Returns the outcome that the first node with the delivery's receipt reports, or empty if no
-   * node has read that receipt.
+   * Asks bridge nodes whether a message failed in the ERC-7786 gateway. Uses the first node whose
+   * response includes the message's delivery transaction, and returns empty if there is none.
    */
   static Optional<GatewayOutcome> ofNodes(MessageId id, Collection<NodeApi> nodes) {
     return nodes.stream()
@@ -51,7 +52,8 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
   }
 
   /**
-   * Reads the outcome from the gateway that the destination's chain file names.
+   * Reads whether a message failed in the ERC-7786 gateway that the destination's chain file names.
+   * Returns {@link #NONE} if the file names no gateway.
    *
    * @param fromBlock the first block to search, which must not be after the delivery
    */
@@ -70,8 +72,9 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
   }
 
   /**
-   * Returns a copy of a text report with this outcome added. A failure replaces the first line,
-   * which must be the message's state.
+   * Returns a copy of a message's status report, with added lines if the message failed in the
+   * gateway or the gateway could not be read. A failure also overwrites the report's first line, so
+   * the caller must put the message's state in that line.
    */
   List<String> addTo(MessageId id, List<String> report) {
     List<String> lines = new ArrayList<>(report);
@@ -86,8 +89,8 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
   }
 
   /**
-   * The fields that this outcome adds to the {@code --json} output, beside the Inbox's {@code
-   * state} and {@code outcome}.
+   * The fields of a message's {@code --json} report that describe its failure in the ERC-7786
+   * gateway, or why the gateway could not be read.
    */
   record Fields(Optional<Failure> gatewayFailure, Optional<String> gatewayError) {}
 

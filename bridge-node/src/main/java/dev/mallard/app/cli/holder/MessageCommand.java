@@ -101,9 +101,9 @@ public final class MessageCommand extends BaseCommand {
   }
 
   /**
-   * Returns the gateway's outcome for an executed message that is not a transfer. Falls back to the
-   * destination chain if no node serves message details, as is the case for a node without chain
-   * files.
+   * Returns whether the message failed in the destination's ERC-7786 gateway; {@code NONE} for a
+   * token transfer or a message that was not executed. Asks the bridge nodes first, and reads the
+   * destination chain if none of them can tell, as when they run without chain files.
    */
   private GatewayOutcome gatewayOutcome(
       MessageId id, MessageLifecycle lifecycle, Collection<NodeApi> apis) throws IOException {

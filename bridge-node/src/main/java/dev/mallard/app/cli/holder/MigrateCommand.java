@@ -30,7 +30,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard migrate}: moves a holder's wrapped tokens from a bridge to its successor. */
+/**
+ * {@code mallard migrate}: moves a holder's wrapped tokens from a bridge to its successor, a newer
+ * deployment between the same two chains.
+ */
 @Command(
     name = "migrate",
     description = {
@@ -136,7 +139,10 @@ public final class MigrateCommand extends BaseCommand {
     }
   }
 
-  /** Reads the successor's two chain files. If {@code --from} is given, its chain comes first. */
+  /**
+   * Reads the two chain files of the new bridge, given with {@code --successor}. The file of the
+   * chain that {@code --from} selects, if any, comes first.
+   */
   private List<ChainFile> successorFiles() throws IOException {
     require(successors.size() == 2, "give --successor twice: once for each chain");
     ChainFile one = ChainFile.read(successors.getFirst());

@@ -39,8 +39,8 @@ final class NewKeystore {
   }
 
   /**
-   * Fails if the file exists or would be its own password file. Call this before prompting for any
-   * secret.
+   * Fails if the keystore file already exists, or if its name ends in {@code .password}, so that
+   * the default password file would have the same path. Call this before prompting for any secret.
    */
   void requireAvailable() throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {

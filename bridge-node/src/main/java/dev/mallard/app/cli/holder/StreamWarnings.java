@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Checks both streams of a connection before a command sends tokens over it. An instance is for a
- * single use.
+ * Checks the streams in both directions between two chains for faults, before a command sends
+ * tokens from one to the other. An instance is for a single use.
  */
 final class StreamWarnings {
   /**
@@ -40,7 +40,11 @@ final class StreamWarnings {
   private final Duration timeout;
   private final List<Warning> warnings = new ArrayList<>();
 
-  /** The checks that read the chains. Each may block. */
+  /**
+   * The blocking checks that read both chains. {@code overdue} looks for a message that has waited
+   * too long for delivery. {@code forward} and {@code reverse} look for a reorg or a forgery in the
+   * outgoing and the opposite stream.
+   */
   record Checks(
       Callable<Optional<Warning>> overdue,
       Callable<Optional<StreamFault>> forward,
@@ -53,15 +57,18 @@ final class StreamWarnings {
   }
 
   /**
-   * Returns a warning for an overdue message, and for each fault that the chains show or the nodes
-   * report.
+   * Returns the warnings for a transfer from {@code source} to {@code destination}: about a message
+   * whose delivery is overdue, and about each stream fault that the chains show or that bridge
+   * nodes report. A fatal warning stops the transfer.
    *
-   * <p>A reorg in the outgoing stream is always fatal. For a deposit, a reorg in the reverse stream
-   * and entries that differ between the chains are fatal too. Differing entries may indicate a
-   * forgery; they do not stop a return to the origin chain, because it arrives after the recovery.
-   * A node's halt for any cause but a reorg is not fatal, because it may affect only that node.
+   * <p>A reorg in the outgoing stream is always fatal. If the tokens leave their origin chain, two
+   * more faults are fatal: a reorg in the reverse stream, and a mismatch between the entries that
+   * one chain sent and those that the other executed. A mismatch may indicate a forgery. It is not
+   * fatal for tokens that return to their origin chain, because they arrive once the bridge has
+   * recovered. If a node has halted a stream for any cause but a reorg, the warning is not fatal,
+   * because the other nodes may still work.
    *
-   * @param isDeposit false if the tokens return to their origin chain
+   * @param isDeposit true if the tokens leave their origin chain, false if they return to it
    */
   static List<Warning> read(
       ChainFile source, ChainFile destination, boolean isDeposit, HaltReports halts)

@@ -351,8 +351,8 @@ public final class TransferCommand extends BaseCommand {
   }
 
   /**
-   * Returns a token's decimals. If the token reports none, returns those that its wrapped token was
-   * given.
+   * Returns a token's number of decimals. If the token's contract does not report it, returns the
+   * number with which the bridge created the corresponding wrapped token.
    */
   private static int decimals(List<ChainFile> chains, ChainClient source, BridgeAddress token)
       throws IOException {

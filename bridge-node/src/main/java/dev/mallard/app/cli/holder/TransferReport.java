@@ -92,7 +92,7 @@ final class TransferReport {
     ChainText.transactionUrl(source, sent.transaction()).ifPresent(url -> out.println("  " + url));
   }
 
-  /** Records a transfer's final state for the JSON report, without printing it. */
+  /** Records a transfer's last known state for the JSON report, without printing it. */
   void recordResult(TransferSent sent, ArrivalWait.Result result) {
     transfers.add(
         new Transfer(

@@ -73,10 +73,11 @@ final class LedgerOptions {
   }
 
   /**
-   * Returns the key sharing with the chain whose id is {@code with}. If that is null, selects the
-   * only connected chain or, among several, the only one whose sharing has not been ended.
+   * Returns the object that manages the etcd keys which this ledger shares with the connected chain
+   * whose id is {@code with}. If {@code with} is null, it selects the only connected chain or, if
+   * there are several, the only one with which sharing has not been ended.
    *
-   * @throws IOException if not exactly one chain matches
+   * @throws IOException if the ledger is not an etcd cluster, or not exactly one chain matches
    */
   static Sharing sharing(LedgerDesk client, @Nullable Long with) throws IOException {
     List<Sharing> all = Sharing.all(etcd(client), client);

@@ -35,7 +35,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard mirror status}, {@code reconcile status} and {@code ledger status}. */
+/**
+ * Shows the shared keys, replication progress and problems of ledgers. It implements {@code mallard
+ * mirror status}, {@code reconcile status} and {@code ledger status}.
+ */
 @Command(
     name = "status",
     description = {
@@ -81,8 +84,8 @@ final class LedgerStatusCommand extends BaseCommand {
   }
 
   /**
-   * Opens a ledger. A failure is reported but does not abort the command, because after a disaster
-   * one of the clusters is unreachable.
+   * Opens a ledger. A failure is reported but does not abort the command, so that the operator can
+   * still inspect the surviving etcd cluster when the other is down.
    */
   private void open(URI url) {
     try {
@@ -138,7 +141,7 @@ final class LedgerStatusCommand extends BaseCommand {
     row("with chain " + other, sent + " messages sent, " + received + " received");
     Optional<Long> digestsFrom = client.digestsFrom(other);
     digestsFrom.ifPresent(block -> row("ledger", "holds only digests since block " + block));
-    LedgerDesk otherClient = clients.get(other); // Detecting a rollback needs both ledgers.
+    LedgerDesk otherClient = clients.get(other); // Detecting lost blocks needs both ledgers.
     Optional<LedgerJson.Problem> rollback =
         otherClient == null
             ? Optional.empty()

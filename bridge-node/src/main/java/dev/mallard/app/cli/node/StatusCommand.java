@@ -120,7 +120,8 @@ public final class StatusCommand extends BaseCommand {
   private Node show(String name, NodeApi node) {
     Optional<String> problem = Optional.of(node.notReadyReason()).filter(why -> !why.isEmpty());
     json.printText(name + "  " + problem.map(why -> "NOT READY  " + why).orElse("ready"));
-    // A node that is not ready may not respond, and a second request would double the wait.
+    // Unless --json needs it, skip the status request to a node that is not ready: the node may be
+    // unreachable, and this request would then time out just as the readiness request did.
     Optional<JsonNode> status =
         json.isChosen() || problem.isEmpty() ? node.status() : Optional.empty();
     for (Diagnosis.Warning warning : status.map(Diagnosis::warnings).orElse(List.of())) {

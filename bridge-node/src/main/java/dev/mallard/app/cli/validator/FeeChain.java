@@ -27,7 +27,8 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
   }
 
   /**
-   * Returns the fee chain for one of a node's remote chains.
+   * Returns the contract address and RPC endpoints with which to read a validator's fees on one of
+   * its node's remote chains.
    *
    * @param chosen the chain files given on the command line, which take precedence over the
    *     configuration

@@ -14,7 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Formats the stake floor, the cap on new stake and the admission rule for validator operators. */
+/**
+ * Describes a StakeRegistry's limits to validator operators: the minimum total stake of an epoch
+ * (the stake floor), the cap on newly bonded stake per period, and whether the administrator must
+ * admit new validators.
+ */
 final class StakeLimitsText {
   private static final MathContext DISPLAY_PRECISION = new MathContext(6, RoundingMode.DOWN);
 
@@ -27,8 +31,8 @@ final class StakeLimitsText {
   }
 
   /**
-   * Returns the lines that {@code mallard validator status} prints; empty on contracts version 1,
-   * which have no stake limits.
+   * Returns the lines about stake limits that {@code mallard validator status} prints; empty for
+   * version 1 contracts, which have no such limits.
    */
   List<String> lines() {
     if (outlook.limits().isEmpty()) {
@@ -75,10 +79,10 @@ final class StakeLimitsText {
   }
 
   /**
-   * Returns lines that explain why a plan bonds less than the wanted amount; empty if it bonds all
-   * of it.
+   * Returns lines that explain why the cap on new stake lets a validator bond only a part of {@code
+   * wanted} now; empty if it can bond the whole amount.
    *
-   * @throws IOException if nothing can be bonded
+   * @throws IOException if the cap prevents the validator from joining now
    */
   List<String> explain(BondPlan plan, Member member, BigInteger wanted) throws IOException {
     String cap = outlook.limits().flatMap(StakeLimits::cap).map(this::cap).orElse("");
@@ -116,8 +120,8 @@ final class StakeLimitsText {
   }
 
   /**
-   * Returns a warning if the validator's exit would put the remaining stake below the floor, so
-   * that no new epoch could begin.
+   * Returns a warning if the validator's exit would put the remaining stake below the minimum total
+   * that the StakeRegistry requires to begin a new epoch.
    */
   Optional<String> exitWarning(Member member) {
     if (outlook.epoch() == 0 || !member.isListed()) {

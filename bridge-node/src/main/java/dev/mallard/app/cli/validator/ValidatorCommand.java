@@ -118,8 +118,8 @@ public final class ValidatorCommand extends CommandGroup {
   }
 
   /**
-   * Returns as much of the wanted bond as the cap on new stake allows, and prints an explanation if
-   * that is less.
+   * Returns the total bond to request, in wei: {@code wanted}, or less if the StakeRegistry's cap
+   * on newly bonded stake does not allow it all. In that case it prints an explanation.
    */
   private BigInteger allowedBond(ValidatorContext context, BigInteger wanted) throws IOException {
     EpochOutlook outlook = context.outlook();
@@ -130,7 +130,11 @@ public final class ValidatorCommand extends CommandGroup {
     return plan instanceof BondPlan.Part part ? part.bond() : wanted;
   }
 
-  /** Refuses to register a key that could be slashed because it was used in another deployment. */
+  /**
+   * Throws if the key was used in another bridge deployment on this chain, because its honest
+   * attestations for one deployment could get it slashed in the other. Skips the check if the key
+   * is already registered, or the user has declared it unused.
+   */
   private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isDeclaredUnused)
       throws IOException {
     if (!isDeclaredUnused && !context.registration(key).isRegistered()) {
@@ -297,7 +301,8 @@ public final class ValidatorCommand extends CommandGroup {
   }
 
   /**
-   * Executes a change, prints what it means for the node's operator, and returns the exit code.
+   * Executes the transactions that {@code change} plans, such as joining or leaving the validator
+   * set, prints advice for the node's operator, and returns the exit code.
    *
    * @param extraLines additional lines to print after a successful change
    */

@@ -159,8 +159,9 @@ final class ValidatorFeesCommand extends BaseCommand {
   }
 
   /**
-   * Processes the fees on the chains given by chain files. Without a node configuration the key's
-   * own chain is unknown, so every connected chain is tried.
+   * Shows and, with {@code --claim}, claims the key's fees on the chains given by chain files.
+   * Without a node configuration it is unknown which chain the key validates, so each chain's
+   * Outbox is queried once for every chain connected to it.
    */
   private int processFromChainFiles(BridgeAddress key) throws IOException {
     List<FeeChain> chains = bridge.findChains().stream().map(FeeChain::of).toList();
@@ -217,8 +218,8 @@ final class ValidatorFeesCommand extends BaseCommand {
   }
 
   /**
-   * Shows a fee account and, with {@code --claim}, claims what is due. Returns false if the user
-   * declined.
+   * Shows the fees that one chain holds for a validator of {@code validatorChain} and, with {@code
+   * --claim}, claims the unpaid ones. Returns false if the user declined to send the transactions.
    */
   private boolean settle(ChainClient client, RsmId validatorChain, FeeAccount account)
       throws IOException {
@@ -293,8 +294,8 @@ final class ValidatorFeesCommand extends BaseCommand {
   }
 
   /**
-   * Prints a line of the report. With {@code --json} the line is dropped, unless {@code --claim} is
-   * given: a claim still shows its plan and transactions, on standard error.
+   * Prints a line of the report. With {@code --json}, standard output is reserved for the JSON: the
+   * line then goes to standard error if {@code --claim} is given, and is dropped otherwise.
    */
   private void report(String line) {
     (claims ? options.progressWriter() : json.text()).println(line);

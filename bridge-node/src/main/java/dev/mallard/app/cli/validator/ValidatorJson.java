@@ -26,7 +26,7 @@ record ValidatorJson(
     List<Validator> formerKeys,
     List<String> warnings) {
 
-  /** The fields that are present only once the first epoch has begun. */
+  /** The JSON fields that describe the current epoch. They are omitted before the first epoch. */
   record Started(
       Instant startedAt, boolean isConfirmed, boolean canEnd, Optional<String> obstacle) {}
 

@@ -104,8 +104,9 @@ final class ValidatorText {
   }
 
   /**
-   * Returns a member's heartbeat state, or a dash if it needs no heartbeat: before the first epoch,
-   * or after it has left.
+   * Returns "online" or "offline", depending on whether the validator has sent a recent heartbeat.
+   * Returns a dash before the first epoch and for a validator that has left, because no heartbeat
+   * is expected then.
    */
   private String heartbeatState(Member member) {
     boolean isNeeded = outlook.epoch() > 0 && (member.isActive() || member.isListed());
@@ -176,8 +177,9 @@ final class ValidatorText {
   }
 
   /**
-   * Returns a warning that says until when a key that has left or was replaced can still be
-   * punished for a false attestation; empty if it no longer can.
+   * Returns a warning with the time until which a key that has left the validator set, or was
+   * replaced, can be punished for a false attestation. Returns empty if the key has not left, was
+   * already punished, or its unbonding period has ended.
    */
   private Optional<String> liability(Member member) {
     return member

@@ -36,7 +36,8 @@ final class StreamWarningsTest {
 
   @ParameterizedTest
   @CsvSource({
-    // Columns: deposit, outgoing, reorg, fatal if the chains show it, fatal if a node reports it.
+    // Columns: the tokens leave their origin chain; the fault is in the outgoing stream; the fault
+    // is a reorg; it stops the transfer if read from the chains; it does if a node reports it.
     "true, true, true, true, true",
     "true, false, true, true, true",
     "true, true, false, true, false",
