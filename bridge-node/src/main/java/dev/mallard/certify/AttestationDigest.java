@@ -33,14 +33,14 @@ public final class AttestationDigest {
 
   private record CachedDigest(Attestation attestation, Hash32 digest) {}
 
-  /** Creates a digest calculator for one destination, using version 1 of the signing domain. */
+  /** Creates a digest calculator for one destination, using version 1 of the EIP-712 domain. */
   public AttestationDigest(RsmId destination, BridgeAddress inbox) {
     this(destination, inbox, Optional.empty());
   }
 
   /**
-   * Creates a digest calculator for one destination. It uses version 2 of the signing domain if the
-   * connection names the source's Outbox, and version 1 otherwise.
+   * Creates a digest calculator for one destination. If {@code sourceOutbox} is present, digests
+   * use version 2 of the EIP-712 domain, which includes that address; otherwise they use version 1.
    */
   public AttestationDigest(
       RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {

@@ -28,16 +28,24 @@ final class AttestationRoute {
   Stage stage;
 
   /**
-   * The length of the prefix of {@code collectors} that was chosen before any timeout. {@code
-   * coveredCount} is the length chosen so far.
+   * How many of {@code collectors}, counted from the start of the list, were chosen to receive the
+   * attestation as soon as it was signed.
    */
   int firstStageCount;
 
+  /**
+   * How many of {@code collectors}, counted from the start of the list, have been chosen to receive
+   * the attestation so far.
+   */
   int coveredCount;
+
   long sentAtMillis;
   long widenedAtMillis;
 
-  /** Whether this replica has sent the certificate to its peers. */
+  /**
+   * Whether this replica, as a collector of the bundle, has broadcast the bundle's certificate to
+   * its local peers.
+   */
   boolean isShared;
 
   AttestationRoute(List<ReplicaId> collectors) {

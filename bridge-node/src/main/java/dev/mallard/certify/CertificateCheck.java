@@ -16,7 +16,8 @@ public final class CertificateCheck {
   private static final int CACHE_SIZE = 256;
 
   /**
-   * One cache entry. Its lock makes a second certificate wait until the first has been verified.
+   * A cache entry for one valid certificate. It is locked during verification, so that a thread
+   * with another certificate for the same attestation waits and reuses the result.
    */
   private static final class Slot {
     private volatile @Nullable Certificate valid;

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Turns attestations into certificates, for one stream at one source replica ([CERT-1], [CERT-2]).
- * Like the protocol core, it is a pure state machine without clock, threads, randomness or I/O. The
- * caller creates and verifies signatures.
+ * It is a pure state machine without clock, threads, randomness or I/O. The caller creates and
+ * verifies signatures.
  *
  * <p>The certifier never requests a signature before the bundle's double-signing protection record
  * is durable, because only {@link CertifyInput.BundleDurable} leads to such a request. Attestations
@@ -59,8 +59,8 @@ public final class Certifier {
    *
    * @param tables the source's validator sets
    * @param self this replica, which belongs to the source
-   * @param windowBundles how many bundles beyond the last certified one peers' attestations are
-   *     buffered for
+   * @param windowBundles the number of bundles after the last certified one for which peers'
+   *     attestations are buffered
    * @param quacked the persisted number up to which all bundles are quacked, and so need no
    *     certificate
    */
@@ -138,9 +138,9 @@ public final class Certifier {
   }
 
   /**
-   * Returns the local peers: the source's current validators, and those of all epochs since that of
-   * the oldest uncertified bundle. A validator that has left still signs its epoch's bundles, and
-   * may hold their certificates ([EPOCH-4]).
+   * Returns the other validators of the source, in all epochs from the oldest uncertified bundle's
+   * epoch to the current one. Former validators are included because they still sign the bundles of
+   * their epochs, and may hold certificates for them ([EPOCH-4]).
    */
   private Stream<ReplicaId> peers() {
     PendingCertificate oldest = pending.get(certified + 1);
@@ -246,9 +246,10 @@ public final class Certifier {
   }
 
   /**
-   * Handles an attestation for a bundle that is already certified. A peer that repeats its
-   * attestation evidently lacks the certificate, and is sent it. A collector that has not shared
-   * the certificate also sends it in response to a first attestation.
+   * Handles an attestation for a bundle that is already certified. Sends the certificate to the
+   * peer if the peer has attested the bundle before, because the repetition shows that it lacks the
+   * certificate. If this replica is a collector of the bundle and has not broadcast the
+   * certificate, it replies to a peer's first attestation in the same way.
    */
   private void onLateAttestation(
       ReplicaId replica,
@@ -274,8 +275,8 @@ public final class Certifier {
   }
 
   /**
-   * Records a replica's first attestation for a bundle, and relays it if it differs from the local
-   * one.
+   * Records a replica's first attestation for a bundle, and forwards it to collectors for
+   * equivocation detection if it does not match the bundle that this replica built.
    */
   private void recordAttestation(
       ReplicaId replica,
@@ -309,8 +310,9 @@ public final class Certifier {
   }
 
   /**
-   * Returns whether a bundle is too far ahead to buffer its attestations and certificates. A
-   * locally built bundle with collectors never is, because collectors send a certificate only once.
+   * Returns whether a bundle is too far ahead to buffer its attestations and certificates. Always
+   * false for a bundle that this replica has built and that uses collectors, because collectors
+   * broadcast a certificate only once, so it must not be dropped.
    */
   private boolean isTooFarAhead(long sequence) {
     if (sequence <= certified + windowBundles) {
@@ -321,9 +323,10 @@ public final class Certifier {
   }
 
   /**
-   * Assembles the certificate of a bundle with collectors as soon as enough stake has attested, and
-   * shares it if this replica is a collector. Waiting for earlier bundles, which have other
-   * collectors, would limit the stream to one bundle per network delay.
+   * If the bundle uses collectors and enough stake has attested it, assembles its certificate, and
+   * broadcasts the certificate if this replica is one of the collectors. This does not wait until
+   * earlier bundles are certified: their certificates come from other collectors, so waiting would
+   * limit the stream to one bundle per network delay.
    */
   private void collect(long nowMillis, PendingCertificate bundle, Consumer<CertifyEffect> out) {
     AttestationRoute route = bundle.route();
@@ -407,9 +410,9 @@ public final class Certifier {
   }
 
   /**
-   * Evicts the state of old certified bundles. A bundle with collectors is kept until it is
-   * quacked, because a collector may have sent the certificate to this replica alone, and the other
-   * replicas may be too few to form another.
+   * Evicts the state of old certified bundles. A bundle that uses collectors is kept until it is
+   * quacked. A faulty collector may have sent the certificate to this replica alone, and the other
+   * replicas may then be unable to obtain one except from this replica.
    */
   private void dropOld() {
     while (!pending.isEmpty() && pending.firstKey() <= certified - KEPT_MAX) {

@@ -23,7 +23,10 @@ public sealed interface CertifyEffect {
    */
   record SendCertificate(ReplicaId replica, Certificate certificate) implements CertifyEffect {}
 
-  /** Relay a validator's conflicting statements to a local peer ([CERT-5]). */
+  /**
+   * Relay attestations by {@code signer} to a local peer: either two that contradict each other, or
+   * one that does not match the bundle that this replica built ([CERT-5]).
+   */
   record SendConflict(ReplicaId replica, ReplicaId signer, List<SignedAttestation> statements)
       implements CertifyEffect {}
 

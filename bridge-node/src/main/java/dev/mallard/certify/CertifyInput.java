@@ -27,7 +27,11 @@ public sealed interface CertifyInput {
   /** A local peer sent a complete, valid certificate. */
   record CertificateArrived(ReplicaId replica, Certificate certificate) implements CertifyInput {}
 
-  /** A local peer relayed one or two statements that {@code signer} signed ([CERT-5]). */
+  /**
+   * A local peer relayed attestations by {@code signer} as possible evidence of equivocation:
+   * either a contradictory pair, or one that does not match the bundle that the peer built
+   * ([CERT-5]).
+   */
   record ConflictArrived(ReplicaId signer, List<SignedAttestation> statements)
       implements CertifyInput {}
 

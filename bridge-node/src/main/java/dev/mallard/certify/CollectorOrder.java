@@ -15,7 +15,10 @@ public final class CollectorOrder {
   /** The maximum number of collectors per bundle. */
   public static final int COLLECTORS_MAX = 16;
 
-  /** 2^32 divided by the golden ratio. Its multiples spread evenly around a ring. */
+  /**
+   * 2^32 divided by the golden ratio. Its multiples modulo 2^32 are evenly spread, as in Fibonacci
+   * hashing, and so select collectors from all parts of the schedule.
+   */
   private static final long STRIDE = 0x9E3779B9L;
 
   private final StakeTable table;
@@ -24,7 +27,8 @@ public final class CollectorOrder {
   /**
    * Creates the collector order for the bundles of one epoch.
    *
-   * @param quantum the number of slots in the schedule ([SCHED-1])
+   * @param quantum the number of schedule slots, which are divided among the validators by stake
+   *     ([SCHED-1])
    */
   public CollectorOrder(StakeTable table, int quantum) {
     this.table = table;
@@ -32,9 +36,9 @@ public final class CollectorOrder {
   }
 
   /**
-   * Returns a bundle's collectors: its scheduled sender, then the owners of slots spread around the
-   * ring. Collectors are thus chosen by stake, and validators that are adjacent in the set rarely
-   * collect the same bundle.
+   * Returns a bundle's collectors: first its scheduled sender, then the owners of slots picked from
+   * all around the stake-weighted {@link SlotRing}. Collectors are thus chosen by stake, and
+   * validators that are adjacent in the set rarely collect the same bundle.
    */
   public List<ReplicaId> of(long sequence) {
     int size = slots.size();

@@ -19,15 +19,18 @@ import org.jspecify.annotations.Nullable;
  * and share it. This takes a linear number of messages, at the cost of a second network delay. If
  * no certificate arrives in time, the attestation goes to four more collectors, then to all
  * collectors, and finally to all peers, so liveness never depends on a collector. Collectors that
- * let a bundle time out are suspected until they send a certificate.
+ * supply no certificate in time are suspected to be faulty until they send one.
  *
- * <p>The collectors that receive an attestation are always a prefix of the bundle's collector
- * order. Suspicion lengthens the prefix but removes no collector from it: a certificate may need
- * every correct replica, so replicas that suspect different peers must still reach a common
- * collector.
+ * <p>Collectors are always chosen from the start of the bundle's collector list. A suspected
+ * collector still receives the attestation, and one more collector is added to make up for it.
+ * Skipping it would be wrong: a certificate may need the attestation of every correct replica, so
+ * replicas that suspect different peers must still reach a common collector.
  */
 public final class Collectors {
-  /** The number of unsuspected collectors that receive an attestation immediately. */
+  /**
+   * The number of collectors that receive an attestation as soon as it is signed, not counting
+   * those that are suspected to be faulty.
+   */
   public static final int FIRST_STAGE_SIZE = 2;
 
   /** The minimum timeout before an attestation is sent to more collectors. */
@@ -47,8 +50,8 @@ public final class Collectors {
   private final Routing routing;
 
   /**
-   * The collectors that let a bundle time out in the current epoch, and have sent no certificate
-   * since.
+   * The collectors suspected to be faulty: in the current epoch, they failed to supply a bundle's
+   * certificate in time, and have sent no certificate since.
    */
   private final Set<ReplicaId> suspects = new HashSet<>();
 
@@ -63,7 +66,10 @@ public final class Collectors {
     onEpoch(table);
   }
 
-  /** Switches to the validator set of the next bundles, and clears all suspicions. */
+  /**
+   * Chooses collectors from the given validator set from now on, and forgets which collectors were
+   * suspected to be faulty.
+   */
   void onEpoch(StakeTable table) {
     order =
         table.size() > routing.allToAllMax() ? new CollectorOrder(table, routing.quantum()) : null;
@@ -88,8 +94,8 @@ public final class Collectors {
   }
 
   /**
-   * Returns the collectors that receive this replica's attestation as soon as it is signed, and
-   * records them in {@code route}.
+   * Chooses the first collectors to which this replica sends a newly signed attestation, records
+   * the choice in {@code route}, and returns them.
    */
   List<ReplicaId> start(AttestationRoute route, long nowMillis) {
     route.sentAtMillis = nowMillis;
@@ -108,8 +114,8 @@ public final class Collectors {
         route.stage == Stage.ALL_COLLECTORS
             ? Math.max(ALL_PEERS_WAIT_MILLIS_MIN, 2 * timeoutMillis)
             : timeoutMillis;
-    // While certificates arrive in order, this bundle is merely queued, and more messages would
-    // delay it further.
+    // If earlier bundles were certified recently and no later one has been, the collectors are
+    // probably just busy. Sending this attestation to more peers would add to the load.
     boolean isQueued = sequence > newestCertificate && nowMillis < certificateAtMillis + wait;
     if (isQueued || nowMillis < route.widenedAtMillis + wait) {
       return List.of();
@@ -142,23 +148,26 @@ public final class Collectors {
         .toList();
   }
 
-  /** Clears any suspicion of a peer that has sent a certificate, even a redundant one. */
+  /**
+   * Stops treating a peer as a possibly faulty collector. Called whenever the peer sends a
+   * certificate, even one that this replica already has.
+   */
   void clearSuspicion(ReplicaId peer) {
     suspects.remove(peer);
   }
 
   /**
-   * Records a bundle's first certificate, from a peer or from this replica. Adapts the timeout if
-   * one of the collectors that were asked first supplied it; otherwise suspects those collectors if
-   * they timed out.
+   * Records that this replica has obtained a bundle's first certificate. If {@code from} is one of
+   * the collectors that were sent the attestation first, adapts the timeout to the measured delay.
+   * Otherwise, if the bundle had timed out, marks those collectors as possibly faulty.
    */
   void onCertificate(AttestationRoute route, long sequence, ReplicaId from, long nowMillis) {
     newestCertificate = Math.max(newestCertificate, sequence);
     certificateAtMillis = nowMillis;
     List<ReplicaId> first = route.collectors.subList(0, route.firstStageCount);
     if (first.contains(from)) {
-      // The timeout rises immediately to 1.5 times a measured delay, and decays by a sixteenth with
-      // each faster bundle.
+      // The new timeout is 1.5 times the delay from attestation to certificate, but it shrinks by
+      // at most 1/16 per bundle.
       long measured = (nowMillis - route.sentAtMillis) * 3 / 2;
       timeoutMillis =
           Math.clamp(

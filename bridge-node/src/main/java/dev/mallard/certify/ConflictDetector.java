@@ -10,8 +10,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Detects replicas that equivocate ([CERT-3]). With collectors, few replicas see each statement, so
- * conflicting statements are relayed, each for one hop only ([CERT-5]).
+ * Detects replicas that equivocate ([CERT-3]). When attestations go only to collectors, two
+ * contradictory ones may never reach the same replica, so suspicious attestations are relayed to
+ * other replicas. The recipient of a relayed message does not forward that message ([CERT-5]).
  */
 final class ConflictDetector {
   private final StatementsByCount counts = new StatementsByCount();
@@ -42,8 +43,8 @@ final class ConflictDetector {
   }
 
   /**
-   * Compares a statement with the replica's earlier statements for the same bundle, both direct and
-   * relayed, and reports any equivocation.
+   * Compares an attestation with those that the same replica signed earlier for the same bundle,
+   * whether received from it or relayed by a peer, and reports any equivocation.
    */
   void compare(
       ReplicaId replica,
@@ -57,8 +58,9 @@ final class ConflictDetector {
   }
 
   /**
-   * Compares a statement with the replica's statements for the same entry count under other
-   * sequence numbers. Such a pair is also an equivocation, but no single bundle's state holds both.
+   * Reports an equivocation if the replica has attested the same entry count under a different
+   * sequence number. {@link #compare} misses this case, because it looks only at the attestations
+   * for one sequence number.
    */
   void compareByCount(ReplicaId replica, SignedAttestation signed, Consumer<CertifyEffect> out) {
     bundleWithSameCount(signed.attestation())
@@ -73,9 +75,10 @@ final class ConflictDetector {
   }
 
   /**
-   * Relays a statement that differs from the locally built bundle. It goes to the first collectors
-   * for its sequence number and for its entry count, because they receive the signer's correct
-   * statement if it makes one.
+   * Forwards an attestation by {@code replica} that does not match the bundle that this node built.
+   * The recipients are the first collectors of {@code bundle}, and of any other local bundle with
+   * the attested entry count. If the signer also attests the correct bundle, those collectors
+   * receive both attestations and detect the equivocation.
    */
   void relay(
       ReplicaId replica,
@@ -91,7 +94,8 @@ final class ConflictDetector {
   }
 
   /**
-   * Handles a pair of statements that a peer relayed as evidence. The pair is not relayed again.
+   * Handles two attestations by {@code replica} that a peer relayed as evidence of equivocation.
+   * Reports them if they contradict each other and the evidence is new, but does not forward them.
    */
   void onPair(
       ReplicaId replica,

@@ -30,8 +30,8 @@ final class PendingCertificate {
   private final Set<ReplicaId> late = new HashSet<>();
 
   /**
-   * Statements relayed by peers other than their signer. They are compared to detect equivocation,
-   * but never count towards a certificate ([CERT-5]).
+   * Attestations that arrived through another peer instead of from their signer, by signer. They
+   * are compared to detect equivocation, but never count towards a certificate ([CERT-5]).
    */
   private final Map<ReplicaId, SignedAttestation> relayed = new HashMap<>();
 
@@ -42,8 +42,9 @@ final class PendingCertificate {
   private @Nullable SignedAttestation own;
 
   /**
-   * The attestations re-signed by a later validator set, in case the bundle's own set cannot reach
-   * the threshold ([EPOCH-8]).
+   * Gathers attestations of this bundle from the validators of a later epoch, in case too few
+   * validators of the bundle's own epoch sign it ([EPOCH-8]). Null until the first such attestation
+   * arrives.
    */
   private @Nullable RenewedCertificate renewed;
 
@@ -130,7 +131,10 @@ final class PendingCertificate {
     return isNew;
   }
 
-  /** Returns whether the attestation repeats the locally built one in a later epoch. */
+  /**
+   * Returns whether {@code candidate} equals this replica's own attestation of the bundle, except
+   * that it names a later epoch.
+   */
   boolean isRenewal(Attestation candidate) {
     return attestation()
         .filter(local -> candidate.epoch().compareTo(local.epoch()) > 0)
@@ -148,7 +152,10 @@ final class PendingCertificate {
     return isDue;
   }
 
-  /** Counts an attestation that a validator of a later epoch has re-signed. */
+  /**
+   * Counts an attestation towards a certificate by {@code current}, a validator set of a later
+   * epoch than the bundle's. Ignores signers outside that set.
+   */
   void onRenewed(ReplicaId replica, SignedAttestation signed, StakeTable current) {
     Attestation attestation = signed.attestation();
     if (current.indexOf(replica).isEmpty()) {
@@ -189,8 +196,8 @@ final class PendingCertificate {
   }
 
   /**
-   * Records that the replica attested this bundle after its certification, and returns whether the
-   * replica had attested it before.
+   * Records that an attestation from the replica arrived after this bundle was certified, and
+   * returns whether the replica had already sent one for this bundle.
    */
   boolean isRepeated(ReplicaId replica) {
     return !late.add(replica) || attestations.containsKey(replica);
@@ -221,7 +228,8 @@ final class PendingCertificate {
 
   /**
    * Assembles a certificate if enough stake has attested exactly the locally built bundle
-   * ([CERT-2]). Otherwise returns the re-signed certificate, if there is one.
+   * ([CERT-2]). Otherwise returns the certificate that the validators of a later epoch have formed
+   * for the bundle, if there is one.
    */
   Optional<Certificate> assemble() {
     Built local = built;
@@ -238,8 +246,8 @@ final class PendingCertificate {
   }
 
   /**
-   * Returns the certified bundle and releases its body. Only the state that peers may still need is
-   * retained.
+   * Stores the certificate and returns the certified bundle. Can be called only once, because it
+   * drops this object's reference to the bundle's entries to save memory.
    */
   CertifiedBundle take(Certificate valid) {
     certificate = valid;

@@ -6,20 +6,24 @@ import dev.mallard.stake.StakeTable;
 import java.util.Locale;
 
 /**
- * The level at which a stream is protected against Byzantine replicas and eavesdroppers. Both sides
- * must use the same level. Every level except {@link #SIGNED} trusts all members of both clusters.
+ * The level at which a stream is protected against Byzantine replicas and eavesdroppers. All nodes
+ * of the source and the destination must use the same level. Every level except {@link #SIGNED}
+ * trusts all members of both clusters.
  */
 public enum Protection {
   /**
-   * All statements are signed and connections are encrypted. Required for chains, and for any
-   * cluster that may have Byzantine members.
+   * Attestations and acks are signed, and connections are encrypted. Required for chains, and for
+   * any cluster that may have Byzantine members.
    */
   SIGNED(0),
-  /** Connections are encrypted and authenticate the peer, but no other statements are signed. */
+  /**
+   * Connections are encrypted and the handshake authenticates the peer, but attestations and acks
+   * are not signed.
+   */
   ENCRYPTED(2),
   /**
-   * Like {@code ENCRYPTED}, but without encryption. Only for a network that no third party can
-   * reach.
+   * The handshake authenticates the peer, but connections are not encrypted, and attestations and
+   * acks are not signed. Only for a network that no third party can reach.
    */
   PLAIN(3);
 
@@ -30,7 +34,7 @@ public enum Protection {
     this.number = number;
   }
 
-  /** Returns whether replicas sign their statements. */
+  /** Returns whether replicas sign their attestations and acks. */
   public boolean isSigned() {
     return this == SIGNED;
   }
@@ -44,8 +48,9 @@ public enum Protection {
   }
 
   /**
-   * Returns the signing domain to announce in the handshake. This level is mixed into the Inbox
-   * address, so a peer with another level announces a different domain and is rejected.
+   * Returns the signing domain (chain id and Inbox address) to announce in the handshake. This
+   * protection level's number is XORed into the address, so that peers with different levels see
+   * mismatched domains and reject each other.
    */
   public SigningDomain handshakeDomain(SigningDomain domain) {
     byte[] address = domain.inbox().toBytes();

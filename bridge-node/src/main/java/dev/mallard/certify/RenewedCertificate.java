@@ -44,8 +44,8 @@ public final class RenewedCertificate {
   }
 
   /**
-   * Returns whether the attestation is for this bundle and epoch, and comes from a validator that
-   * has not responded yet.
+   * Returns whether the attestation is for this bundle and epoch, and comes from a validator whose
+   * attestation has not been added yet.
    */
   public boolean isWanted(ReplicaId replica, Attestation attestation) {
     return attestation.stream().equals(stream)
@@ -77,7 +77,7 @@ public final class RenewedCertificate {
     }
   }
 
-  /** Returns the validators that have not responded yet. */
+  /** Returns the validators whose attestations have not been added yet. */
   public List<ReplicaId> missing() {
     return signers.replicas().stream()
         .filter(replica -> !attestations.containsKey(replica))

@@ -8,13 +8,14 @@ import java.util.function.Function;
  *
  * @param allToAllMax the size of the largest validator set in which attestations go directly to
  *     every peer
- * @param quantum the number of slots in the schedule ([SCHED-1])
+ * @param quantum the number of slots in the stake-weighted schedule from which collectors are
+ *     chosen ([SCHED-1])
  * @param links returns the current state of the connection to a local peer
  */
 public record Routing(int allToAllMax, int quantum, Function<ReplicaId, Link> links) {
   /**
-   * The size of the largest validator set that does not use collectors. Up to this size, their
-   * extra network delay outweighs the messages that they save.
+   * The size of the largest validator set that does not use collectors. Collectors save messages
+   * but add a network hop, which pays off only in larger sets.
    */
   public static final int ALL_TO_ALL_MAX = 10;
 

@@ -13,14 +13,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a replica that attests one entry count under two sequence numbers ([CERT-3]), which
- * comparing statements per bundle would miss. For each replica it keeps the most recent statements
- * that match no locally built bundle. Matching statements are stored with their bundle.
+ * Detects a replica that attests one entry count under two sequence numbers ([CERT-3]), which a
+ * comparison of the attestations for one sequence number would miss. For each replica, this class
+ * keeps the most recent attestations that match no locally built bundle. Attestations that do match
+ * are kept in that bundle's {@link PendingCertificate}.
  */
 final class StatementsByCount {
   /**
-   * The maximum number of statements kept per replica, which bounds the memory that a Byzantine
-   * replica can use.
+   * The maximum number of attestations kept per signer for equivocation detection. It bounds the
+   * memory that a Byzantine replica can consume.
    */
   static final int STATEMENTS_MAX = 16;
 
@@ -34,7 +35,10 @@ final class StatementsByCount {
     builtSequences.put(own.count(), own.sequence());
   }
 
-  /** Removes the record of a bundle that the certifier has evicted. */
+  /**
+   * Forgets the entry count and sequence number of a locally built bundle that the certifier no
+   * longer keeps in memory.
+   */
   void onDropped(Attestation own) {
     builtSequences.remove(own.count());
   }
@@ -49,8 +53,8 @@ final class StatementsByCount {
   }
 
   /**
-   * Returns the replica's earlier unmatched statement with the same entry count and a different
-   * sequence number, if there is one.
+   * Returns an attestation by the replica, stored by {@link #remember}, that has the same entry
+   * count as {@code theirs} but a different sequence number, if there is one.
    */
   Optional<SignedAttestation> earlierStatement(ReplicaId replica, Attestation theirs) {
     @Nullable Map<Long, SignedAttestation> recent = unmatched.get(replica);
@@ -61,8 +65,8 @@ final class StatementsByCount {
   }
 
   /**
-   * Stores a statement unless it matches the entry count and sequence number of a bundle that has
-   * been built locally.
+   * Stores a replica's attestation for later equivocation checks, unless a locally built bundle has
+   * the same entry count and sequence number.
    */
   void remember(ReplicaId replica, SignedAttestation signed) {
     Attestation attestation = signed.attestation();
@@ -75,10 +79,10 @@ final class StatementsByCount {
   }
 
   /**
-   * Records evidence against a replica, and returns whether it should be reported. Repeated
-   * evidence is ignored so that a Byzantine replica cannot fill the disk. However, evidence that is
-   * not slashable, or is too old to prove, must not hide later evidence that is, so the first
-   * slashable evidence is always reported.
+   * Records evidence against a replica, and returns whether it should be reported. So that a
+   * Byzantine replica cannot fill the disk, at most two pieces of evidence are reported per
+   * replica: the first of any kind, and the first that is slashable and recent enough to prove on
+   * chain.
    */
   boolean recordEvidence(EquivocationEvidence evidence) {
     boolean isRecent =

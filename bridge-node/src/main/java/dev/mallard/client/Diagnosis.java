@@ -26,14 +26,18 @@ public final class Diagnosis {
 
   private final List<String> lines = new ArrayList<>();
 
-  /** A fault that does not affect readiness, in the form of a health check. */
+  /**
+   * A problem that does not affect the node's readiness, with the affected component and a remedy,
+   * which may be empty.
+   */
   public record Warning(String component, String detail, String remedy) {}
 
   private Diagnosis() {}
 
   /**
-   * Returns warnings for the overdue streams, faulty RPC endpoints, and notices about governance,
-   * prices and fees in a response of {@code /v1/status}.
+   * Extracts warnings from a response of {@code /v1/status}: streams whose messages have waited too
+   * long, faulty RPC endpoints, and informational health checks about governance, prices and fees.
+   * Returns an empty list if the response is malformed.
    */
   public static List<Warning> warnings(JsonNode status) {
     return Json.read(status, StatusJson.class).map(Diagnosis::warnings).orElse(List.of());
@@ -69,13 +73,17 @@ public final class Diagnosis {
     return warnings;
   }
 
-  /** Returns whether the health check is a notice about governance, prices or fees. */
+  /**
+   * Returns whether the health check is an informational one about governance, prices or fees,
+   * which is shown as a warning.
+   */
   static boolean isShownAsWarning(NodeStatus.Health check) {
     return check.isNotice() && NOTICE_CHECKS.stream().anyMatch(check.component()::startsWith);
   }
 
   /**
-   * Returns the lines of a node's diagnosis.
+   * Returns lines of text that describe a node's problems, their remedies, and the state of its
+   * chain, streams and peers.
    *
    * @param status the response of {@code /v1/status}
    * @param peers the response of {@code /v1/peers}

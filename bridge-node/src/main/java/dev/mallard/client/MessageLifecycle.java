@@ -61,7 +61,10 @@ public final class MessageLifecycle {
       Optional<String> untakenAnswer,
       List<String> waitsOn) {}
 
-  /** The time at which a stage was first reached, and the node that observed it. */
+  /**
+   * A step in a message's lifecycle, such as "certified", with the earliest time that any node
+   * reported for it and that node's name.
+   */
   public record Stage(String stage, Instant at, String node) {}
 
   /**
@@ -112,9 +115,9 @@ public final class MessageLifecycle {
   }
 
   /**
-   * Returns whether a destination node reports the message as executed. Only destination nodes
-   * report the stage "held", and they are the first to learn that a delayed payout has been
-   * released.
+   * Returns whether a destination node reports the message as executed. Such a report is recognised
+   * by the lifecycle stage "held", which only destination nodes include. It takes precedence
+   * because those nodes are the first to learn that a delayed payout has been released.
    */
   private static boolean isExecutedAtDestination(JsonNode message) {
     return "executed".equals(message.path("outcome").asString(""))
@@ -141,8 +144,9 @@ public final class MessageLifecycle {
   }
 
   /**
-   * Returns "delayed" while a payout is delayed; otherwise the outcome if the message has one, or
-   * else the furthest stage reached.
+   * Returns "delayed" while a payout is delayed; otherwise the outcome of the message's execution,
+   * such as "expired", if it is known; otherwise the last lifecycle stage that the message has
+   * reached.
    */
   String state() {
     if (isDelayed()) {
@@ -159,8 +163,8 @@ public final class MessageLifecycle {
   }
 
   /**
-   * Returns whether the message has reached its final state: no payout is delayed, and it has been
-   * executed and any requested receipt has arrived.
+   * Returns whether the message has reached its final state: it has been executed, its receipt has
+   * arrived if one was requested, and no payout is delayed.
    */
   boolean isSettled() {
     return !isDelayed()
@@ -168,7 +172,7 @@ public final class MessageLifecycle {
             || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
   }
 
-  /** Returns the merged reports in machine-readable form. */
+  /** Returns the message's lifecycle in machine-readable form. */
   public Summary summary() {
     List<Stage> rows = new ArrayList<>();
     stages.forEach((stageIndex, reached) ->
@@ -179,12 +183,15 @@ public final class MessageLifecycle {
     return new Summary(state(), isSettled(), rows, values, untakenAnswer, reasons);
   }
 
-  /** Returns a field of {@code /v1/messages/{id}} as text, or empty if no node sent it. */
+  /**
+   * Returns a field of {@code /v1/messages/{id}} as text, or empty if no node sent it or this class
+   * does not keep that field.
+   */
   public Optional<String> field(String name) {
     return Optional.ofNullable(fields.get(name));
   }
 
-  /** Returns the merged reports as human-readable lines. */
+  /** Returns the message's lifecycle as human-readable lines. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add("message " + id + ": " + state());

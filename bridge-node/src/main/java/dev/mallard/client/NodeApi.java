@@ -48,8 +48,8 @@ public final class NodeApi implements BundleSource {
   private static final int BUNDLES_BYTES_MAX = 4 << 20;
 
   /**
-   * The size limit of a response. The largest response is the peer list, at under 1 KiB per
-   * validator of each chain.
+   * The maximum size of a response body, in bytes. It must fit the largest response, the peer list,
+   * which takes under 1 KiB per validator of each chain.
    */
   private static final int RESPONSE_BYTES_MAX = 32 << 20;
 
@@ -96,12 +96,12 @@ public final class NodeApi implements BundleSource {
     return url;
   }
 
-  /** Returns {@code /v1/status} as human-readable text, or empty if the node is unreachable. */
+  /** Returns {@code /v1/status} as human-readable text, or empty if the request fails. */
   public Optional<String> statusText() {
     return body("/v1/status", "text/plain");
   }
 
-  /** Returns a new HTTP client that can be shared among the clients of many local nodes. */
+  /** Returns a new HTTP client that can be shared among many {@code NodeApi} instances. */
   public static HttpClient newHttpClient() {
     return HttpEndpoint.client(TIMEOUT).build();
   }
@@ -137,7 +137,10 @@ public final class NodeApi implements BundleSource {
     };
   }
 
-  /** Returns the lines of the node's diagnosis, or empty if the node is unreachable. */
+  /**
+   * Returns the node's problems and state as described by {@link Diagnosis}, or empty if a request
+   * fails.
+   */
   public Optional<List<String>> diagnosis() {
     return status().flatMap(status -> json("/v1/peers").map(peers -> Diagnosis.of(status, peers)));
   }

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param stake the node's stake in its chain's current epoch, in decimal; "0" if it is not a
  *     validator, and empty while unknown
  * @param complaints the failed health checks, each as "component: detail"
- * @param notices the notices about governance, prices and fees
+ * @param notices the informational health checks about governance, prices and fees, each as
+ *     "component: detail"
  */
 public record NodeFigures(
     long startedMillis,
@@ -35,11 +36,18 @@ public record NodeFigures(
     notices = List.copyOf(notices);
   }
 
-  /** The progress of a stream for which this node is a source replica. */
+  /**
+   * The progress of a stream for which this node is a source replica. {@code built}, {@code
+   * certified} and {@code quacked} are bundle sequence numbers; {@code crossings} counts this
+   * node's scheduled first transmissions, and {@code resends} its retransmissions.
+   */
   public record Source(
       String stream, long built, long certified, long quacked, long crossings, long resends) {}
 
-  /** The progress of a stream for which this node is a destination replica. */
+  /**
+   * The progress of a stream for which this node is a destination replica: the sequence numbers up
+   * to which the node has all bundles, and up to which its chain has executed them.
+   */
   public record Destination(String stream, long held, long executed) {}
 
   static NodeFigures of(StatusJson status) {

@@ -3,8 +3,9 @@ package dev.mallard.config;
 import java.util.Optional;
 
 /**
- * The format version of a chain file, with or without contracts. An absent key means 1. Version 1
- * is written without the key, because released programs refuse keys that they do not know.
+ * Checks the {@code version} key of a chain file, which gives the file's format version. A file
+ * without the key has version 1. Version 1 files are written without it, because earlier releases
+ * reject unknown keys.
  */
 public final class ChainFileVersion {
   public static final String KEY = "version";
@@ -14,7 +15,8 @@ public final class ChainFileVersion {
 
   /**
    * Returns whether this program supports the file's format version, and records an error if not.
-   * The other keys of an unsupported file must not be validated.
+   * If the result is false, the caller must not validate the file's other keys, whose meaning may
+   * have changed.
    */
   public static boolean isReadable(TomlFields fields) {
     Optional<Long> version =

@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * Reads the common keys of the {@code [chain]} table, which describes the node's local chain. The
- * provider of the chain's family reads the remaining keys.
+ * {@link ConnectorProvider} for the chain's family (its type, such as {@code evm}) reads the
+ * remaining keys.
  */
 record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
   /** The default interval at which the chain is polled. */

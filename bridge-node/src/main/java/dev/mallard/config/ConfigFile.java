@@ -69,7 +69,7 @@ public final class ConfigFile {
     return new ConfigResult.Valid(config.get(), warnings);
   }
 
-  /** Returns all configuration keys, including those of the installed chain families. */
+  /** Returns all configuration keys, including those that the installed chain connectors define. */
   public static Set<String> keys() throws IOException {
     return ConfigKey.all(families().values()).keySet();
   }

@@ -64,12 +64,15 @@ final class ConfigKey {
   static final String DELIVERY_WAIT_SECONDS_MAX = key("delivery.wait-seconds-max");
 
   /**
-   * A key that belongs to the ledger provider. It is declared here because the validation of {@code
-   * [net]} depends on it.
+   * The key for the URL of the local ledger. The ledger connector reads its value, but the common
+   * validation also checks whether it is set, for example for the {@code [net]} table.
    */
   static final String CHAIN_LEDGER = "chain.ledger";
 
-  /** The name of the table that holds the providers' keys. */
+  /**
+   * The name of the TOML table that describes the local chain, and holds the keys that chain
+   * connectors define.
+   */
   static final String CHAIN = "chain";
 
   /**
@@ -77,18 +80,21 @@ final class ConfigKey {
    * and terminals.
    */
   enum Echo {
-    /** The value is shown in full. */
+    /** Error messages show the value in full. */
     FULL,
-    /** The value is shown in full, unless it looks like a URL. */
+    /**
+     * Error messages show the value in full unless it contains an at sign or a slash. Such a value
+     * may be a URL with a secret, and is treated as in {@link #WITHOUT_CREDENTIALS}.
+     */
     WITHOUT_URLS,
     /**
-     * Only a URL's scheme, host and port are shown, because RPC providers put API keys in the other
-     * parts.
+     * Error messages show only a URL's scheme, host and port, because RPC providers put API keys in
+     * the other parts.
      */
     WITHOUT_CREDENTIALS,
     /**
-     * The value is never shown. Used for paths of secret files, where users may enter the secret
-     * itself by accident.
+     * Error messages never show the value. Used for paths of secret files, where users may enter
+     * the secret itself by accident.
      */
     NEVER
   }
@@ -111,8 +117,8 @@ final class ConfigKey {
   }
 
   /**
-   * Returns the common keys and those of the given providers, spelled as in the file and in {@code
-   * --set}, each with its {@code Echo} rule.
+   * Returns the keys common to all nodes and those of the given connector providers, such as {@code
+   * net.port}. Each key is mapped to how much of its value error messages may show.
    */
   static Map<String, Echo> all(Collection<ConnectorProvider> providers) {
     Map<String, Echo> all = new LinkedHashMap<>(COMMON_KEYS);

@@ -24,11 +24,14 @@ final class ConfigLayers {
   private final List<Map<String, Setting>> remotes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  /** The retired {@code remote.validators-file} settings, by index in {@link #remotes}. */
+  /**
+   * The values of the deprecated {@code remote.validators-file} key, by index in {@link #remotes}.
+   */
   private final Map<Integer, Setting> validatorsFiles = new TreeMap<>();
 
   /**
-   * Whether the file has the deprecated {@code [remote]}, which variables and flags may override.
+   * Whether the file has the deprecated single table {@code [remote]} instead of {@code [[remote]]}
+   * tables. Only then may environment variables and flags override {@code remote.*} keys.
    */
   private boolean hasSingleRemote;
 
@@ -53,9 +56,10 @@ final class ConfigLayers {
   }
 
   /**
-   * For each remote chain with neither contacts nor a registry, takes the contacts from the file
-   * that its retired {@code remote.validators-file} key names, if any. Must be called after all
-   * layers have been added.
+   * Supports the deprecated {@code remote.validators-file} key: if a remote chain sets it, and sets
+   * neither {@code remote.contacts} nor {@code remote.registry}, the addresses in that file become
+   * the chain's contacts. Must be called after the configuration file, environment and flags have
+   * been added.
    */
   void addContactsOfValidatorsFiles(Path base) {
     validatorsFiles.forEach((position, file) -> {
@@ -145,9 +149,9 @@ final class ConfigLayers {
   }
 
   /**
-   * Adds overrides from environment variables. An unknown variable is an error only if it names a
-   * known table, because other variables that start with {@code MALLARD_} may have other uses. Also
-   * validates the logging variables.
+   * Adds overrides from environment variables. An unknown variable is an error only if it starts
+   * with the prefix of a configuration table, such as {@code MALLARD_NET_}, because other {@code
+   * MALLARD_} variables may have unrelated uses. Also validates the logging variables.
    */
   void addEnvironment(Map<String, String> environment) {
     Set<String> sections = ConfigKey.sections();

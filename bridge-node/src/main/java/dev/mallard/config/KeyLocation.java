@@ -15,7 +15,8 @@ import org.apache.tuweni.bytes.Bytes;
 /** The location of a validator's bridge key: a local keystore or a remote signer. */
 public sealed interface KeyLocation {
   /**
-   * Returns a signer for the key. A remote signer is not contacted, and may still be unreachable.
+   * Returns a signer for the key. This call does not contact a remote signer, so it succeeds even
+   * if that signer is unreachable.
    *
    * @throws IOException if the key cannot be opened on this machine
    */
@@ -32,10 +33,14 @@ public sealed interface KeyLocation {
   /**
    * A key held by an HTTP signer, which identifies it by its public key.
    *
-   * @param ca the only CAs that may certify the signer, or empty to use those that the JVM trusts
+   * @param ca the only CAs trusted for the signer's TLS certificate, or empty to use those that the
+   *     JVM trusts
    */
   record Signer(URI url, Bytes publicKey, Optional<CaFile> ca) implements KeyLocation {
-    /** Creates the location of a signer that is verified with the JVM's trusted CAs. */
+    /**
+     * Creates the location of a remote signer whose TLS certificate is verified with the CAs that
+     * the JVM trusts.
+     */
     public Signer(URI url, Bytes publicKey) {
       this(url, publicKey, Optional.empty());
     }
@@ -45,7 +50,10 @@ public sealed interface KeyLocation {
       return open(scheme, RemoteKey.DEFAULT_TIMEOUT);
     }
 
-    /** Returns the remote key, with the given timeout for each signing request. */
+    /**
+     * Returns a client that signs through this remote signer, with the given timeout for each
+     * signing request.
+     */
     public RemoteKey open(SignatureScheme scheme, Duration timeout) {
       return new RemoteKey(url, publicKey, scheme, timeout, new SignerTransport(url, ca, timeout));
     }

@@ -16,8 +16,9 @@ final class LogSettings {
   private LogSettings() {}
 
   /**
-   * Records an error for an invalid log format. An invalid level or an unknown logging variable
-   * only causes a warning, because earlier releases start despite them.
+   * Validates one environment variable if its name starts with {@code MALLARD_LOG_}. An invalid log
+   * format is an error. An invalid level or an unknown name causes only a warning, so that a setup
+   * that worked with earlier releases still starts.
    */
   static void check(String name, String value, List<Mistake> errors, List<String> warnings) {
     String normalized = value.strip().toLowerCase(Locale.ROOT);

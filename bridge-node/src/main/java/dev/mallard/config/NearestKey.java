@@ -12,14 +12,17 @@ final class NearestKey {
 
   private NearestKey() {}
 
-  /** Returns the remedy for an unknown key, which suggests the closest known key. */
+  /**
+   * Returns the advice for an error about an unknown key. The advice suggests the closest known
+   * key.
+   */
   static String remedyFor(String unknown, Set<String> keys) {
     return "no such key; did you mean " + nearest(unknown, keys) + "? Otherwise remove it";
   }
 
   /**
-   * Returns the remedy for an unknown environment variable, which suggests the closest known
-   * variable.
+   * Returns the advice for an error about an unknown environment variable. The advice suggests the
+   * closest known variable.
    */
   static String remedyForVariable(String unknown, Set<String> keys) {
     List<String> known = keys.stream().map(ConfigKey::variableOf).toList();

@@ -41,8 +41,9 @@ public record NodeConfig(
   }
 
   /**
-   * Returns the signing domains that this node announces in the handshake: the Inboxes of the local
-   * chain and of all remote chains.
+   * Returns the signing domains that this node announces in the handshake: the chain id and Inbox
+   * address of the local chain and of each remote chain, with the protection level encoded in each
+   * address.
    */
   public List<SigningDomain> signsFor() {
     List<SigningDomain> domains = new ArrayList<>();
@@ -74,7 +75,7 @@ public record NodeConfig(
   /**
    * The configuration of the local chain, which this node runs beside.
    *
-   * @param familyConfig the settings specific to the chain's family
+   * @param familyConfig the settings specific to the type of chain, such as EVM
    * @param pollMillis the interval between polls of the chain when no new-head notification arrives
    * @param headAgeSecondsMax the age of the newest block above which the node is unhealthy
    * @param rpcCa the private CAs of all RPC endpoints that the node calls, including those of
@@ -119,8 +120,8 @@ public record NodeConfig(
   }
 
   /**
-   * A remote chain's StakeRegistry, and the RPC endpoints through which to read it. The results are
-   * untrusted, and serve only as hints.
+   * A remote chain's StakeRegistry, and the RPC endpoints through which to read it. The data read
+   * from it is untrusted, and serves only to find the addresses of that chain's nodes.
    */
   public record RemoteRegistry(BridgeAddress address, List<URI> rpcUrls) {
     public RemoteRegistry {
@@ -180,12 +181,12 @@ public record NodeConfig(
   /**
    * The settings for submitting deliveries.
    *
-   * @param takeoverBlocks T, the number of local blocks after which the next replica takes over
-   *     ([DLV-2])
+   * @param takeoverBlocks the most local blocks by which deliveries may lag before the next replica
+   *     takes over submitting them ([DLV-2])
    * @param gasMax the gas limit of one delivery transaction
    * @param retentionBundles the number of finally executed bundles kept for peers that were offline
-   * @param waitSecondsMax the longest time that a message may wait for its next stage before the
-   *     node becomes unhealthy
+   * @param waitSecondsMax the longest time that a message may wait for its next step, such as
+   *     certification or delivery, before the node becomes unhealthy
    */
   public record Delivery(
       int takeoverBlocks, long gasMax, int retentionBundles, int waitSecondsMax) {}

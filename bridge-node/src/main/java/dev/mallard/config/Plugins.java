@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.jar.JarFile;
 
-/** Finds providers on the class path, to which the launchers add {@code plugins/*.jar}. */
+/**
+ * Loads plug-ins, such as chain connectors, with {@link ServiceLoader}. The launch scripts put
+ * {@code plugins/*.jar} on the class path for this purpose.
+ */
 public final class Plugins {
   private Plugins() {}
 
@@ -45,7 +48,10 @@ public final class Plugins {
     return found;
   }
 
-  /** Returns a clause that lists the installed names, for the end of an error message. */
+  /**
+   * Returns text for the end of an error message, such as "the installed chain families are evm,
+   * ledger".
+   */
   public static String installed(String kind, Set<String> names) {
     return "the installed " + kind + " are " + String.join(", ", names);
   }

@@ -15,8 +15,9 @@ final class ServiceLinks {
   private static final String PORT_PREFIX = "PORT_[0-9]+_(TCP|UDP|SCTP)";
 
   /**
-   * Matches a service variable as {@code NAME=value}. Both the name and the value must match, so
-   * that a mistyped setting is still reported.
+   * Matches {@code NAME=value} for an environment variable that Kubernetes sets for a Service; such
+   * variables are ignored. The value must match as well as the name, so that a mistyped Mallard
+   * setting is not ignored by accident.
    */
   private static final Pattern VARIABLE =
       Pattern.compile(
@@ -34,7 +35,10 @@ final class ServiceLinks {
 
   private ServiceLinks() {}
 
-  /** Returns a copy of the environment without the service variables, sorted by name. */
+  /**
+   * Returns a copy of the environment without the variables that Kubernetes sets for Services,
+   * sorted by name.
+   */
   static Map<String, String> removedFrom(Map<String, String> environment) {
     Map<String, String> rest = new TreeMap<>(environment);
     rest.entrySet()

@@ -21,8 +21,8 @@ import java.util.Optional;
  */
 final class SignerTransport implements RemoteKey.Transport {
   /**
-   * The connect timeout. It is shorter than the signing timeout, to leave time to try another
-   * address.
+   * The timeout for connecting to one IP address of the remote signer. It is shorter than the
+   * default timeout of a signing request, to leave time to try another address.
    */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 

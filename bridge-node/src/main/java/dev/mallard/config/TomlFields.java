@@ -191,7 +191,10 @@ public final class TomlFields implements ChainSettings {
     return has(key) ? text(key, remedy, Endpoint::parse) : Optional.empty();
   }
 
-  /** Reads a required path, which need not exist yet, and resolves it against the base folder. */
+  /**
+   * Reads a required path, which need not exist yet. A relative path is resolved against the
+   * configuration file's folder.
+   */
   Optional<Path> path(String key, String description) {
     String remedy = "write the path of " + description;
     return text(key, remedy, text -> Optional.of(text).filter(any -> !text.isBlank()))
@@ -226,8 +229,9 @@ public final class TomlFields implements ChainSettings {
   }
 
   /**
-   * Resolves a path against the base folder, and records a warning if shell syntax is taken
-   * literally.
+   * Resolves a path against the configuration file's folder. Records a warning if the path starts
+   * with {@code ~} or {@code $VARIABLE} but is used unexpanded because a file of that literal name
+   * exists.
    *
    * @throws IllegalArgumentException if the text is not a usable path; the message does not quote
    *     it
@@ -283,7 +287,7 @@ public final class TomlFields implements ChainSettings {
 
   /**
    * Reads an optional list of nodes' {@code host:port} addresses; returns an empty list if it is
-   * absent.
+   * absent or invalid.
    */
   List<Endpoint> endpoints(String key) {
     return list(
@@ -294,8 +298,8 @@ public final class TomlFields implements ChainSettings {
   }
 
   /**
-   * Reads an optional list of readable files, resolved against the base folder; returns an empty
-   * list if it is absent.
+   * Reads an optional list of readable files, resolved against the configuration file's folder;
+   * returns an empty list if it is absent or invalid.
    */
   List<Path> files(String key, int max, String description) {
     return list(
@@ -382,7 +386,10 @@ public final class TomlFields implements ChainSettings {
         .forEach(key -> note(key, remedy));
   }
 
-  /** Records an error for a key, with the value redacted as that key requires. */
+  /**
+   * Records a configuration error for a key. The error shows the key's value, except for parts that
+   * may be secret.
+   */
   @Override
   public void note(String key, String remedy) {
     String name = prefix + key;

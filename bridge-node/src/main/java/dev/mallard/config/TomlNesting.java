@@ -47,7 +47,8 @@ final class TomlNesting {
     for (int at = start + closing.length(); at < toml.length(); at++) {
       if (toml.startsWith(closing, at)) {
         int end = at + closing.length();
-        // Up to two quotes before the closing three belong to a multi-line string.
+        // A multi-line string may end in one or two quote characters of its own, so the closing
+        // delimiter is the last three of up to five quotes.
         while (closing.length() > 1 && end < at + 5 && toml.startsWith(quote, end)) {
           end++;
         }

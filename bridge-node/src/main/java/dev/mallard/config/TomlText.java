@@ -33,7 +33,10 @@ public final class TomlText {
     return message.replaceAll("(?s)'[^']{4,}'", "'…'");
   }
 
-  /** Returns the text as a TOML string literal. */
+  /**
+   * Returns the text in double quotes for a TOML file, with backslashes and quotes escaped. Control
+   * characters are not escaped.
+   */
   public static String quoted(String text) {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
@@ -47,7 +50,8 @@ public final class TomlText {
    */
   public static Optional<TomlParseResult> parse(
       String text, List<Mistake> errors, UnaryOperator<String> redact) {
-    // Lone CRs become LFs; otherwise a comment in the first line would swallow the whole file.
+    // The parser does not treat a lone CR as a line end, so a comment in such a file would extend
+    // to the end of the file. Convert lone CRs to LFs.
     String toml = LONE_CR.matcher(text).replaceAll("\n");
     OptionalInt deep = TomlNesting.firstTooDeep(toml);
     if (deep.isPresent()) {

@@ -11,8 +11,8 @@ import org.apache.tuweni.toml.TomlArray;
 import org.apache.tuweni.toml.TomlTable;
 
 /**
- * Reads peer addresses from the file named by {@link RetiredKey#VALIDATORS_FILE}. The file's keys
- * and stakes are not trusted, and are ignored.
+ * Reads peer addresses from the file named by {@link RetiredKey#VALIDATORS_FILE}. The validator
+ * keys and stakes in the file are not trusted, and are ignored.
  */
 final class ValidatorsFile {
   private ValidatorsFile() {}
@@ -28,7 +28,8 @@ final class ValidatorsFile {
           new Mistake(
               RetiredKey.VALIDATORS_FILE.key() + " (" + file.origin() + ")",
               file.shown(ConfigKey.Echo.FULL),
-              "no validator's endpoint can be read from this file; replace the key with remote.contacts"));
+              "no validator's endpoint can be read from this file; replace the key with"
+                  + " remote.contacts"));
       return Optional.empty();
     }
     return Optional.of(

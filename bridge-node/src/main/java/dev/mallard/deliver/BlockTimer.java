@@ -13,8 +13,9 @@ final class BlockTimer {
   }
 
   /**
-   * Returns whether this tick ends a period. A suspension of the process counts as one period,
-   * however long it lasted.
+   * Returns whether the current period of {@code periodMillis} has elapsed, and if so starts the
+   * next one. A long gap between calls, as when the process is suspended, counts as only one
+   * period.
    */
   boolean onTick(long nowMillis, long periodMillis) {
     if (!isRunning) {

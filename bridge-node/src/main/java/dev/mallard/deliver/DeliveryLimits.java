@@ -6,35 +6,38 @@ package dev.mallard.deliver;
  * @param entriesMax the maximum number of entries in one transaction
  * @param turnBundles the number of consecutive bundles that one replica submits before the next
  *     replica's turn; must be equal at all replicas
- * @param takeoverBlocks T, the most local blocks that a submitter may lag before the next replica
- *     takes over ([DLV-2])
- * @param slotMillis the time without a block that counts as one block, on a chain without empty
- *     blocks
- * @param stallMillis the time after which a stream is stalled if a delivery is due and none arrives
+ * @param takeoverBlocks the most local blocks by which a submitter's deliveries may lag before the
+ *     next replica takes over ([DLV-2])
+ * @param slotMillis on a chain that produces no empty blocks, the idle time that timeouts count as
+ *     one block
+ * @param stallMillis how long bundles may wait for delivery, with no progress of the Inbox, before
+ *     the stream counts as stalled
  */
 public record DeliveryLimits(
     int entriesMax, int turnBundles, int takeoverBlocks, long slotMillis, long stallMillis) {
   /**
-   * The default time without a block that counts as one block. It exceeds Avalanche's target block
-   * time of 2 s.
+   * The default idle time that delivery timeouts count as one block, on a chain that produces no
+   * empty blocks. It exceeds the 2 s target block time of Avalanche, which is such a chain.
    */
   public static final long SLOT_MILLIS = 3_000;
 
   /**
-   * The default time without a due delivery after which a stream is stalled. It exceeds two
-   * Ethereum slots.
+   * The default for how long bundles may wait for delivery, with no progress of the Inbox, before
+   * the stream counts as stalled. It exceeds two Ethereum slots (24 s), so that one missed slot is
+   * not a stall.
    */
   public static final long STALL_MILLIS = 30_000;
 
   /**
-   * The number of blocks that one {@code stallMillis} period counts as, when {@code takeoverBlocks}
-   * is converted to stall periods.
+   * The number of blocks that are equivalent to {@code stallMillis} without a delivery. It converts
+   * the timeout {@code takeoverBlocks} into a time, for when the chain produces hardly any blocks.
    */
   private static final int STALL_BLOCKS = 6;
 
   /**
-   * The minimum number of stall periods before the next replica takes over submitting, so that a
-   * short chain halt causes no takeover even if {@code takeoverBlocks} is small.
+   * The minimum number of {@code stallMillis} periods without a delivery before the next replica
+   * takes over submitting. It ensures that a short chain halt causes no takeover even if {@code
+   * takeoverBlocks} is small.
    */
   private static final int TAKEOVER_STALLS_MIN = 2;
 

@@ -3,48 +3,57 @@ package dev.mallard.deliver;
 import java.util.Arrays;
 
 /**
- * Measures by how many blocks deliveries lag, and derives how much lag to tolerate from recent
- * turns (runs of bundles assigned to one submitter). A replica takes over from the submitter when
- * the lag reaches that timeout ([DLV-2]).
+ * Measures by how many blocks deliveries lag, and computes the timeout: the lag at which the next
+ * replica takes over from the one that is submitting ([DLV-2]).
  *
- * <p>A submitter is on time if, for each b below the maximum timeout T, it has delivered the
- * bundles that were due b blocks ago, or at least b bundles since then. After T blocks it must have
- * delivered everything that was due. So it cannot keep its turn with small, occasional deliveries.
- * The timeout is three blocks plus twice the worst lag of recent turns, and at most T. The slowest
- * third of those turns is ignored, because Byzantine submitters may have delayed them on purpose.
+ * <p>Deliveries lag by b blocks if the Inbox lacks a bundle that this replica already had b blocks
+ * ago, and has accepted fewer than b bundles since then. When b reaches {@code blocksMax}, the
+ * missing bundle alone is enough, so a submitter cannot keep its turn with small, occasional
+ * deliveries.
+ *
+ * <p>The timeout is three blocks plus twice the worst lag of recent turns, and at most {@code
+ * blocksMax}. The slowest third of those turns is ignored, because Byzantine submitters may have
+ * delayed them on purpose.
  */
 final class DeliveryPace {
   /**
-   * The number of recent submitter turns whose lags determine the timeout; the {@code SLOW_TURNS}
-   * slowest are ignored.
+   * The number of recent turns whose delivery lags determine how long a submitter may lag before
+   * the next replica takes over. The slowest {@code SLOW_TURNS} of these turns are ignored.
    */
   private static final int TURNS = 9;
 
   private static final int SLOW_TURNS = 3;
 
   /**
-   * The blocks needed for a transaction to be mined and observed, even if it just missed a block.
+   * The base of the delivery timeout, in blocks: enough for a transaction to be mined and observed,
+   * even if it was sent just too late for one block.
    */
   private static final int BLOCKS_MIN = 3;
 
   private final int blocksMax;
 
   /**
-   * The highest bundle held at each of the last {@code blocksMax} + 1 blocks, as a ring buffer
-   * indexed by block number. {@code accepted} does the same for the Inbox's highest bundle.
+   * The sequence number up to which this replica had all bundles, at each of the last {@code
+   * blocksMax + 1} blocks. It is a ring buffer indexed by block number.
    */
   private final long[] held;
 
+  /**
+   * The last bundle that the Inbox had accepted at each recent block, as a ring buffer indexed by
+   * block number.
+   */
   private final long[] accepted;
+
   private final int[] turnLags = new int[TURNS];
   private long block = -1;
   private long firstBlock;
   private int turns;
 
   /**
-   * Creates a tracker whose timeout starts at its maximum.
+   * Creates a tracker of delivery lag. Until enough turns have been measured, the timeout for
+   * submitters is {@code blocksMax}.
    *
-   * @param blocksMax T, the maximum timeout in blocks
+   * @param blocksMax the most blocks by which deliveries may lag before the next replica takes over
    */
   DeliveryPace(int blocksMax) {
     this.blocksMax = blocksMax;
@@ -54,13 +63,14 @@ final class DeliveryPace {
   }
 
   /**
-   * Records the highest bundle held and the highest that the Inbox has accepted, as of block {@code
-   * number}. Skipped blocks get the previous values.
+   * Records the sequence numbers up to which this replica has all bundles and up to which the Inbox
+   * has accepted them, as of block {@code number}. Any blocks skipped since the previous call are
+   * recorded with that call's values.
    */
   void onBlock(long number, long heldNow, long acceptedNow) {
     if (block < 0 || number < block) {
-      // History restarts at the first call, after a reorg, or after an RPC reported too high a
-      // block.
+      // Start a new history: this is the first call, or the block number has decreased because of
+      // a reorg or because an RPC endpoint earlier reported too high a number.
       firstBlock = number;
     } else {
       for (long missed = Math.max(block + 1, number - blocksMax); missed < number; missed++) {

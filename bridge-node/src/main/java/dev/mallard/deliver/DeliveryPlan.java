@@ -12,18 +12,18 @@ import java.util.Set;
  *
  * <p>Any replica can deliver, but each duplicate costs a fee, so replicas take stake-weighted turns
  * ({@link DeliveryTurns}). The submitter may have several consecutive transactions pending during
- * its turn. The next replica takes over for the rest of the turn when deliveries lag by the timeout
- * of {@link DeliveryPace}, or by one block if the submitter is suspected to be down ([DLV-5]). Each
- * replica decides this from its own view of the Inbox, without agreement. If two disagree, both may
- * submit, which wastes a transaction but is safe ([DLV-3]).
+ * its turn. The next replica takes over for the rest of the turn when deliveries are late by the
+ * number of blocks that {@link DeliveryPace} computes, or by one block if the submitter is
+ * suspected to be down ([DLV-5]). Each replica decides this from its own view of the Inbox, without
+ * agreement. If two disagree, both may submit, which wastes a transaction but is safe ([DLV-3]).
  *
- * <p>Bundles that are already due when the Inbox is first read after a restart may be in a pending
- * transaction, sent by the previous run or by a replica that took over. This replica therefore
- * waits for {@link DeliveryLimits#takeoverBlocks} blocks, or until the Inbox advances, before it
- * submits them.
+ * <p>After a restart, undelivered bundles recovered from disk may already be in a pending
+ * transaction, sent before the restart or by a replica that took over. This replica therefore waits
+ * for {@link DeliveryLimits#takeoverBlocks} blocks, or until the Inbox advances, before it submits
+ * them.
  *
- * <p>No wait depends on new blocks alone, because on some chains only the delivery itself would
- * produce one: see {@link #onTick}.
+ * <p>Waits also expire by elapsed time ({@link #onTick}), because some chains produce no block
+ * until a transaction is sent.
  */
 public final class DeliveryPlan {
   /** The maximum number of consecutive transactions that this replica has pending at once. */
@@ -32,9 +32,10 @@ public final class DeliveryPlan {
   private static final int BACKOFF_BLOCKS_MAX = 32;
 
   /**
-   * The lag, in blocks, for which a replica yields to another possible submitter after a restart, a
-   * delivery that another replica got mined first, or a validator set change. In the first two
-   * cases the usual lag of deliveries is added, which at most doubles the wait.
+   * The number of blocks for which a replica holds back its deliveries when another replica may be
+   * submitting: after a validator set change, after a restart, or after another replica delivered
+   * first. In the last two cases the wait is extended by {@link #usualLag}, which is at most this
+   * value.
    */
   private static final int YIELD_BLOCKS = 3;
 
@@ -43,18 +44,22 @@ public final class DeliveryPlan {
   private final DeliveryPace pace;
   private final ReplicaId self;
 
-  /** Measures the time since the last block, on a chain without empty blocks. */
+  /**
+   * Measures idle time on a chain that produces no empty blocks, so that each {@code slotMillis}
+   * without a block can count as one block for timeouts.
+   */
   private final BlockTimer slots = new BlockTimer();
 
   /**
-   * Measures how long a delivery has been due while the Inbox has not advanced, whether or not
-   * blocks arrive.
+   * Measures how long this replica has had undelivered bundles while the Inbox has not advanced,
+   * whether or not blocks arrive.
    */
   private final BlockTimer stall = new BlockTimer();
 
   /**
-   * The number of consecutive stall periods with at most one block each. When blocks are more
-   * frequent, the lag in blocks triggers the takeover instead.
+   * The number of consecutive {@code stallMillis} periods in which the current submitter delivered
+   * nothing and the chain produced at most one block. After enough of them the next replica takes
+   * over, since a timeout counted in blocks would take too long.
    */
   private int stallsOfSubmitter;
 
@@ -65,8 +70,8 @@ public final class DeliveryPlan {
   private long accepted = Long.MAX_VALUE;
 
   /**
-   * The newest block's number plus {@link #emptySlots}. All deadlines in blocks are measured
-   * against this value.
+   * The clock for all deadlines that are counted in blocks: the newest block's number, plus one for
+   * each {@code slotMillis} that a chain without empty blocks has spent idle.
    */
   private long block;
 
@@ -80,16 +85,20 @@ public final class DeliveryPlan {
   private int worstLag;
 
   /**
-   * The current lag of deliveries, in blocks. {@code usualLag} is the lag at which recent
-   * deliveries arrived.
+   * The number of blocks by which deliveries are currently late, as measured by {@link
+   * DeliveryPace}.
    */
   private int lag;
 
+  /** The number of blocks by which recent deliveries were late, at most {@link #YIELD_BLOCKS}. */
   private int usualLag;
 
   private SubmitterState state;
 
-  /** The last bundle whose submitter the chain has reported, or 0 if there is none. */
+  /**
+   * The last bundle of the most recent delivery passed to {@link #onDelivered}, or 0 if there has
+   * been none.
+   */
   private long deliveredTo;
 
   // The following fields track this replica's own transactions.
@@ -109,11 +118,13 @@ public final class DeliveryPlan {
   public record Range(long from, long to) {}
 
   /**
-   * Creates a plan. Nothing is due until {@link #onInbox} has been called.
+   * Creates the delivery state of one replica. It submits nothing until {@link #onInbox} has been
+   * called.
    *
    * @param held the last bundle recovered from disk without a gap; 0 for a new replica
-   * @param highest the highest bundle recovered from disk. The Inbox may have filled a gap before
-   *     the crash, so the bundles beyond the gap may already have been submitted
+   * @param highest the highest bundle recovered from disk, even after a gap. This replica may have
+   *     submitted bundles up to it before the restart, if another replica had delivered the missing
+   *     ones
    */
   public DeliveryPlan(
       DeliveryTurns turns, DeliveryLimits limits, ReplicaId self, long held, long highest) {
@@ -137,9 +148,10 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Handles a change of the local or remote validator set. If the local validators have changed, a
-   * new turn starts with no lag. A replica with a pending transaction remains the submitter; all
-   * others wait a few blocks for the chain to show which replica that is.
+   * Handles a change of the local or remote validator set. If the local validators have changed, so
+   * has the order of submitters, and the delivery timeout restarts. If this replica has a pending
+   * transaction, it remains the submitter. Otherwise it waits a few blocks, to learn from the next
+   * delivery on chain which replica is submitting.
    */
   public void onTablesChanged() {
     if (turns.refresh() && isInboxSeen()) {
@@ -153,7 +165,10 @@ public final class DeliveryPlan {
     }
   }
 
-  /** Sets the replicas that are suspected to be down. Suspicion only shortens waits ([DLV-5]). */
+  /**
+   * Sets the replicas that are suspected to be down. If the current submitter is one of them, the
+   * next replica takes over sooner ([DLV-5]).
+   */
   public void onDown(Set<ReplicaId> replicas) {
     down = Set.copyOf(replicas);
   }
@@ -194,13 +209,14 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Handles a stall period without any delivery: the chain has halted, its blocks are rare, or
-   * replicas are waiting for each other. This replica ends all of its own waits. The turn passes
-   * only after several stalls, because on a halted chain each takeover costs a duplicate
+   * Called when bundles have waited for {@code stallMillis} without any delivery: the chain has
+   * halted, its blocks are rare, or replicas are waiting for each other. This replica stops holding
+   * back its own deliveries. Unless the submitter is suspected to be down, the next replica takes
+   * over only after several such periods, because on a halted chain each takeover costs a duplicate
    * transaction.
    *
-   * <p>Replicas may disagree about the number of takeovers, but never about the turn's first
-   * submitter. That replica therefore reclaims the turn, which ends any mutual wait.
+   * <p>Replicas may disagree about who has taken over, and so wait for each other. They do agree on
+   * the turn's first submitter, so that replica resumes submitting to break the deadlock.
    */
   private void onStalled(boolean hasEmptyBlocks) {
     notBeforeBlock = 0;
@@ -243,17 +259,17 @@ public final class DeliveryPlan {
     pace.onBlock(block, held, accepted);
     checkTimeouts();
     if (pending == 0 && !isPreparing && block > endedAtBlock) {
-      sent = 0; // A reorg has undone any mined delivery that the Inbox still lacks.
+      sent = 0; // If the Inbox lacks a mined delivery, a reorg undid it: send it again.
     }
   }
 
   /**
    * Records which account delivered the bundles up to {@code sequence}.
    *
-   * <p>A replica that missed the start of the turn adopts that account as the current submitter,
-   * because the other replicas saw the takeovers that led to it. It does so once per turn, so that
-   * a Byzantine replica cannot use this to hold off the others. It ignores its own deliveries from
-   * before a restart, because more of them may be pending.
+   * <p>If this replica did not observe the start of the current turn, it cannot know which replica
+   * has taken over, so it treats that account as the current submitter. It does so only once per
+   * turn, so that a Byzantine replica cannot keep restarting the timeout. It ignores its own
+   * delivery if it may have sent later ones that are still pending, as after a restart.
    */
   public void onDelivered(long sequence, BridgeAddress submitter) {
     long from = deliveredTo == 0 ? sequence : deliveredTo + 1;
@@ -276,8 +292,8 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Moves deadlines back when the block number decreases, after a reorg or after an RPC reported
-   * too high a block. No remaining wait gets longer.
+   * Moves deadlines back when the block number decreases, after a reorg or after an RPC endpoint
+   * reported too high a number, so that no remaining wait gets longer.
    */
   private void onBlockNumberDecreased(long blockNumber) {
     long remainingBlocks = Math.max(0, notBeforeBlock - block);
@@ -300,12 +316,12 @@ public final class DeliveryPlan {
       takeovers = 0;
       worstLag = 0;
       turnSinceBlock = block;
-      // After a reorg into an earlier turn, that turn's takeovers are unknown.
+      // If a reorg moved the Inbox back into an earlier turn, its current submitter is unknown.
       state = state.resumed().inNewTurn(sequence < accepted);
     } else if (state.isJoining()) {
       state = state.resumed();
       if (isOwnTurn) {
-        takeOver(); // Another replica has taken over.
+        takeOver(); // This replica was just restarted, so assume that the next one took over.
       }
     } else if (isOwnTurn && sequence > highestSent) {
       state = state.preempted();
@@ -314,8 +330,9 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Updates the lag, ends this replica's wait if no other replica is delivering, and passes the
-   * turn on if the submitter has timed out.
+   * Recomputes by how many blocks deliveries are late. After a short delay, this replica stops
+   * holding back for other submitters; once the delay reaches the timeout, the turn passes to the
+   * next replica.
    */
   private void checkTimeouts() {
     lag = pace.lagBlocks(turnSinceBlock);
@@ -378,7 +395,8 @@ public final class DeliveryPlan {
 
   /**
    * Records that the range from {@link #next} was not sent, and defers the next attempt by one
-   * block. Typically the Inbox already has the bundles, and will soon show them.
+   * block. Typically the bundles have already been delivered, in a block that {@link #onInbox} has
+   * not reported yet.
    */
   public void onNothingSent() {
     isPreparing = false;
@@ -393,7 +411,8 @@ public final class DeliveryPlan {
 
   /**
    * Records that the oldest pending transaction was mined after another submitter had delivered its
-   * bundles. If the turn is this replica's, it yields to that submitter.
+   * bundles. If it is this replica's turn, this replica stops submitting for as long as the other
+   * one keeps delivering.
    */
   public void onPreempted() {
     onMined();
@@ -413,7 +432,10 @@ public final class DeliveryPlan {
 
   // --- Queries ---
 
-  /** Returns the replica whose turn it is to submit, or empty if no delivery is due. */
+  /**
+   * Returns the replica whose turn it is to submit, or empty if this replica has no undelivered
+   * bundles.
+   */
   public Optional<ReplicaId> currentSubmitter() {
     return accepted < held ? Optional.of(submitter(accepted + 1)) : Optional.empty();
   }

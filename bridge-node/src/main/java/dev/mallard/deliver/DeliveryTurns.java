@@ -13,11 +13,11 @@ import java.util.stream.LongStream;
 /**
  * Computes which destination replica submits a bundle ([DLV-2]).
  *
- * <p>The submitter is a function of the first undelivered bundle and the number of takeovers, so
- * all replicas compute the same order without communicating. A turn spans a run of bundles, so that
- * one replica can have several consecutive transactions pending. Replicas get turns in proportion
- * to their stake. A takeover passes the rest of the turn to the next distinct replica in slot
- * order.
+ * <p>The submitter depends only on the first undelivered bundle and on how often the current turn
+ * has timed out, so all replicas compute the same order without communicating. A turn spans a run
+ * of bundles, so that one replica can have several consecutive transactions pending. Replicas get
+ * turns in proportion to their stake. After a timeout, the next distinct replica in the {@link
+ * SlotRing} takes over the rest of the turn.
  */
 public final class DeliveryTurns {
   private final StakeTables destinations;
@@ -60,8 +60,8 @@ public final class DeliveryTurns {
   }
 
   /**
-   * Returns the number of takeovers after which the given account submits a bundle, or empty if the
-   * account is not a validator.
+   * Returns how many times the bundle's turn must pass to the next replica before the given account
+   * is its submitter, or empty if the account is not a validator with stake.
    */
   OptionalLong takeovers(long sequence, BridgeAddress submitter) {
     return LongStream.range(0, destination.size())
@@ -70,9 +70,9 @@ public final class DeliveryTurns {
   }
 
   /**
-   * Returns the replica that submits.
+   * Returns the replica that should submit the next delivery to the Inbox.
    *
-   * @param sequence the first bundle that is due
+   * @param sequence the first bundle of that delivery
    * @param takeovers the number of times that the turn has passed to the next replica
    */
   public ReplicaId submitter(long sequence, long takeovers) {

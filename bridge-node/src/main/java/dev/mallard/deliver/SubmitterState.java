@@ -2,16 +2,17 @@ package dev.mallard.deliver;
 
 /**
  * Whether this replica submits in its turn, or waits because another replica may be submitting
- * ([DLV-2]). In an {@code UNSURE} state the replica has missed the start of the turn, and so adopts
- * the sender of the next delivery on chain as the submitter.
+ * ([DLV-2]). In the states that end in {@code _UNSURE}, the replica did not observe the start of
+ * the current turn and does not know who is submitting. It then treats the sender of the next
+ * delivery on chain as the submitter.
  */
 enum SubmitterState {
   /** The replica submits when it is its turn. */
   ACTIVE,
   ACTIVE_UNSURE,
   /**
-   * The replica has just started, and waits because its previous run or another replica may have a
-   * pending delivery.
+   * The replica has just started, and does not submit yet. A delivery that it sent before the
+   * restart, or one from another replica, may still be pending.
    */
   JOINING,
   JOINING_UNSURE,
@@ -34,17 +35,29 @@ enum SubmitterState {
     return this == ACTIVE_UNSURE || this == JOINING_UNSURE || this == YIELDING_UNSURE;
   }
 
-  /** Returns the state after a wait has ended. */
+  /**
+   * Returns the state in which the replica no longer waits for other submitters, and submits when
+   * it is its turn.
+   */
   SubmitterState resumed() {
     return isUnsure() ? ACTIVE_UNSURE : ACTIVE;
   }
 
-  /** Returns the state after another replica has delivered first. */
+  /**
+   * Returns the state in which this replica stops submitting, because another replica has delivered
+   * bundles during this replica's turn.
+   */
   SubmitterState preempted() {
     return isUnsure() ? YIELDING_UNSURE : YIELDING;
   }
 
-  /** Returns the state at the start of a new turn, which ends yielding but not joining. */
+  /**
+   * Returns the state for a new turn. A replica that is waiting after its own restart keeps
+   * waiting; any other replica becomes ready to submit.
+   *
+   * @param isStartMissed whether the replica did not observe the start of the turn, and so does not
+   *     know the current submitter
+   */
   SubmitterState inNewTurn(boolean isStartMissed) {
     if (isJoining()) {
       return isStartMissed ? JOINING_UNSURE : JOINING;

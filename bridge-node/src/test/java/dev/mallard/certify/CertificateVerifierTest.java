@@ -240,8 +240,8 @@ class CertificateVerifierTest {
   }
 
   /**
-   * The keys of an expired validator set may be compromised. The council has named a new set, whose
-   * validators know what the source sent.
+   * The keys of an expired validator set may be compromised, so its certificates are not trusted.
+   * The set that replaces it can certify the same bundle again.
    */
   @Test
   @Tag("EPOCH-5")

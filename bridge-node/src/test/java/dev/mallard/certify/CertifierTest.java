@@ -67,7 +67,10 @@ class CertifierTest {
     assertEquals(before, after);
   }
 
-  /** A single read of the chain can build more bundles than fit in the window. */
+  /**
+   * One poll of the chain can yield more bundles than the certifier buffers peers' attestations
+   * for. That limit must not apply to the replica's own attestations.
+   */
   @Test
   @Tag("CERT-1")
   void theOwnAttestationIsKeptHoweverFarAheadTheBundleWasBuilt() {
@@ -191,8 +194,8 @@ class CertifierTest {
   }
 
   /**
-   * Covers both arrival orders, with and without the bundle built locally. The two statements never
-   * belong to the same bundle.
+   * A replica attests one entry count under sequence numbers 1 and 2. The test checks detection
+   * both before and after the certifier has built bundle 1.
    */
   @Test
   @Tag("CERT-3")
@@ -219,8 +222,8 @@ class CertifierTest {
   }
 
   /**
-   * Renumbering a bundle is not slashable, so a replica could do it first to mask a later,
-   * slashable attestation.
+   * Renumbering a bundle is not slashable, so if only a replica's first equivocation were reported,
+   * it could renumber a bundle first to hide a later, slashable one.
    */
   @Test
   @Tag("CERT-3")
@@ -251,8 +254,8 @@ class CertifierTest {
   }
 
   /**
-   * The statements of correct replicas that are ahead match no local bundle yet, but are not
-   * evidence of equivocation.
+   * A correct peer may attest bundles before this replica has built them. Its attestations then
+   * match no local bundle, but are not evidence of equivocation.
    */
   @Test
   @Tag("CERT-3")
@@ -451,8 +454,8 @@ class CertifierTest {
   }
 
   /**
-   * Delivers attestations from replicas 1, 2 and 3, and returns the sequence numbers of the bundles
-   * that become certified.
+   * Passes the certifier the bundle's attestations by replicas 1, 2 and 3, and returns the sequence
+   * numbers of the bundles that become certified.
    */
   private List<Long> certify(int sequence) {
     List<Long> sequences = new ArrayList<>();

@@ -33,7 +33,10 @@ class QuackCertificateTest {
     return new SignedAck(stream, epoch, cumulative, signature);
   }
 
-  /** Returns the replica at an index, or a non-validator if the index is beyond the set. */
+  /**
+   * Returns the replica at an index, or a non-validator if the destination's validator set has no
+   * such index.
+   */
   private ReplicaId replica(int index) {
     return index < destination.table().size()
         ? destination.replica(index)

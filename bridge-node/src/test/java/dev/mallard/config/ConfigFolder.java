@@ -81,7 +81,7 @@ public final class ConfigFolder {
     };
   }
 
-  /** Returns the error messages of a reading; none if the configuration is valid. */
+  /** Returns the error messages in the result, or an empty list if the configuration is valid. */
   static List<String> errors(ConfigResult reading) {
     return switch (reading) {
       case ConfigResult.Valid valid -> List.of();

@@ -118,7 +118,10 @@ final class PluginsTest {
     }
   }
 
-  /** A chain family with two configuration keys, one of them secret. */
+  /**
+   * A connector provider for a fictitious type of chain, with two configuration keys, one of them
+   * secret.
+   */
   public static class Acme implements ConnectorProvider {
     @Override
     public String family() {

@@ -6,7 +6,10 @@ import java.util.OptionalInt;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the depth check ends strings where TOML ends them. */
+/**
+ * Tests that the nesting check finds the end of each kind of TOML string, so that brackets after a
+ * string are counted.
+ */
 final class TomlNestingTest {
   @ParameterizedTest
   @ValueSource(

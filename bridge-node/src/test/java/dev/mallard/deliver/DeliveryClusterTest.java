@@ -39,9 +39,9 @@ class DeliveryClusterTest {
     HONEST,
     /** Submits nothing. */
     SILENT,
-    /** Submits all due bundles, as late as the timeout allows. */
+    /** Submits all undelivered bundles, but only just before the next replica would take over. */
     LATE,
-    /** Submits a single bundle, as late as the timeout allows. */
+    /** Submits one bundle at a time, and only just before the next replica would take over. */
     MISERLY
   }
 
@@ -78,8 +78,8 @@ class DeliveryClusterTest {
 
   /**
    * A restarted replica must yield to the replica that took over its turn, or both would pay for
-   * each delivery. Of 20,000 runs, five wasted more than one transaction per kill, and none more
-   * than two.
+   * each delivery. The bound of two wasted transactions per restart is empirical: of 20,000 runs,
+   * five exceeded one per restart, and none exceeded two.
    */
   @Property(tries = 300)
   @Tag("DLV-2")
@@ -95,8 +95,9 @@ class DeliveryClusterTest {
   }
 
   /**
-   * A Byzantine submitter costs the full timeout until the others have measured the usual lag, and
-   * then only a few blocks per turn.
+   * At first, a Byzantine submitter can delay its turn's deliveries by the maximum timeout. Once
+   * the other replicas have measured how fast deliveries normally are, they take over after only a
+   * few blocks.
    */
   @Example
   @Tag("DLV-2")

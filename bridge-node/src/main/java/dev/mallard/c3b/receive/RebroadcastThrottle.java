@@ -4,10 +4,11 @@ import dev.mallard.c3b.base.StepClock;
 import java.util.TreeMap;
 
 /**
- * Limits how often a held bundle is broadcast again. A resend of a held bundle shows that other
- * replicas lack it, so the receiver repeats the broadcast ([RECV-2]): the first broadcast may have
- * been lost, or the bundle may have come from a local peer that sent it to no other replica.
- * Broadcasts of one bundle are at least as far apart as its resend rounds can be.
+ * Limits how often a destination replica broadcasts the same bundle to its local peers ([RECV-2]).
+ * If the source resends a bundle that this replica already has, other replicas must lack it, so
+ * this replica broadcasts it again. The first broadcast may have been lost, or the bundle may have
+ * come from a local peer that sent it to no other replica. Two broadcasts of one bundle are at
+ * least the minimum retransmission timeout apart.
  */
 public final class RebroadcastThrottle {
   private final long intervalMillis;

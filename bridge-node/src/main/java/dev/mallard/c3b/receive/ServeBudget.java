@@ -3,10 +3,10 @@ package dev.mallard.c3b.receive;
 import java.util.Arrays;
 
 /**
- * Limits the fetch requests and the bundles that each local peer is served ([GC-2], [G-4]). A
- * correct peer sends a new request only after a response or a timeout, which a small token bucket
- * always allows. It also needs each bundle only once, so a peer that keeps requesting the same
- * bundles is eventually throttled.
+ * Rate-limits local peers that fetch missing bundles from this replica ([GC-2], [G-4]). Each peer
+ * has one budget of requests and one of bundles. A correct peer stays within both, because it waits
+ * for a response or a timeout between requests, and needs each bundle only once. A peer that keeps
+ * requesting the same bundles is eventually throttled.
  */
 public final class ServeBudget {
   /** The maximum number of requests that a peer may make in a burst. */

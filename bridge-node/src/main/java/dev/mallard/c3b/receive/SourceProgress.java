@@ -6,8 +6,9 @@ import dev.mallard.stake.StakeTable;
 
 /**
  * Tracks the highest certified and quacked bundles that the source's replicas announce ([SEND-3]).
- * Individual replicas may be Byzantine, so a number is trusted only once {@code r_s + 1} stake has
- * announced it ([GC-2]). A single replica's claim affects only the acks that this replica sends.
+ * Individual replicas may be Byzantine, so a number is trusted only once replicas with more than
+ * {@code r} of the source's stake have announced it ([GC-2]). A number that less stake has
+ * announced influences only the acks that this node sends.
  */
 public final class SourceProgress {
   private final StakeFrontier quacked;
@@ -30,7 +31,8 @@ public final class SourceProgress {
   /**
    * Records the highest certified and quacked bundles that a source replica announced.
    *
-   * @return whether either of the trusted numbers advanced
+   * @return whether {@link #top()} or {@link #quacked()}, which count only numbers that enough
+   *     stake has announced, increased
    */
   public boolean onAnnounced(int replica, long newTop, long newQuacked) {
     topClaimed = Math.max(topClaimed, newTop);
@@ -40,24 +42,33 @@ public final class SourceProgress {
   }
 
   /**
-   * Returns the highest bundle that a quorum of source replicas has announced as quacked. Every
-   * bundle up to it is held by a correct local replica ([GC-2]).
+   * Returns the highest bundle that replicas with more than {@code r} of the source's stake have
+   * announced as quacked. Every bundle up to it is held by a correct local replica ([GC-2]).
    */
   public long quacked() {
     return quacked.frontier();
   }
 
-  /** Returns the highest certified bundle whose existence a quorum has confirmed. */
+  /**
+   * Returns the highest sequence number that replicas with more than {@code r} of the source's
+   * stake have announced as certified.
+   */
   public long top() {
     return top.frontier();
   }
 
-  /** Returns the highest certified bundle that any single source replica has claimed. */
+  /**
+   * Returns the highest sequence number that any source replica, possibly a Byzantine one, has
+   * announced as certified.
+   */
   public long topClaimed() {
     return topClaimed;
   }
 
-  /** Returns the highest quacked bundle that any single source replica has claimed. */
+  /**
+   * Returns the highest sequence number that any source replica, possibly a Byzantine one, has
+   * announced as quacked.
+   */
   public long quackedClaimed() {
     return quackedClaimed;
   }

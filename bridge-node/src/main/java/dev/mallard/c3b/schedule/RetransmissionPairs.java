@@ -10,10 +10,11 @@ import java.util.List;
  * Computes a bundle's resend order: a list of sender-receiver pairs of which at least one must join
  * two correct replicas ([SCHED-3]).
  *
- * <p>Both sides' stakes are scaled to a common total. Each pair consumes the smaller of its two
- * replicas' remaining stakes. Pairs with a faulty replica account for at most {@code u_s + u_r} of
- * the consumed stake, so the list ends once more than that has been consumed. It has at most as
- * many pairs as both sides together have replicas.
+ * <p>The stakes of the source and the destination are scaled to a common total. Each pair uses up,
+ * from both of its replicas, the smaller of their remaining stakes, and a replica with no stake
+ * left is replaced by the next one. Pairs that contain a faulty replica can use up at most the
+ * source's {@code u} plus the destination's {@code u}, so the list ends once more than that sum is
+ * used up. Its length is at most the number of senders plus the number of receivers.
  */
 public final class RetransmissionPairs {
   private final BigInteger[] senderStakes;

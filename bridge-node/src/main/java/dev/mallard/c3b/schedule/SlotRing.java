@@ -6,9 +6,10 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The slots of one RSM's schedule, in a fixed cyclic order. Slots are apportioned by stake with
- * Hamilton's method, and interleaved by smooth weighted round robin so that a large validator's
- * slots are spread out instead of consecutive ([SCHED-1]).
+ * A fixed cyclic sequence of slots, each owned by one replica of an RSM. Schedules step through the
+ * slots to assign work to replicas in proportion to their stake. Slots are apportioned by stake
+ * with Hamilton's method, and interleaved by smooth weighted round robin so that a large
+ * validator's slots are spread out instead of consecutive ([SCHED-1]).
  */
 public final class SlotRing {
   private final StakeTable table;
@@ -16,9 +17,10 @@ public final class SlotRing {
   private final int distinctOwners;
 
   /**
-   * Apportions the slots among a validator set.
+   * Creates a ring of schedule slots, and divides the slots among the validators in proportion to
+   * their stake.
    *
-   * @param quantum q, the number of slots
+   * @param quantum the number of slots in the ring
    */
   public SlotRing(StakeTable table, int quantum) {
     this.table = table;
@@ -27,9 +29,10 @@ public final class SlotRing {
   }
 
   /**
-   * Orders the slots by smooth weighted round robin. In each turn, every replica gains credit equal
-   * to its slot count. The replica with the most credit (the lowest index in a tie) takes the slot,
-   * and loses {@code quantum} credit.
+   * Orders the slots by smooth weighted round robin. Returns the owner of each slot, given the
+   * number of slots that each replica owns. For each slot, every replica gains credit equal to its
+   * slot count. The replica with the most credit (the lowest index in a tie) takes the slot, and
+   * loses {@code quantum} credit.
    */
   private static int[] interleaved(int[] slots, int quantum) {
     int[] active = IntStream.range(0, slots.length).filter(i -> slots[i] > 0).toArray();

@@ -9,13 +9,14 @@ import java.util.stream.IntStream;
  * The stake-weighted schedule that assigns each bundle to a sender at the source and a receiver at
  * the destination.
  *
- * <p>The schedule is a pure function of the two validator sets and the quantum q, so all replicas
+ * <p>The schedule is a pure function of the two validator sets and a slot count q, so all replicas
  * agree on it without exchanging messages, and a bundle normally crosses between the chains only
- * once ([SCHED-5]). Each side has a ring of q slots, apportioned by stake ({@code SlotRing}). A
- * bundle's sequence number selects its sender slot. The receiver slot shifts by one every q
- * bundles, so every sender slot eventually meets every receiver slot, and no sender stays paired
- * with a faulty receiver. Resends move along both rings from the first pair, far enough that some
- * pair must join two correct replicas ({@code RetransmissionPairs}).
+ * once ([SCHED-5]). The source and the destination each have a ring of q slots, which their
+ * replicas own in proportion to stake ({@code SlotRing}). A bundle's sequence number selects its
+ * sender slot. The receiver slot shifts by one every q bundles, so every sender slot eventually
+ * meets every receiver slot, and no sender stays paired with a faulty receiver. Resends move along
+ * both rings from the first pair, far enough that some pair must join two correct replicas ({@code
+ * RetransmissionPairs}).
  */
 public final class TransmissionSchedule implements Schedule {
   private final SlotRing senders;
@@ -23,15 +24,17 @@ public final class TransmissionSchedule implements Schedule {
   private final RetransmissionPairs retransmission;
 
   /**
-   * The least common multiple of the two sides' numbers of slot owners. Without extra rotation,
-   * pairs would repeat with this period.
+   * The least common multiple of the numbers of senders and of receivers that own a schedule slot.
+   * With equal stakes, the same sender-receiver pairs would recur after this many bundles if {@link
+   * #receiverSlot} did not rotate the receivers.
    */
   private final int pairPeriod;
 
   /**
    * Creates the schedule between two validator sets.
    *
-   * @param quantum the number of slots on each side, which must be the same at all replicas
+   * @param quantum the number of schedule slots that each validator set divides by stake; must be
+   *     the same at all replicas
    */
   public TransmissionSchedule(StakeTable source, StakeTable destination, int quantum) {
     this.senders = new SlotRing(source, quantum);
@@ -44,7 +47,10 @@ public final class TransmissionSchedule implements Schedule {
             * receivers.owners();
   }
 
-  /** {@inheritDoc} Even a short run of bundles uses most of the links between the replicas. */
+  /**
+   * {@inheritDoc} Consecutive bundles get varying pairs, so that traffic is spread over the
+   * connections between source and destination replicas.
+   */
   @Override
   public SendPair firstPair(long sequence) {
     return new SendPair(
@@ -67,16 +73,20 @@ public final class TransmissionSchedule implements Schedule {
         .toList();
   }
 
-  /** Returns the sender slot of bundle k: {@code k mod q_s}. */
+  /** Returns the slot in the senders' ring whose owner transmits the bundle first. */
   int senderSlot(long sequence) {
     return (int) (sequence % senders.size());
   }
 
   /**
-   * Returns the receiver slot of bundle k: {@code (t(k mod q_s) + ⌊k / q_s⌋) mod q_r}. Without the
-   * rotation t, the same pairs would repeat every {@code pairPeriod} bundles. So after each such
-   * period, t rotates the receivers by one more place, within runs of slots that contain each
-   * receiver once. An incomplete run at the end of a quantum is not rotated.
+   * Returns the slot in the receivers' ring whose owner receives the bundle's first transmission.
+   * It is the bundle's sender slot, shifted in two ways so that each sender meets different
+   * receivers.
+   *
+   * <p>First, the ring is divided into groups of as many slots as there are receivers that own
+   * slots. The slot is rotated within its group, by one place for every {@code pairPeriod} slots
+   * before it; an incomplete last group is not rotated. Second, the slot moves one place along the
+   * whole ring for every completed pass through the senders' ring.
    */
   int receiverSlot(long sequence) {
     int slot = senderSlot(sequence);

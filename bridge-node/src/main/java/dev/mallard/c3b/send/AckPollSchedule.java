@@ -8,15 +8,20 @@ import java.util.function.Function;
 /**
  * Decides when a sender polls the destination for acks that would otherwise go only to collectors
  * ([LOSS-3]). A sender polls when it is due to resend a bundle, and when the oldest unquacked
- * bundle has waited for several loss timeouts, so progress never depends on a collector.
+ * bundle has waited for several retransmission timeouts. Progress therefore never depends on a
+ * collector.
  */
 public final class AckPollSchedule {
-  /** The number of loss timeouts after which every sender polls for the oldest bundle. */
+  /**
+   * The number of retransmission timeouts for which the oldest bundle may stay unquacked before
+   * every source replica requests acks directly from the destination.
+   */
   private static final int TIMEOUTS_UNTIL_ALL_POLL = 5;
 
   /**
-   * The number of polls after which back-off starts. It does not start earlier, because it takes
-   * two acks from a replica to count a bundle as missing there.
+   * The number of requests for acks that are sent before the interval between them starts to grow.
+   * The first requests come quickly, because a bundle counts as missing at a replica only after two
+   * of its acks have shown that.
    */
   private static final int POLLS_BEFORE_BACKOFF = 3;
 
@@ -36,9 +41,10 @@ public final class AckPollSchedule {
   }
 
   /**
-   * Returns the newest bundle to poll for and records the poll, or returns 0 if no poll is due.
+   * Returns the highest sequence number for which this sender should now request acks from the
+   * destination, and records the request. Returns 0 if no request is due.
    *
-   * @param now the current time by {@link StepClock#active}
+   * @param now the current time in milliseconds, from {@link StepClock#active}
    */
   public long takeIfDue(long now, long timeoutMillis, Function<OutboundBundle, ResendTurn> turns) {
     long wanted = 0;

@@ -7,10 +7,10 @@ import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
- * Decides when to announce the source's progress to destination replicas if no bundle carries that
- * information ([SEND-3]). A replica cannot complain about a bundle that it has never heard of, so a
- * sender that sees no progress sweeps over all lagging replicas. Sweeps back off exponentially
- * while nothing changes.
+ * Decides when to announce the highest certified and quacked sequence numbers to destination
+ * replicas in separate messages ([SEND-3]). A replica cannot report a bundle as missing if it has
+ * never heard of it. A sender that sees no progress therefore starts a sweep: one announcement to
+ * each lagging replica. Sweeps back off exponentially while nothing changes.
  */
 public final class Announcer {
   /**
@@ -31,7 +31,8 @@ public final class Announcer {
   private long silentSince = StepClock.LONG_AGO;
 
   /**
-   * Creates an announcer whose first tick starts a sweep.
+   * Creates an announcer whose first tick starts a sweep, which sends one progress announcement to
+   * each lagging destination replica.
    *
    * @param self this replica's index, so that different senders start their sweeps at different
    *     receivers
@@ -52,8 +53,8 @@ public final class Announcer {
   }
 
   /**
-   * Postpones the next round of announcements and resets its back-off, because a bundle was
-   * acknowledged or certified.
+   * Records that a bundle was acknowledged or certified. This postpones the next announcements to
+   * lagging destination replicas, and resets the interval between them to its minimum.
    */
   public void onProgress(long now) {
     silentSince = now;
@@ -61,7 +62,8 @@ public final class Announcer {
   }
 
   /**
-   * Resets the back-off of responses to lagging replicas, because more bundles have been quacked.
+   * Records that more bundles have been quacked, and resets the back-off of {@link
+   * #respondToLagging} for all replicas.
    */
   public void onQuacked() {
     Arrays.fill(responseGapMillis, gapMillisMin);
@@ -92,8 +94,9 @@ public final class Announcer {
   }
 
   /**
-   * Sends an announcement, with exponential back-off, to a replica whose ack lags behind bundles
-   * that were quacked some time ago ([GC-2]).
+   * Announces the source's progress to a destination replica whose ack shows that it lacks bundles
+   * that were quacked some time ago ([GC-2]). Sends nothing if the previous such announcement to
+   * that replica is too recent; the required interval grows exponentially.
    */
   public void respondToLagging(int replica, long now, IntConsumer announce) {
     if (now - respondedAt[replica] >= responseGapMillis[replica]) {

@@ -52,7 +52,9 @@ public final class OutboundBundle {
     return bundle.sequence();
   }
 
-  /** Returns the payload size in bytes, as counted against the byte window ([SEND-2]). */
+  /**
+   * Returns the payload size in bytes, as counted against the limit on bytes in flight ([SEND-2]).
+   */
   public int sizeBytes() {
     return bundle.body().sizeBytes();
   }
@@ -65,7 +67,10 @@ public final class OutboundBundle {
     return certifiedAt;
   }
 
-  /** Returns the time ({@code StepClock.active}) at which the current round began. */
+  /**
+   * Returns the time ({@code StepClock.active}) at which the bundle's current transmission attempt
+   * began.
+   */
   public long openedAt() {
     return openedAt;
   }
@@ -141,8 +146,8 @@ public final class OutboundBundle {
   }
 
   /**
-   * Starts the next resend round with a sender-receiver pair whose time to resend has come, and
-   * clears the reports that the bundle is missing ([LOSS-3]).
+   * Starts the next resend round with the given sender and receiver, and clears the destination
+   * replicas' reports that the bundle is missing ([LOSS-3]).
    */
   public void openRound(SendPair next, long now) {
     round++;
@@ -159,8 +164,8 @@ public final class OutboundBundle {
   }
 
   /**
-   * Returns this sender's resend schedule for the bundle, which {@code factory} creates on first
-   * use ([LOSS-3]).
+   * Returns the schedule of the times at which this replica may resend the bundle. The first call
+   * creates it with {@code factory} ([LOSS-3]).
    */
   public ResendTurn turn(Supplier<ResendTurn> factory) {
     if (turn == null) {
@@ -170,8 +175,8 @@ public final class OutboundBundle {
   }
 
   /**
-   * Records that this sender wants to poll for the bundle's acks, and returns whether this is the
-   * first time in the current round.
+   * Records that this replica needs to request acks for the bundle, and returns whether this is the
+   * first such call since the bundle's current transmission attempt began.
    */
   public boolean onPolled() {
     boolean isFirst = polledInRound < round;
@@ -187,13 +192,14 @@ public final class OutboundBundle {
     pair = other;
   }
 
-  /** Returns the sender and receiver of the current round. */
+  /** Returns the sender and receiver of the bundle's current transmission attempt. */
   public SendPair pair() {
     return pair;
   }
 
   /**
-   * Returns the bundle's pairs in resend order, or null if no round has been opened with them yet.
+   * Returns the sender-receiver pairs, in resend order, that were last passed to {@link
+   * #openRound(List, long)}, or null if that method has not been called.
    */
   public @Nullable List<SendPair> pairs() {
     return pairs;

@@ -36,8 +36,8 @@ public final class OutboundWindow {
   }
 
   /**
-   * Queues the next bundle without putting it in flight. The queue has no limit of its own; the
-   * chain reader must bound it.
+   * Queues the next bundle without putting it in flight. The queue is unbounded, so the code that
+   * reads bundles from the chain must apply backpressure.
    */
   public void enqueue(CertifiedBundle bundle) {
     waiting.add(bundle);
@@ -46,8 +46,8 @@ public final class OutboundWindow {
 
   /**
    * Removes and returns the next queued bundle if it may be put in flight now, or returns null. A
-   * bundle larger than the byte window, or of a new epoch, is admitted only when no other bundle is
-   * in flight.
+   * bundle that starts a new epoch, or would exceed the limit on bytes in flight, is returned only
+   * when no other bundle is in flight.
    */
   public @Nullable CertifiedBundle takeAdmissible() {
     CertifiedBundle first = waiting.peek();

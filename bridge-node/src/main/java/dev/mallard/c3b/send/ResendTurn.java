@@ -6,10 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides when one sender may resend one bundle if acks go to collectors ([LOSS-3]). No sender then
- * observes every round, so the positions in the bundle's resend order come due by time: groups of
- * 1, 2, 4 and 8 positions a third of the timeout apart, then 8 per timeout. After the last position
- * the order repeats one position at a time, with exponential back-off.
+ * Decides when one source replica may resend one bundle, on a stream whose acks go only to
+ * collectors ([LOSS-3]). Without the acks, senders cannot tell when another sender's attempt has
+ * failed, so each sender-receiver pair in the bundle's resend order gets a fixed time instead.
+ *
+ * <p>The first resend is due when the bundle times out. The next 2, 4 and 8 pairs follow at
+ * intervals of a third of the timeout, and then 8 more pairs after each full timeout. After the
+ * last pair the order repeats, one pair at a time, with exponential back-off.
  */
 public final class ResendTurn {
   private static final int STEPS_PER_TIMEOUT = 3;
@@ -25,10 +28,13 @@ public final class ResendTurn {
   private final long timeoutMillis;
   private final long timeoutMillisMax;
 
-  /** The time at which position 1 of the resend order, the first resend, is due. */
+  /** The time, in milliseconds, at which the bundle's first resend by any sender is due. */
   private long startAt;
 
-  /** This sender's next position in the resend order. Positions beyond the end wrap around. */
+  /**
+   * The index in {@code resendOrder}, modulo its size, of the next pair in which this replica is
+   * the sender; {@code NO_POSITION} if there is no such pair.
+   */
   private long position;
 
   private boolean isPostponed;
@@ -54,26 +60,27 @@ public final class ResendTurn {
   }
 
   /**
-   * Returns the time that a timeout must allow for transferring queued or broadcast bytes at 2
-   * MiB/s. Each resend is also broadcast, so on a slow link premature resends would add to the
-   * delay.
+   * Returns the milliseconds needed to transfer {@code bytes} at 2 MiB/s, counting only whole units
+   * of 256 KiB. Retransmission timeouts are extended by this time, so that a bundle that is merely
+   * slow to arrive is not resent.
    */
   public static long transferMillis(long bytes) {
     return bytes / QUEUE_UNIT_BYTES * QUEUE_UNIT_MILLIS;
   }
 
   /**
-   * Returns whether one of this sender's positions has come due, so that the sender needs fresh
-   * acks.
+   * Returns whether the time for this replica's next resend of the bundle has come. The replica
+   * then needs fresh acks to learn whether the bundle is still missing.
    */
   public boolean isDue(long now) {
     return position != NO_POSITION && now >= dueAt();
   }
 
   /**
-   * Returns the pairs by which this sender should resend now, and advances past them. Called when
-   * enough stake reports the bundle missing. A resend that is long overdue, as after a partition,
-   * is rescheduled first; otherwise all senders would resend all bundles at once.
+   * Returns the sender-receiver pairs for which this replica should resend the bundle now, and
+   * marks them as used. Called when enough stake reports the bundle missing. If the next resend is
+   * more than three timeouts late, as after a partition, the schedule first restarts from {@code
+   * now}; otherwise all senders would resend all bundles at once.
    */
   public List<SendPair> takeDuePairs(long now) {
     if (isDue(now) && !isPostponed && now - dueAt() > STEPS_PER_TIMEOUT * timeoutMillis) {
@@ -99,8 +106,8 @@ public final class ResendTurn {
   }
 
   /**
-   * Returns how long after position 1 the given position is due, in the first pass through the
-   * resend order.
+   * Returns the delay between a bundle's first resend and the resend by the sender-receiver pair at
+   * index {@code position} of its resend order. Valid only until the order starts to repeat.
    */
   private static long delayMillis(long position, long timeoutMillis) {
     if (position <= QUICK_POSITIONS) {

@@ -4,8 +4,8 @@
  *
  * <p>Every source replica tracks every bundle in the window, but transmits only those that the
  * schedule assigns to it. Any replica can therefore resend a lost bundle without coordination.
- * Announcements tell the destination which bundles exist, so that it can report the loss of the
- * last one too.
+ * Announcements tell the destination which bundles exist, so that it can report a lost bundle even
+ * if no later bundle reveals the gap.
  */
 @NullMarked
 package dev.mallard.c3b.send;

@@ -6,8 +6,9 @@ import dev.mallard.stake.StreamId;
 
 /**
  * A source replica's statement that its chain sent a bundle ([CERT-1]). Besides the entry count and
- * the accumulator, it covers the bundle's sequence number and header. Without these, a Byzantine
- * replica could renumber certified entries or cut them into different bundles, violating [G-1].
+ * the accumulator, it covers the bundle's sequence number and header. Otherwise a Byzantine replica
+ * could reuse a certificate under another sequence number, or divide the certified entries into
+ * different bundles ([G-1]).
  *
  * @param sequence the bundle's sequence number
  * @param count the number of entries in the stream up to and including this bundle

@@ -4,11 +4,13 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A bundle's entries in their wire encoding, an RLP list (see {@code EntriesCodec}). Entries stay
- * encoded so that the bytes read from a frame are exactly those that reach the disk, the local
+ * encoded so that the bytes read from the network are exactly those that reach the disk, the local
  * peers and the chain.
  */
 public record EncodedEntries(Bytes encoded) {
-  /** Returns the encoded size in bytes, as counted against the byte windows ([SEND-2]). */
+  /**
+   * Returns the encoded size in bytes, as counted against the limits on bytes in flight ([SEND-2]).
+   */
   public int sizeBytes() {
     return encoded.size();
   }

@@ -34,8 +34,8 @@ public final class Amounts {
   }
 
   /**
-   * Converts an amount in whole tokens to the token's smallest unit. An amount that would need
-   * rounding is rejected.
+   * Converts a decimal amount of tokens, such as 1.5, to the token's smallest unit. Rejects an
+   * amount that is negative, would need rounding, or exceeds 256 bits.
    */
   public static BigInteger units(BigDecimal amount, int decimals) {
     if (amount.signum() < 0) {
@@ -51,12 +51,12 @@ public final class Amounts {
     return units;
   }
 
-  /** Formats wei as whole native tokens, such as "1.5", without rounding. */
+  /** Formats wei as a decimal amount of native tokens, such as "1.5", without rounding. */
   public static String ofWei(BigInteger wei) {
     return format(wei, NATIVE_DECIMALS);
   }
 
-  /** Formats wei as whole native tokens, with the given rounding. */
+  /** Formats wei as a decimal amount of native tokens, with the given rounding. */
   public static String ofWei(BigInteger wei, MathContext rounding) {
     return new BigDecimal(wei, NATIVE_DECIMALS)
         .round(rounding)
@@ -65,19 +65,22 @@ public final class Amounts {
   }
 
   /**
-   * Formats wei as whole native tokens, rounded up to three significant digits. Used to display
-   * costs and balances.
+   * Formats wei as a decimal amount of native tokens, rounded up to three significant digits. Used
+   * to display costs and balances.
    */
   public static String rounded(BigInteger wei) {
     return ofWei(wei, DISPLAY_ROUNDING);
   }
 
-  /** Converts whole native tokens to wei. */
+  /** Converts a decimal amount of native tokens to wei. */
   public static BigInteger toWei(BigDecimal amount) {
     return units(amount, NATIVE_DECIMALS);
   }
 
-  /** Formats an amount in a token's smallest unit as whole tokens, without rounding. */
+  /**
+   * Formats an amount given in a token's smallest unit as a decimal amount of tokens, such as
+   * "1.5", without rounding.
+   */
   public static String format(BigInteger units, int decimals) {
     return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
   }

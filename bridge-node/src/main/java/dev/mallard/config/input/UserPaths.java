@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * Resolves paths that no shell has expanded. A leading {@code ~} is the home folder; {@code ~user}
  * and {@code $VARIABLE} are rejected.
  *
- * <p>Earlier releases took all of these literally, and may have created a store in a folder named
- * {@code ~}. A path that exists literally therefore keeps its meaning.
+ * <p>The exception is a path that exists exactly as written, which is used unexpanded. This keeps
+ * nodes working whose data an earlier release put in a folder literally named {@code ~}.
  */
 public final class UserPaths {
   private static final String HOME = "~";
@@ -44,7 +44,8 @@ public final class UserPaths {
   }
 
   /**
-   * Returns a warning if a path begins with shell syntax but is taken literally because it exists.
+   * Returns a warning if a path begins with {@code ~} or {@code $VARIABLE}, but is used unexpanded
+   * because a file or folder with that literal name exists.
    */
   public static Optional<String> warning(Path base, String text) {
     if (!SHELL_SYNTAX.matcher(text).lookingAt() || !existsLiterally(base, text)) {
@@ -52,12 +53,14 @@ public final class UserPaths {
     }
     return Optional.of(
         ("is taken literally, because " + base.resolve(text).normalize() + " exists.")
-            + " Begin the value with ./ to keep that, or stop the node and move it to the intended place");
+            + " Begin the value with ./ to keep that, or stop the node and move it to the intended"
+            + " place");
   }
 
   /**
-   * Returns whether the unexpanded path exists or may exist. An empty folder does not count,
-   * because its content has been moved away.
+   * Returns whether the path exists as written, without expanding {@code ~} or variables; also true
+   * if missing permissions prevent the check. An empty folder does not count, because one may be
+   * left behind when an operator moves the data to the intended place.
    */
   private static boolean existsLiterally(Path base, String text) {
     Path literal = base.resolve(text);
@@ -72,8 +75,8 @@ public final class UserPaths {
   }
 
   /**
-   * Returns whether this user may not search the path's nearest existing ancestor, so that the path
-   * may exist unseen.
+   * Returns whether this user lacks execute permission on the path's nearest existing ancestor
+   * folder, and so cannot tell whether the path exists.
    */
   private static boolean hasInaccessibleAncestor(Path path) {
     Path parent = path.getParent();

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the fetch requests of replica 0 of four while it catches up. */
+/** Tests which peers a lagging destination replica asks for the bundles that it lacks. */
 final class FetchPlanTest {
   private static final int BATCH = 64;
   private static final int TIMEOUT_MILLIS = 1_000;
@@ -43,7 +43,10 @@ final class FetchPlanTest {
     held.set((int) request.from(), (int) request.from() + request.count());
   }
 
-  /** Asking the unresponsive peer again would delay all later bundles by another timeout. */
+  /**
+   * A request that timed out is retried at a different peer, because asking the same peer could
+   * delay all later bundles by another timeout.
+   */
   @Test
   @Tag("GC-2")
   void unresponsivePeerIsSkippedWhileAnotherPeerIsFree() {
@@ -75,7 +78,8 @@ final class FetchPlanTest {
   }
 
   /**
-   * Hundreds of former validators may have stopped their nodes, and each of them costs a timeout.
+   * Hundreds of former validators may be offline. Waiting for each of them to time out before
+   * retrying the current validators would take too long.
    */
   @Test
   @Tag("EPOCH-4")
@@ -99,7 +103,10 @@ final class FetchPlanTest {
     assertTrue(again.stream().filter(former::contains).count() > 5, asked::toString);
   }
 
-  /** Later bundles may be unverifiable without the oldest one, because it may end an epoch. */
+  /**
+   * The oldest missing bundle matters most, because it may carry the validator set update that is
+   * needed to verify later bundles.
+   */
   @Test
   @Tag("GC-2")
   void everyUnresponsivePeerIsEventuallyAskedForTheOldestBundle() {
