@@ -32,7 +32,8 @@ final class HeaderLayout {
     long firstIndex = in.atLeast("first index", 1);
     long lastIndex = in.atLeast("last index", firstIndex);
     if (lastIndex - firstIndex >= BundleLimits.V1.entriesMax()) {
-      // No correct replica builds such a bundle, and rejecting it by its hashes would be expensive.
+      // No correct replica builds a bundle with this many entries. Rejecting it here saves hashing
+      // all of them to find out that it is invalid.
       throw new MalformedException("a bundle of " + (lastIndex - firstIndex + 1) + " entries");
     }
     return new BundleHeader(

@@ -3,8 +3,8 @@ package dev.mallard.wire;
 import java.io.Serial;
 
 /**
- * Aborts decoding at the first invalid byte; {@link FrameCodec} converts it into a result. It has
- * no stack trace, because a peer controls how often it is thrown.
+ * Aborts decoding at the first invalid byte; {@link FrameCodec} converts it into a {@link
+ * DecodedFrame.Malformed}. It has no stack trace, because a peer controls how often it is thrown.
  */
 final class MalformedException extends Exception {
   @Serial private static final long serialVersionUID = 1;

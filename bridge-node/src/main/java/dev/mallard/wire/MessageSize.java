@@ -10,21 +10,27 @@ import dev.mallard.wire.identity.Introduction;
  * Computes a message's size in a frame, including its type and length prefix, without encoding it.
  */
 public final class MessageSize {
-  /** The size of the part that a Hello of any version has: prefix, magic number and version. */
+  /**
+   * The size of the fields with which a Hello of every wire version begins: message type, length,
+   * magic number and version.
+   */
   private static final int FOREIGN_HELLO_BYTES =
       WireFormat.MESSAGE_PREFIX_BYTES + Integer.BYTES + 1;
 
   /** The size of a chain id followed by an address. */
   private static final int CHAIN_ADDRESS_BYTES = Long.BYTES + BridgeAddress.ADDRESS_BYTES;
 
-  /** The size of a Hello without its signing domains. */
+  /** The size of a Hello without its variable-length list of chain ids and Inbox addresses. */
   private static final int HELLO_FIXED_BYTES =
       FOREIGN_HELLO_BYTES + Long.BYTES + CHAIN_ADDRESS_BYTES + 1 + Signature.BYTES;
 
   static final int HELLO_BYTES_MAX =
       HELLO_FIXED_BYTES + Introduction.DOMAINS_MAX * CHAIN_ADDRESS_BYTES;
 
-  /** The size of a signed validator address (contact) without its endpoint text. */
+  /**
+   * The size of an encoded contact, including its signature, without the variable-length text of
+   * its network address.
+   */
   private static final int CONTACT_FIXED_BYTES =
       CHAIN_ADDRESS_BYTES + 2 + Long.BYTES + Signature.BYTES;
 

@@ -37,7 +37,7 @@ public sealed interface PeerMessage {
     return WireFormat.VERSION_MIN;
   }
 
-  /** A message that has its stream as a field. */
+  /** A message that names the stream which it concerns in a {@code stream} field of its own. */
   sealed interface StreamMessage extends PeerMessage {
     StreamId stream();
 
@@ -54,7 +54,7 @@ public sealed interface PeerMessage {
    */
   record Hello(Introduction introduction, Signature signature) implements PeerMessage {}
 
-  /** A Hello of an unsupported wire version, of which only the version number can be read. */
+  /** A Hello in the layout of an unknown wire version. Only its version number can be decoded. */
   record ForeignHello(int protocol) implements PeerMessage {}
 
   /**
@@ -91,8 +91,8 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Carries a signed attestation to the source's local peers ([CERT-1]), or to a destination
-   * replica that requested it.
+   * Carries a source replica's signed attestation to other source replicas ([CERT-1]), or to a
+   * destination replica that requested it.
    */
   record AttestationMessage(SignedAttestation signed) implements PeerMessage {
     @Override
@@ -102,10 +102,11 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Relays another validator's conflicting attestations between the source's replicas ([CERT-5]).
+   * Passes suspicious attestations of the validator {@code signer} from one source replica to
+   * another, so that equivocation is detected ([CERT-5]).
    *
-   * @param statements one attestation that differs from the sender's own bundle, or two of the same
-   *     stream that contradict each other
+   * @param statements either one attestation that does not match the bundle which the relaying
+   *     replica built, or two attestations of the same stream that contradict each other
    */
   record ConflictMessage(BridgeAddress signer, List<SignedAttestation> statements)
       implements PeerMessage {
@@ -145,8 +146,8 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Carries a bundle: from the source to the destination ([SEND-1]), as a local broadcast
-   * ([RECV-2]), or in response to a fetch ([GC-2]).
+   * Carries a bundle from the source to the destination ([SEND-1]), from one destination replica to
+   * the others ([RECV-2]), or in response to a fetch ([GC-2]).
    *
    * @param top the highest bundle that the sender knows to be certified; 0 if the sender is a
    *     destination replica
@@ -168,8 +169,9 @@ public sealed interface PeerMessage {
   /**
    * Carries an ack from the destination to the source ([ACK-1]).
    *
-   * @param crossing the last bundle received directly from the source, and its sender. It is
-   *     unsigned, and serves to detect slow links between a sender and a receiver ([LOSS-1])
+   * @param crossing the number of the last bundle received directly from the source, and the
+   *     replica that sent it. It is unsigned, and lets the source detect slow connections between
+   *     particular replicas ([LOSS-1])
    */
   record AckMessage(SignedAck ack, PhiList phi, LastCrossing crossing) implements PeerMessage {
     @Override
@@ -179,8 +181,8 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Shares a quack between the source's replicas, as the acks of one epoch that prove it
-   * ([QUACK-3]).
+   * Carries a quack from one source replica to another. It contains the acks that form the quack,
+   * which are all from the same epoch ([QUACK-3]).
    */
   record QuackMessage(Epoch epoch, QuackCertificate proof) implements PeerMessage {
     public QuackMessage {
@@ -205,7 +207,10 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** Requests missing bundles from a local peer at the destination ([GC-2]). */
+  /**
+   * A destination replica's request to another replica of its chain for {@code count} missing
+   * bundles, starting at number {@code from} ([GC-2]).
+   */
   record FetchMessage(StreamId stream, long from, int count) implements StreamMessage {}
 
   /**
@@ -215,13 +220,17 @@ public sealed interface PeerMessage {
   record RenewMessage(StreamId stream, Epoch epoch, long sequence) implements StreamMessage {}
 
   /**
-   * Requests an entry's transactions, times and outcome from a node of the remote chain, on behalf
-   * of a client. The response is a {@link FactMessage}, which is sent only once they are finalized.
-   * Index 2^62 + k instead requests bundle k as a checkpoint, and the response is a {@link
-   * BundleMessage} ([CATCH-2]).
+   * A request to a node of the remote chain, for one of two purposes. Normally it asks, on behalf
+   * of a client, for the transactions, times and outcome of entry {@code index} on that chain. The
+   * response is a {@link FactMessage}, sent only once that data is finalized. If {@code index} is
+   * {@link #CHECKPOINT_BASE} + k, it asks for bundle k as a checkpoint, and the response is a
+   * {@link BundleMessage} ([CATCH-2]).
    */
   record AskMessage(StreamId stream, long index) implements StreamMessage {
-    /** The offset that marks an index as a checkpoint request. No entry has a higher index. */
+    /**
+     * A request whose index is {@code CHECKPOINT_BASE + k} asks for bundle k as a checkpoint,
+     * instead of an entry's status. Real entry indexes never exceed this value.
+     */
     public static final long CHECKPOINT_BASE = 1L << 62;
 
     @Override
@@ -231,13 +240,17 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Reports an entry's finalized transactions, times and outcome on the sender's chain.
+   * Reports what happened to an entry in finalized blocks of the reporting node's chain: the
+   * transactions, their times and the outcome.
    *
-   * @param facts from the destination, the entry's execution; from the source, its sending and then
-   *     the arrival of its receipt
+   * @param facts a destination node reports the entry's execution; a source node reports its
+   *     sending, followed by the arrival of its receipt if there is one
    */
   record FactMessage(StreamId stream, long index, List<EntryFact> facts) implements StreamMessage {
-    /** The maximum number of facts in one message. */
+    /**
+     * The maximum number of events that one message reports about an entry: its sending, and the
+     * arrival of its receipt.
+     */
     public static final int FACTS_MAX = 2;
 
     public FactMessage {

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The wire layout of a shared quack ([QUACK-3]): stream, epoch, last quacked bundle and the number
- * of acks, then each ack's key, cumulative number and signature, in ascending order of keys.
+ * The wire layout of a quack that one source replica sends to another ([QUACK-3]): stream, epoch,
+ * last quacked bundle and the number of acks, then for each ack the signer's bridge key, the
+ * highest bundle number acknowledged and the signature. The acks are in ascending order of keys.
  */
 final class QuackLayout {
   private static final int FIXED_BYTES = 4 * Long.BYTES + Integer.BYTES;

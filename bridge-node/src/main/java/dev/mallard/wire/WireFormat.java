@@ -4,22 +4,30 @@ package dev.mallard.wire;
  * The constants of the wire format. All integers are big-endian and of fixed width.
  *
  * <p>A frame is a {@code u32 length} followed by messages; a message is {@code u8 type, u32 length}
- * followed by its content. A Hello always begins with {@link #MAGIC} and {@code u8 version}. Later
- * versions keep the Hello of {@link #VERSION_MIN}, and only add messages ([WIRE-1]).
+ * followed by its content. A Hello always begins with {@link #MAGIC} and {@code u8 version}.
+ * Versions after {@link #VERSION_MIN} keep its Hello unchanged, and only add message types
+ * ([WIRE-1]).
  */
 public final class WireFormat {
   /**
-   * The version that every Hello names. A connection uses it until the peer offers a higher one.
+   * The lowest supported wire version. Every Hello carries this number, and a connection uses this
+   * version until the peer announces support for a higher one.
    */
   public static final int VERSION_MIN = 9;
 
   /** The first version with checkpoint requests ([CATCH-2]). */
   static final int VERSION_CHECKPOINTS = 10;
 
-  /** The first version in which control traffic is linear in the number of validators. */
+  /**
+   * The first wire version with collectors, which make the number of attestation and ack messages
+   * grow linearly with the number of validators instead of quadratically.
+   */
   public static final int VERSION_LINEAR = 11;
 
-  /** The first version with messages between the connectors of one chain's nodes. */
+  /**
+   * The first wire version in which nodes of the same chain can exchange messages on behalf of
+   * their {@code ChainConnector}s.
+   */
   static final int VERSION_CONNECTORS = 12;
 
   /** The highest version that this program supports. */

@@ -18,7 +18,7 @@ import dev.mallard.stake.StakeTable;
  * @param phiBitsMax the maximum length of a phi-list ([ACK-1])
  * @param fetchBundlesMax the maximum number of bundles that one fetch requests ([GC-2])
  * @param signersMax the maximum number of signatures in a certificate or quack: the size of the
- *     larger validator set
+ *     largest validator set whose signatures must be accepted
  */
 public record WireLimits(
     int frameBytesMax,

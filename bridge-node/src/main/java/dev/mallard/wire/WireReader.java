@@ -117,7 +117,8 @@ final class WireReader {
   }
 
   /**
-   * Copies the next bytes into an array of their own, so that later stages need no further copy.
+   * Reads the next {@code length} bytes into an array of exactly that size, which callers can later
+   * get from {@code toArrayUnsafe} without another copy.
    */
   Bytes payload(int length) throws MalformedException {
     return Bytes.wrap(copy(length));

@@ -115,8 +115,8 @@ final class WireWriter {
   }
 
   /**
-   * Reserves {@code length} bytes in the current chunk, growing it if necessary, and returns their
-   * offset.
+   * Reserves {@code length} bytes in the array that is being filled, growing that array if
+   * necessary, and returns their offset.
    */
   private int reserve(int length) {
     if (chunk.length - used < length) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoreFullDiskTest {
   /**
    * The file size limit for {@code ulimit -f}, in blocks of 512 or 1024 bytes depending on the
-   * shell. The write-ahead log reaches it first.
+   * shell. The write-ahead log is the first of the store's files to reach this size.
    */
   private static final String FILE_BLOCKS_MAX = "2048";
 
@@ -116,7 +116,10 @@ class StoreFullDiskTest {
     }
   }
 
-  /** The last acknowledged step and the final status lines that a child process printed. */
+  /**
+   * The parsed output of a child process that writes until the disk is full: the number of its last
+   * durable commit, and the lines that it printed after the failure.
+   */
   private static final class Report {
     private long acknowledged;
     private String failure = "";

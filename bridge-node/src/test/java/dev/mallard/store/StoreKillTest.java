@@ -81,8 +81,9 @@ class StoreKillTest {
   }
 
   /**
-   * Runs a child process, kills it once it has acknowledged {@code steps} steps, and returns the
-   * number of the last step that it printed.
+   * Runs a child process that writes numbered commits, and kills it once it has reported {@code
+   * steps} of them as durable. Returns the number of the last commit that it reported, or 0 if
+   * there was none.
    */
   private long runAndKillAfter(int steps, String context) throws Exception {
     long last = 0;
@@ -100,8 +101,9 @@ class StoreKillTest {
   }
 
   /**
-   * Reopens the store, asserts that all records agree on one last step between {@code least} and
-   * {@code most}, and returns that step.
+   * Reopens a store that received numbered commits, and returns the number of the last commit that
+   * survived. Asserts that this number is from {@code least} to {@code most}, and that the stored
+   * records match it.
    */
   private static long checkReopened(Path folder, long least, long most, String context)
       throws Exception {
@@ -138,8 +140,8 @@ class StoreKillTest {
   }
 
   /**
-   * Asserts that a store holds exactly the state that the script of {@code StoreChild} leaves after
-   * a given step.
+   * Asserts that a store holds exactly the expected records after the commits that {@code
+   * StoreChild} generates, from number 1 up to a given number.
    */
   static final class StoreScript {
     private StoreScript() {}

@@ -49,8 +49,9 @@ import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Defines the contents of the store fixtures. When run against a release's classes, it writes that
- * release's fixture.
+ * Defines the sample records for the tests that open stores written by earlier releases. Running
+ * this class with a release's classes on the class path writes a sample store in that release's
+ * format.
  */
 public final class StoreSample {
   static final BridgeAddress INBOX = address(11);
@@ -58,13 +59,13 @@ public final class StoreSample {
   private StoreSample() {}
 
   /**
-   * Writes the fixture. The arguments are the store's folder and the file that receives the lines
-   * of {@link #messages}.
+   * Writes a sample store to the folder {@code args[0]}, and the listing that {@link #messages}
+   * returns for it to the file {@code args[1]}.
    */
   public static void main(String[] args) throws Exception {
     write(Path.of(args[0]));
-    // Reopening flushes the earlier records to table files; the next ones stay in the write-ahead
-    // log.
+    // The sample must have records both in table files and in the write-ahead log. Reopening
+    // flushes the existing records to table files, and the commit below stays in the log.
     try (BridgeStore store = open(Path.of(args[0]))) {
       await(store.commit(StoreFixtures.built(5)));
       Files.write(Path.of(args[1]), messages(store));

@@ -54,7 +54,8 @@ class FrameCodecTest {
       assertMalformed(wrong);
     }
     if (conflict.statements().size() == 2) {
-      content[countAt + Long.BYTES] ^= 1; // This changes the first statement's source chain.
+      // Change the first attestation's source chain, so that the two are of different streams.
+      content[countAt + Long.BYTES] ^= 1;
       assertMalformed(content);
     }
   }
@@ -194,7 +195,8 @@ class FrameCodecTest {
   }
 
   /**
-   * Otherwise a Byzantine peer could fill queues with certificates of thousands of signatures each.
+   * Without a limit on signers, a Byzantine peer could fill a node's queues with certificates of
+   * thousands of signatures each.
    */
   @Test
   @Tag("G-4")

@@ -17,7 +17,10 @@ public final class FrameFuzzer {
 
   private FrameFuzzer() {}
 
-  /** Returns the seed corpus: one frame for each kind of message, without the length prefix. */
+  /**
+   * Returns the seed corpus: valid frames without their length prefix, each holding one message of
+   * a different kind.
+   */
   public static List<byte[]> seeds() {
     List<PeerMessage> messages = new ArrayList<>(new PeerMessages(1, 8).oneOfEach());
     messages.add(PeerMessage.VersionOffer.own());

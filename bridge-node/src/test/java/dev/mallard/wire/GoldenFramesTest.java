@@ -13,9 +13,10 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares encoded frames with golden files, which hold one frame per line in hex: those of version
- * 9, as released nodes expect them, and those of later messages. These layouts must not change: add
- * a message instead, and raise {@link WireFormat#VERSION_MAX}.
+ * Compares encoded frames with golden files, which hold one frame per line in hex. One file has the
+ * messages of wire version 9, as released nodes expect them, and another has messages added later.
+ * An existing message's layout must never change: add a new message instead, and raise {@link
+ * WireFormat#VERSION_MAX}.
  */
 class GoldenFramesTest {
   private final FrameCodec codec = new FrameCodec(WireLimits.defaults());

@@ -54,7 +54,7 @@ public final class PeerMessages {
 
   /**
    * Creates a generator whose certificates have only signer indexes below {@code signersMax}, and
-   * whose messages all concern {@code onlyStream} if it is present.
+   * which uses {@code onlyStream}, if present, wherever a message names a stream.
    */
   public PeerMessages(long seed, int signersMax, Optional<StreamId> onlyStream) {
     this.random = new Random(seed);
@@ -62,7 +62,10 @@ public final class PeerMessages {
     this.onlyStream = onlyStream;
   }
 
-  /** Returns one message of each kind, except for conflicts, version offers and foreign Hellos. */
+  /**
+   * Returns one message of each kind, except for {@code ConflictMessage}, {@code VersionOffer} and
+   * {@code ForeignHello}.
+   */
   public List<PeerMessage> oneOfEach() {
     List<PeerMessage> all = new ArrayList<>();
     for (int kind = 0; kind < KINDS; kind++) {
@@ -95,7 +98,7 @@ public final class PeerMessages {
         number(0));
   }
 
-  /** Returns a conflict message with one or two statements. */
+  /** Returns a random message that relays one attestation, or two that contradict each other. */
   public PeerMessage.ConflictMessage conflict() {
     Attestation one = attestation();
     Attestation other =

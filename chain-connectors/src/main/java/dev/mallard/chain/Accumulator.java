@@ -11,8 +11,8 @@ import java.util.List;
  */
 public interface Accumulator {
   /**
-   * Computes {@code acc_i} from {@code acc_(i-1)} and entry i. The function is pure and
-   * thread-safe.
+   * Returns the accumulator after {@code entry}, given the accumulator {@code acc} before it. The
+   * function is pure and thread-safe.
    */
   Hash32 extend(StreamId stream, Hash32 acc, OutboxEntry entry);
 

@@ -14,18 +14,22 @@ import java.util.Optional;
 public final class AttestationText {
   private static final Hash32 TYPE =
       TypedData.hash(
-          "Attestation(uint64 source,uint64 destination,uint64 epoch,uint64 sequence,uint64 count,bytes32 acc,bytes32 header)");
+          "Attestation(uint64 source,uint64 destination,uint64 epoch,uint64 sequence,uint64"
+              + " count,bytes32 acc,bytes32 header)");
 
   private final Hash32 domain;
 
-  /** Creates an encoder for the given Inbox in the version 1 domain. */
+  /**
+   * Creates an encoder for version 1 of the EIP-712 domain, which includes the destination's chain
+   * id and Inbox but no Outbox.
+   */
   public AttestationText(RsmId destination, BridgeAddress inbox) {
     this(destination, inbox, Optional.empty());
   }
 
   /**
-   * Creates an encoder for the given Inbox: in the version 2 domain if the connection names the
-   * source's Outbox, and otherwise in the version 1 domain.
+   * Creates an encoder for the given Inbox. If {@code sourceOutbox} is present, it uses version 2
+   * of the EIP-712 domain, which includes that address; otherwise it uses version 1.
    */
   public AttestationText(
       RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * The entries of one stream in one finalized block, in index order; never empty. It holds all the
- * block's entries, unless a read ended within the block.
+ * block's entries, unless the connector stopped reading partway through the block.
  *
  * @param transactions the source transaction of each entry, in the same order
  * @param accs the accumulator before the first entry and after each entry, or an empty list. The

@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * The limits at which a block's entries are split into bundles ([OUT-3]). They are fixed for a
  * stream, and identical at all replicas. A single entry that exceeds a limit forms a bundle of its
- * own. An epoch's last entry ends a bundle ([EPOCH-1]).
+ * own. A validator set update, which is the last entry of an epoch, always ends its bundle
+ * ([EPOCH-1]).
  *
  * @param entriesMax the maximum number of entries in a bundle
  * @param payloadBytesMax the maximum total payload size of a bundle
@@ -45,7 +46,7 @@ public record BundleLimits(int entriesMax, int payloadBytesMax, long gasMax) {
       }
       to++;
       if (TableUpdate.isIn(entries.get(to - 1))) {
-        break; // The next validator set certifies the following entries.
+        break; // Entries after a validator set update are certified by the new set.
       }
     }
     return to;

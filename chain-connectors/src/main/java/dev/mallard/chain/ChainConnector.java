@@ -31,15 +31,17 @@ public interface ChainConnector extends AutoCloseable {
   ChainHeads heads() throws ChainUnavailableException;
 
   /**
-   * Tells the connector, before any read, about a finalized block from the node's store. From then
-   * on, it skips endpoints whose chain lacks that block. Never blocks.
+   * Gives the connector a finalized block that the node stored in an earlier run. Call it before
+   * reading from the chain. From then on, the connector skips RPC endpoints whose chain lacks that
+   * block. Never blocks.
    */
   default void expectFinalized(BlockRef stored) {}
 
   /**
-   * Returns whether the last result of {@link #heads} extends the finalized blocks that this node
-   * knows. A stream that was halted for a reorg resumes once this is confirmed and {@link
-   * #readOutbox} accepts the stream's cursor again. Never blocks.
+   * Returns whether the blocks that {@link #heads} last returned descend from the finalized blocks
+   * that this node saw earlier. A stream that was halted because a finalized block changed resumes
+   * once the result is {@link Continuity.Confirmed} and {@link #readOutbox} accepts the stream's
+   * cursor. Never blocks.
    */
   default Continuity continuity() {
     return new Continuity.Untracked();
@@ -50,8 +52,8 @@ public interface ChainConnector extends AutoCloseable {
 
   /**
    * Reads a stream's entries from the cursor towards the finalized head. It reads block by block by
-   * hash, checks parent hashes and recomputes the accumulator ([OUT-2]). While no entries were
-   * sent, the cursor may stay in place for some blocks, which is cheaper and loses nothing.
+   * hash, checks parent hashes and recomputes the accumulator ([OUT-2]). If the new blocks contain
+   * no entries, it may leave the cursor unchanged to save work; no entry is missed as a result.
    *
    * @param finalized a finalized head that {@link #heads} returned
    * @param blocksMax the maximum number of blocks with entries to return; the next call reads the
@@ -61,13 +63,14 @@ public interface ChainConnector extends AutoCloseable {
       throws ChainUnavailableException;
 
   /**
-   * Returns a cursor after entry {@code count}, which a checkpoint places in {@code block} with
-   * accumulator {@code acc} ([CATCH-2]). That block may be pruned. The checkpoint is proved only
-   * once {@link #readOutbox} has advanced from the cursor to a finalized head, or if the cursor is
-   * at that head.
+   * Returns a cursor from which to continue reading after a checkpoint ([CATCH-2]). The checkpoint
+   * states that entry {@code count} is in {@code block} and has accumulator {@code acc}; the chain
+   * node may have pruned that block. Unless the returned cursor is already at the finalized head,
+   * the checkpoint is unverified until {@link #readOutbox} has read from the cursor up to a
+   * finalized head.
    *
-   * @throws ChainUnavailableException also if the chain contradicts the checkpoint, or the next
-   *     entry is pruned
+   * @throws ChainUnavailableException if the chain is unreachable or contradicts the checkpoint, if
+   *     the next entry is pruned, or if the connector does not support checkpoints
    */
   default OutboxCursor resume(
       StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
@@ -91,16 +94,18 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * Returns an outgoing stream's entry count at a block, if the preceding {@link #inbox} call for
-   * that block fetched it too. The count is unverified, so use it only for warnings. Never blocks.
+   * Returns the number of entries sent on an outgoing stream up to a block. A connector may fetch
+   * this count as part of {@link #inbox}; the result is empty unless the preceding call of that
+   * method did so for the same block. The count is unverified, so use it only for warnings. Never
+   * blocks.
    */
   default OptionalLong sentCount(StreamId outgoing, BlockRef at) {
     return OptionalLong.empty();
   }
 
   /**
-   * Returns access to the chain's validators through this connector's endpoints; empty if the
-   * connector does not support that.
+   * Returns a reader of the chain's validator sets that uses this connector's RPC endpoints; empty
+   * if the connector does not support that.
    */
   default Optional<ValidatorList> validators() {
     return Optional.empty();
@@ -140,7 +145,8 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * Returns the state of the replacements of the source's validator set up to a block ([EPOCH-9]).
+   * Returns, as of a block, how often the Inbox's administrator has replaced the source's validator
+   * set, and how far the Inbox was rewound ([EPOCH-9]).
    */
   default InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
     return InboxRecovery.NONE;
@@ -164,16 +170,18 @@ public interface ChainConnector extends AutoCloseable {
 
   /**
    * Returns the limits at which an outgoing stream is split into bundles ([OUT-3]), read from
-   * finalized state. The result never changes; a connector that cannot establish it throws.
+   * finalized state. The result never changes. A connector that cannot determine it throws instead
+   * of guessing.
    */
   default BundleLimits bundleLimits(StreamId outgoing) throws ChainUnavailableException {
     return BundleLimits.V1;
   }
 
   /**
-   * Returns the Outbox addresses to which the attestations of a stream and of its reverse are bound
-   * ([CERT-1]), read from finalized state; empty for the version 1 signing domain, which binds
-   * none. The result never changes; a connector that cannot establish it throws.
+   * Returns the Outbox addresses that are part of the EIP-712 domains for attestations of a stream
+   * and of its reverse ([CERT-1]), read from finalized state. Returns empty if the connection uses
+   * domain version 1, which includes no Outbox. The result never changes. A connector that cannot
+   * determine it throws instead of guessing.
    */
   default Optional<NamedOutboxes> namedOutboxes(StreamId outgoing)
       throws ChainUnavailableException {
@@ -197,8 +205,8 @@ public interface ChainConnector extends AutoCloseable {
 
   /**
    * Returns the configuration errors found by comparing this connector's configured addresses and
-   * numbers with the contracts; empty if they agree. The errors' keys are those of the
-   * configuration's {@code chain} section.
+   * numbers with the contracts; empty if they agree. Each error names the faulty setting by its key
+   * in the configuration's {@code chain} section.
    */
   default List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
     return List.of();
@@ -240,8 +248,8 @@ public interface ChainConnector extends AutoCloseable {
   void onHeadHint(Runnable hint);
 
   /**
-   * Returns whether the chain produces blocks without transactions. If it does not, an old head is
-   * normal. Never blocks.
+   * Returns whether the chain produces blocks even when there are no transactions. If it does not,
+   * an old latest block does not mean that the chain has stalled. Never blocks.
    */
   default boolean hasEmptyBlocks() {
     return true;
@@ -267,8 +275,8 @@ public interface ChainConnector extends AutoCloseable {
 
   /**
    * Returns whether payloads are confidential. If so, the node serves no bundles over REST, and
-   * erases each body once it is executed locally, or {@link #receipted} by its destination. Never
-   * blocks.
+   * erases bundle bodies from its disk: an inbound one once it is executed, and an outbound one
+   * once it is quacked and receipts cover all its entries. Never blocks.
    */
   default boolean hasPrivatePayloads() {
     return false;

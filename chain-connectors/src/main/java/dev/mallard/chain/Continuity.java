@@ -1,22 +1,26 @@
 package dev.mallard.chain;
 
 /**
- * Tells whether the heads that a connector read last extend the finalized chain that its node
- * knows.
+ * Tells whether the chain heads that a connector read most recently descend from the finalized
+ * blocks that its bridge node saw earlier.
  */
 public sealed interface Continuity {
 
   /**
-   * The connector does not compare heads with known blocks. A halt for a reorg then lasts until a
-   * restart.
+   * The connector does not check whether new chain heads descend from earlier finalized blocks. A
+   * stream that was halted because a finalized block changed therefore stays halted until the node
+   * restarts.
    */
   record Untracked() implements Continuity {}
 
-  /** The heads extend the known finalized chain. */
+  /**
+   * The most recently read chain heads descend from the finalized blocks that the node saw earlier.
+   */
   record Confirmed() implements Continuity {}
 
   /**
-   * The endpoints' chain ends before the node's stored block, so the two cannot be compared yet.
+   * The RPC endpoints have not yet reached the height of the finalized block that the node has
+   * stored, so it is unknown whether their chain contains that block.
    */
   record Unreached() implements Continuity {}
 
@@ -24,8 +28,9 @@ public sealed interface Continuity {
   record Replaced(BlockRef expected, BlockRef found) implements Continuity {}
 
   /**
-   * Returns whether the heads may belong to another chain, in which case nothing read at them may
-   * be stored.
+   * Returns whether the most recently read chain heads may be on a different fork than the
+   * finalized blocks that the node saw earlier. If so, the node must not store any state read at
+   * those heads.
    */
   default boolean isInDoubt() {
     return this instanceof Unreached || this instanceof Replaced;

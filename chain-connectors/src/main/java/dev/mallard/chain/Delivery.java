@@ -8,7 +8,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A contiguous run of entries, with the certificate that covers the last of them ([DLV-1]). An
- * Inbox accepts it if the Inbox's state is at the start of the run.
+ * Inbox accepts it only if the Inbox has executed exactly the entries before the run.
  *
  * @param previousSequence the last bundle before the run; 0 if there is none
  * @param previousAcc the accumulator before the first entry

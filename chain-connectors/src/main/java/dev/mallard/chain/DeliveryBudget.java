@@ -6,18 +6,23 @@ import java.util.Optional;
  * Computes the bundle limits that fit into one transaction on an EVM destination ([OUT-3]). It is
  * used only during set-up; nodes read the limits from the source chain.
  *
- * <p>Usually only the gas limit needs adjusting. Entries and payload bytes both count as gas, so
- * within {@link BundleLimits#V1} no delivery of one bundle reaches 128 KiB, even with {@link
- * TableUpdate#VALIDATORS_MAX} signatures.
+ * <p>Usually only the gas limit needs adjusting, and not the size limits. Every entry and payload
+ * byte also costs gas, so the limits of {@link BundleLimits#V1} keep the delivery of one bundle
+ * below the usual maximum transaction size of 128 KiB, even with {@link TableUpdate#VALIDATORS_MAX}
+ * signatures.
  *
- * @param validatorsMax the size of the largest validator set that the source can have; with skewed
- *     stakes, a certificate carries a signature of every member
+ * @param validatorsMax the size of the largest validator set that the source can have; the budget
+ *     allows for a signature from every member, which a certificate can need if stakes are very
+ *     unequal
  */
 public record DeliveryBudget(int validatorsMax) {
   /** The maximum transaction size that geth and most other clients accept. */
   public static final long TRANSACTION_BYTES_USUAL = 128 * 1024;
 
-  /** An allowance for the transaction's envelope, the call's fixed fields and the signer bitmap. */
+  /**
+   * The number of bytes reserved in a delivery for the transaction's envelope, the call's fixed
+   * fields and the signer bitmap.
+   */
   private static final long FIXED_BYTES = 1_024;
 
   /**
@@ -45,7 +50,8 @@ public record DeliveryBudget(int validatorsMax) {
 
   /**
    * Fits bundle limits to a transaction gas limit. Returns them unchanged if they fit, and
-   * otherwise with the highest gas limit that fits; empty if a single entry could block the stream.
+   * otherwise with {@code gasMax} lowered to the highest value that fits. Returns empty if the most
+   * expensive possible entry would not fit in a transaction, which would block the stream.
    */
   public Optional<BundleLimits> fit(BundleLimits limits, long transactionGasMax) {
     if (transactionGasMax >= transactionGas(limits)) {

@@ -3,9 +3,9 @@ package dev.mallard.chain;
 /**
  * Upper bounds on the gas and calldata of a delivery on an EVM chain. This one model decides where
  * bundles are split ([OUT-3]), what goes into a transaction, and the transaction's gas limit
- * ([DLV-1]). As measured by {@code ./mallard gas}, with 67 of 100 validators signing, each
- * signature costs 4.3k gas and everything else less than 75k, not counting the Inbox's gas reserve
- * and a first receipt.
+ * ([DLV-1]). For comparison, {@code ./mallard gas} measures a delivery that 67 of 100 validators
+ * signed at 4,300 gas for each signature, plus less than 75,000 gas for the rest. That figure
+ * excludes the gas that the Inbox holds in reserve, and the extra cost of a stream's first receipt.
  */
 public final class DeliveryCost {
   /**
@@ -15,15 +15,17 @@ public final class DeliveryCost {
   public static final long ENTRIES_BYTES_MAX = 100 * 1024;
 
   /**
-   * The fixed gas of a delivery: the transaction, the stream's new state and its event, a receipt
-   * entry (in storage slots that may have been zero), and the reserve that the Inbox withholds from
-   * calls.
+   * The gas that a delivery needs regardless of its entries and signatures. It covers the
+   * transaction's base cost, storing and logging the stream's new state, writing a receipt entry
+   * (possibly to empty storage slots), and the gas that the Inbox keeps for itself when it calls
+   * recipients.
    */
   private static final long BASE = 200_000;
 
   /**
-   * The gas for each validator in the bitmap: two bits of calldata at the highest price, and
-   * loading and checking its row of the validator set.
+   * The gas for each validator that a certificate's signer bitmap covers, whether or not it signed.
+   * It allows for two bits of calldata at the highest price, and for loading and checking the
+   * validator's row in the stored validator set.
    */
   private static final long PER_VALIDATOR = 64;
 
@@ -58,19 +60,20 @@ public final class DeliveryCost {
 
   /**
    * The fixed gas of a validator set update: deploying the contract that holds the set, storing its
-   * address, and sending the confirmation.
+   * address, and confirming the update to the source chain.
    */
   private static final long TABLE_GAS = 100_000;
 
   /**
-   * The gas for each row of a validator set update: 32 bytes of code at 200 gas each, and checking
-   * the row.
+   * The gas for each 32-byte row (one validator) of a validator set update: storing the row as
+   * contract code at 200 gas per byte, and checking it.
    */
   private static final long PER_TABLE_ROW = 7_000;
 
   /**
-   * The divisor for the extra gas that a call needs, because the caller retains 1/64 of its
-   * available gas (EIP-150).
+   * A call that must receive {@code g} gas is budgeted {@code g / CALL_RESERVE_DIVISOR} extra,
+   * because a caller can forward only 63/64 of its gas (EIP-150). Dividing by 62 instead of 63
+   * leaves a margin.
    */
   private static final long CALL_RESERVE_DIVISOR = 62;
 
@@ -80,14 +83,17 @@ public final class DeliveryCost {
    */
   static final long ENTRY_BYTES = 11 * 32;
 
-  // These mirror the Outbox's constants of the same names.
+  // The next three limits mirror the Outbox contract's constants of the same names.
   private static final int PAYLOAD_BYTES_MAX = 8_192;
   private static final int SYSTEM_PAYLOAD_BYTES_MAX = 16_384;
   private static final long GAS_LIMIT_MAX = 2_000_000;
 
   private static final int TABLE_ROW_BYTES = 32;
 
-  /** The size of a {@link TableUpdate}'s header, rounded up to whole rows. */
+  /**
+   * The size of the header of a validator set update ({@link TableUpdate}), rounded up to whole
+   * 32-byte rows.
+   */
   private static final int TABLE_HEAD_ROWS = 2;
 
   private DeliveryCost() {}
@@ -115,8 +121,8 @@ public final class DeliveryCost {
   }
 
   /**
-   * Returns the gas of one entry. This function is part of the protocol, because it determines
-   * where bundles are split.
+   * Returns an upper bound on the gas for delivering one entry. This function is part of the
+   * protocol, because it determines where bundles are split.
    */
   public static long gas(OutboxEntry entry) {
     int payloadBytes = entry.payload().size();

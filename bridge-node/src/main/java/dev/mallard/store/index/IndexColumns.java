@@ -20,14 +20,14 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public final class IndexColumns {
   /**
-   * The maximum length of a stored account. Longer accounts are truncated, because the index is
-   * only for display.
+   * The maximum number of bytes that the index stores of a message's sender or recipient address.
+   * Longer addresses can be truncated, because the index is only for display.
    */
   static final int ACCOUNT_BYTES_MAX = 128;
 
   /**
-   * The maximum length of a sender in a key. Longer senders share a key prefix, so searches compare
-   * the sender in the record as well.
+   * The maximum number of bytes of a sender's address that go into a key. Two longer addresses may
+   * thus get the same key prefix, so searches also compare the sender in the message's record.
    */
   private static final int SENDER_BYTES_MAX = 64;
 
@@ -47,7 +47,9 @@ public final class IndexColumns {
           (key, in) -> readMessage(StoreKeys.streamOf(key), StoreKeys.numberAtEnd(key), in));
 
   /**
-   * The stages that messages have reached, as ranges keyed by stream, kind and first message index.
+   * The lifecycle stages that messages have reached, and details such as revert data. Each record
+   * covers a range of messages, and is keyed by stream, record kind (which stage or detail it
+   * holds) and first message index.
    */
   public static final Column<StoredRange> STAGE =
       new Column<>(
@@ -59,20 +61,22 @@ public final class IndexColumns {
           IndexColumns::readRange);
 
   /**
-   * Message keys by arrival number, the position in the order in which messages were indexed.
-   * Listings and pruning follow this order.
+   * Maps each message's arrival number (its position in the order of indexing) to its key in {@link
+   * #MESSAGE}. Searches over all messages, and pruning, follow this order.
    */
   public static final Family ARRIVAL = new Family("message_arrival", Size.SMALL);
 
   /**
-   * The index of the last message of a range, keyed by {@link #transaction}: transaction hash,
-   * stream and first index.
+   * Maps a transaction to the ranges of messages that it sent, delivered or brought receipts for. A
+   * key holds the transaction hash, the stream and the range's first message index; the value is
+   * the range's last index.
    */
   public static final Family TRANSACTION = new Family("message_transaction", Size.SMALL);
 
   /**
-   * Message keys by {@link #sender}. A token transfer is also listed under each account that it
-   * involves.
+   * Lists messages by sender: maps a sender's address and a message's position in indexing order to
+   * the message's key in {@link #MESSAGE}. A token transfer is also listed under each account that
+   * it names.
    */
   public static final Family SENDER = new Family("message_sender", Size.SMALL);
 
@@ -113,7 +117,10 @@ public final class IndexColumns {
     return key.putLong(arrival).array();
   }
 
-  /** Adds a row that lists the messages from {@code first} to {@code last} under a transaction. */
+  /**
+   * Adds a row that lets a search by the transaction's hash find the messages from {@code first} to
+   * {@code last}, inclusive.
+   */
   static void putTransaction(
       RecordBatch batch, Hash32 transaction, StreamId stream, long first, long last)
       throws StoreException {

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Caches which of a stream's newest messages already have a record of one kind, such as a given
- * stage. Bundles arrive and reach stages out of order and repeatedly, and the cache saves a
- * database read each time. Used only on the index thread.
+ * Remembers which ranges of a stream's message indexes already have a database record of one kind,
+ * such as the record that they were quacked. Updates arrive out of order and may repeat, and this
+ * cache detects most repeats without a database read. Used only on the index thread.
  */
 final class IndexedRanges {
   /** The maximum number of cached ranges. Beyond it, the lowest range is evicted ([G-4]). */
@@ -20,17 +20,18 @@ final class IndexedRanges {
   private long exactAbove;
 
   /**
-   * Creates an empty cache.
+   * Creates an empty cache of the message ranges that have a database record.
    *
-   * @param exactAbove the highest message index that the stored records cover
+   * @param exactAbove the highest message index that already has a record in the database; the
+   *     cache has complete knowledge only of higher indexes
    */
   IndexedRanges(long exactAbove) {
     this.exactAbove = exactAbove;
   }
 
   /**
-   * Returns whether the cache is exact from the given message index on. For older messages, the
-   * caller must query the database.
+   * Returns whether this cache knows every stored range from message index {@code first} upwards.
+   * If it does not, the caller must query the database.
    */
   boolean isExactFrom(long first) {
     return first > exactAbove;
@@ -41,7 +42,7 @@ final class IndexedRanges {
     return before != null && before.getValue() >= index;
   }
 
-  /** Returns the parts of a range that have not been added yet. */
+  /** Returns the parts of {@code range} that no cached range covers. */
   List<StageRange> missingParts(StageRange range) {
     List<StageRange> missing = new ArrayList<>();
     Map.Entry<Long, Long> before = ranges.floorEntry(range.first());

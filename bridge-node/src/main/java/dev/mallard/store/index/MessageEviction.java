@@ -16,8 +16,9 @@ import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Adds to a batch the deletion of messages and of their rows in the secondary indexes ([G-4]).
- * Reads in key order, and deletes adjacent rows as one range. Used only on the index thread.
+ * Adds to a batch the deletion of messages and of their rows in the secondary indexes ([G-4]). It
+ * reads the messages in key order, and removes a long run of adjacent rows with a single range
+ * deletion. Used only on the index thread.
  */
 final class MessageEviction {
   /**
@@ -94,11 +95,12 @@ final class MessageEviction {
   }
 
   /**
-   * Deletes the secondary index rows of the given messages. The caller deletes the arrival rows
-   * below {@code end} itself.
+   * Deletes the rows that list the given messages by sender, by source transaction and by arrival
+   * number (position in indexing order). Rows of {@link IndexColumns#ARRIVAL} below {@code end} are
+   * left for the caller to delete.
    *
-   * @param end an arrival number below which no message remains, so that range deletions may extend
-   *     up to it
+   * @param end all messages with a lower arrival number are gone or being deleted, so a range
+   *     deletion may extend up to this number
    */
   private void deleteIndexRows(List<IndexColumns.StoredMessage> messages, long end)
       throws StoreException {
@@ -138,7 +140,10 @@ final class MessageEviction {
     }
   }
 
-  /** Returns the accounts under which {@link IndexColumns#SENDER} lists a message. */
+  /**
+   * Returns the accounts under which {@link IndexColumns#SENDER} lists a message: its sender and,
+   * for a token transfer, the accounts that the transfer names.
+   */
   static List<Bytes> accounts(MessageRecord message) {
     List<Bytes> accounts = new ArrayList<>(List.of(message.sender()));
     if (message.transfer().isPresent()) {

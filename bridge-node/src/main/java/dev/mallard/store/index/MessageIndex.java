@@ -94,8 +94,9 @@ public interface MessageIndex {
       long chainMillis) {}
 
   /**
-   * Records the transaction, time and outcome with which an entry reached a stage on the remote
-   * chain. Called once enough remote replicas have reported the same data.
+   * Records that an entry reached a lifecycle stage on the remote chain, with the transaction, time
+   * and outcome. It is called only after enough of that chain's replicas have reported identical
+   * data.
    */
   default void onFact(StreamId stream, long index, MessageStage stage, EntryFact fact) {}
 
@@ -108,8 +109,8 @@ public interface MessageIndex {
   default void onDelay(StreamId stream, long index, TransferDelay delay, boolean isFinal) {}
 
   /**
-   * Records that the sender of an entry failed to handle the response to it, or that a later retry
-   * succeeded.
+   * Records that the application which sent message {@code index} failed to handle the
+   * destination's response to that message, or that it has handled the response in a later retry.
    *
    * @param entry the index of the reverse stream's entry that carried the response; 0 once the
    *     response is handled
@@ -123,31 +124,33 @@ public interface MessageIndex {
   default void onUnfinalized(List<UnfinalEntries> blocks) {}
 
   /**
-   * Records that the Inbox was rewound to {@code count} entries, which voids its results for all
-   * later entries ([EPOCH-9]).
+   * Records that the stream's Inbox was rewound to {@code count} entries, and deletes the recorded
+   * delivery progress and outcomes of all later entries ([EPOCH-9]).
    *
-   * @param isIncoming whether the stream is incoming; the later entries may then be forged, and are
-   *     deleted too
+   * @param isIncoming whether the local chain is the destination; if so, the later entries
+   *     themselves are deleted, because they may be forged
    */
   default void onRewound(StreamId stream, long count, boolean isIncoming) {}
 
   /**
-   * Sets the listener that receives each stored message that is looked up by its id. The listener
+   * Sets a listener that is called whenever {@link #find} returns a stored message. The listener
    * must not block.
    */
   default void setReadListener(Consumer<MessageRecord> listener) {}
 
   /**
-   * Returns the transactions, times and outcomes that the local chain's finalized blocks hold for
-   * an entry, to be served to the remote chain's nodes. The list is empty if the entry is not in
-   * the index, or nothing about it is finalized.
+   * Returns what happened to an entry in finalized blocks of the local chain, so that it can be
+   * reported to the remote chain's nodes. On the destination, that is the entry's execution; on the
+   * source, its sending and the arrival of its receipt. The list is empty if the index knows of no
+   * such event.
    */
   default List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     return List.of();
   }
 
   /**
-   * Returns the token payouts that are still delayed on the local chain, by entry index.
+   * Returns the token payouts and refunds that are currently delayed on the local chain, by entry
+   * index.
    *
    * @param isFinal whether to consider only finalized blocks
    */
@@ -156,8 +159,9 @@ public interface MessageIndex {
   }
 
   /**
-   * Returns the responses that their recipients have not handled, as a map from a message's index
-   * to the index of the reverse stream's entry that carried its response.
+   * Returns the messages whose sending application failed to handle the destination's response. The
+   * result maps each message's index to the index of the reverse stream's entry that carried the
+   * response.
    */
   default Map<Long, Long> untakenAnswers(StreamId stream) throws StoreException {
     return Map.of();
@@ -176,7 +180,8 @@ public interface MessageIndex {
   }
 
   /**
-   * Sets the listener that is notified of changes once they are readable.
+   * Sets the listener that is told which messages were added or changed, as soon as queries return
+   * the new data.
    *
    * @param listener must not block; may be called on any thread
    */

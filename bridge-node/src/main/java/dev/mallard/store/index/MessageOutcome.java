@@ -9,15 +9,15 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The progress and result of a message. Facts that only the remote chain knows are present only
- * after a client has looked the message up.
+ * The progress and result of a message. Details from the remote chain, such as its transaction
+ * hash, are fetched on demand, so they are missing until a client has looked the message up.
  *
  * @param deliveryTransaction the transaction that executed the message on the destination
  * @param receiptTransaction the transaction that brought the outcome to the source
  * @param reason the revert data, if the message failed
  * @param delay the delay of the message's token payout or refund, if there was one
- * @param untakenAnswer the message that carried the response, if the sender failed to handle that
- *     response
+ * @param untakenAnswer the id of the destination's response to this message; present only while the
+ *     sending application has failed to handle that response
  * @param times the time at which each stage was reached, in milliseconds since 1970. Times are from
  *     this node's clock, except that {@link MessageStage#SENT} and the stages learned from remote
  *     nodes have block timestamps

@@ -9,8 +9,9 @@ import org.apache.tuweni.bytes.Bytes;
 /** A search criterion: an account and the role that it must have in a message. */
 public record MessageParty(Bytes account, Role role) {
   /**
-   * The role of an account in a message. A token transfer has two senders and two recipients: the
-   * TokenBridge contracts, and the accounts named in the transfer.
+   * The role of an account in a message. In a token transfer, both the source's TokenBridge and the
+   * account that sends the tokens count as senders. Likewise, both the destination's TokenBridge
+   * and the account that receives the tokens count as recipients.
    */
   public enum Role {
     SENDER,

@@ -30,7 +30,10 @@ public record MessageQuery(
   /** The maximum number of rows of a page. */
   public static final int LIMIT_MAX = StoreLimits.PAGE_ROWS_MAX;
 
-  /** Creates a query without a party criterion. */
+  /**
+   * Creates a query that does not filter by {@link MessageParty} (an account in the role of sender
+   * or recipient).
+   */
   public MessageQuery(
       Optional<StreamId> stream,
       Optional<Hash32> transaction,
@@ -42,7 +45,10 @@ public record MessageQuery(
     this(stream, transaction, sender, account, Optional.empty(), filter, before, limit);
   }
 
-  /** Creates a query without an account or a party criterion. */
+  /**
+   * Creates a query whose {@code account} and {@code party} fields are empty, so that they match
+   * every message.
+   */
   public MessageQuery(
       Optional<StreamId> stream,
       Optional<Hash32> transaction,
@@ -53,7 +59,10 @@ public record MessageQuery(
     this(stream, transaction, sender, Optional.empty(), filter, before, limit);
   }
 
-  /** Returns a query for the messages of one party. */
+  /**
+   * Returns a query for the messages in which an account has the role, such as sender or recipient,
+   * that {@code party} specifies.
+   */
   public static MessageQuery of(MessageParty party, Optional<String> before, int limit) {
     return new MessageQuery(
         Optional.empty(),
@@ -67,8 +76,8 @@ public record MessageQuery(
   }
 
   /**
-   * Returns whether a message matches the stream, sender, party and account criteria. The
-   * transaction and the filter are not checked.
+   * Returns whether a message matches this query's {@code stream}, {@code sender}, {@code party}
+   * and {@code account} fields. The {@code transaction} and {@code filter} fields are not checked.
    */
   boolean matchesFields(MessageRecord message) {
     return stream.map(message.stream()::equals).orElse(true)
@@ -80,7 +89,10 @@ public record MessageQuery(
             .orElse(true);
   }
 
-  /** Returns whether the filter accepts a message, whose stages must have been loaded. */
+  /**
+   * Returns whether a message passes this query's {@code filter} predicate; true if there is none.
+   * The message's lifecycle stages must have been loaded, because the predicate may test them.
+   */
   boolean matchesFilter(MessageRecord message) {
     return filter.isEmpty() || filter.get().test(message);
   }

@@ -60,8 +60,9 @@ public record MessageRecord(
   }
 
   /**
-   * Returns whether the outcome is reported back to the sender ([DLV-4]). For a pending message,
-   * the result assumes that it fails.
+   * Returns whether the sender asked to be notified of this message's outcome ([DLV-4]). A request
+   * that applies only to failure or expiry counts unless the message is known to have executed
+   * successfully.
    */
   public boolean isAnswered() {
     return has(

@@ -23,10 +23,11 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The read side of the message index. A search scans the narrowest applicable listing (transaction,
- * sender, stream or all messages) from newest to oldest, and checks the remaining criteria on each
- * record. It stops after {@code scanMax} records ([G-4]), so a page may be short or empty and still
- * have a continuation token.
+ * The read side of the message index. A search scans the smallest set of messages that its query
+ * allows: those of one transaction, of one sender or of one stream, or else all messages. It goes
+ * from newest to oldest, and checks the query's other criteria on each record. It stops after
+ * {@code scanMax} records ([G-4]), so a page may be short or empty and still have a continuation
+ * token.
  */
 final class MessageSearch {
   private final StoreDatabase database;
@@ -41,9 +42,10 @@ final class MessageSearch {
   /**
    * The key range that a search scans.
    *
-   * @param prefix the prefix of the listing's keys, which a number follows
-   * @param tag the first character of continuation tokens, so that a token of another listing is
-   *     rejected
+   * @param prefix the bytes with which all keys of the range begin; the rest of a key is a number
+   *     that orders the messages
+   * @param tag the first character of continuation tokens, which identifies the kind of search, so
+   *     that a token from a different kind of search is rejected
    */
   private record Listing(Family family, Bytes prefix, char tag) {
     byte[] key(long number) {
@@ -67,8 +69,8 @@ final class MessageSearch {
     }
 
     /**
-     * Examines the next message of the listing. Returns false without examining it if the page is
-     * full or the scan limit is reached.
+     * Adds a scanned message to the page if it matches the query. Returns false, without examining
+     * the message, if the page is full or the scan limit is reached.
      */
     boolean visit(long number, Optional<IndexColumns.StoredMessage> stored) throws StoreException {
       if (found.size() == query.limit() || scanned == scanMax) {
@@ -179,7 +181,7 @@ final class MessageSearch {
         return Long.parseUnsignedLong(token.substring(1));
       }
     } catch (NumberFormatException invalid) {
-      // The exception below covers every invalid token.
+      // Fall through: every invalid token gets the same IllegalArgumentException.
     }
     throw new IllegalArgumentException("'before' is not a cursor that this query returned");
   }
@@ -208,8 +210,8 @@ final class MessageSearch {
   }
 
   /**
-   * Scans the messages of a transaction by descending arrival number. The block gas limit bounds
-   * their count.
+   * Scans the messages of a transaction, most recently indexed first. It loads up to {@code
+   * scanMax} of them into memory for sorting; the block gas limit also bounds their number.
    */
   private void scanTransaction(Hash32 transaction, long before, PageCollector collector)
       throws StoreException {
@@ -249,9 +251,9 @@ final class MessageSearch {
   }
 
   /**
-   * Returns a stored message with its stages and outcome filled in. The receipt's outcome takes
-   * precedence because it is certified, except for a retryable message, whose receipt covers only
-   * the first attempt.
+   * Returns a stored message with its lifecycle stages and outcome filled in. If both a receipt and
+   * an execution record give an outcome, the receipt wins, because it is certified. For a retryable
+   * message the execution record wins, because the receipt covers only the first attempt.
    */
   private static MessageRecord withStages(MessageRecord stored, StageTable stages)
       throws StoreException {
@@ -271,8 +273,8 @@ final class MessageSearch {
             .flatMap(range -> range.outcome(index))
             .or(() -> receipt.flatMap(range -> range.outcome(index)))
             .or(() -> executed.flatMap(range -> range.outcome(index)));
-    // Only a transfer that was not executed is refunded, so for an executed one the source's delay
-    // is ignored.
+    // An executed transfer is paid out on the destination, so its execution record holds any delay.
+    // Any other transfer is refunded on the source, so its receipt record holds any delay.
     Optional<StageRange> payer = outcome.equals(Optional.of(Outcome.EXECUTED)) ? executed : receipt;
     Optional<TransferDelay> delay =
         stored.transfer().isEmpty()

@@ -1,8 +1,9 @@
 package dev.mallard.store.index;
 
 /**
- * The stages of a message's lifecycle, in order. Held, quacked and executed are distinct states
- * throughout the node ([G-7]).
+ * The stages of a message's lifecycle, in order. A message that is stored at the destination
+ * ({@link #HELD}, {@link #QUACKED}) is not necessarily {@link #EXECUTED}, and the node never
+ * conflates these states ([G-7]).
  */
 public enum MessageStage {
   /** The message is in a block of the source chain. The stage's time is that block's timestamp. */
@@ -12,8 +13,8 @@ public enum MessageStage {
   /** The message's bundle has a certificate from the source's replicas. */
   CERTIFIED(3),
   /**
-   * The message's bundle was first sent to the destination (on a source node) or first received (on
-   * a destination node).
+   * On a source node, the message's bundle has been sent to the destination; on a destination node,
+   * it has been received.
    */
   CROSSED(4),
   /**

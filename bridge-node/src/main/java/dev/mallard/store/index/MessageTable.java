@@ -23,15 +23,19 @@ import org.apache.tuweni.bytes.Bytes;
  * Used only on the index thread.
  */
 final class MessageTable implements AutoCloseable {
-  /** The number of changes at which a batch is written. The last update may exceed it. */
+  /**
+   * The number of puts and deletes at which the pending batch is written to the database. It is
+   * checked after each update, so a batch can be larger.
+   */
   private static final int BATCH_CHANGES_MAX = 8_192;
 
   /** The maximum number of messages that one pruning step deletes. */
   private static final int PRUNED_MAX = 2_048;
 
   /**
-   * Pruning starts once the index holds more than {@code messagesMax / SLACK_DIVISOR} messages too
-   * many, because the cost of a pruning step is mostly fixed.
+   * The index may exceed its limit of {@code messagesMax} messages by {@code messagesMax /
+   * SLACK_DIVISOR} before it is pruned. Pruning has a high fixed cost, so it is cheaper to delete
+   * many messages at once.
    */
   private static final int SLACK_DIVISOR = 1_024;
 
@@ -91,7 +95,7 @@ final class MessageTable implements AutoCloseable {
     }
   }
 
-  /** Returns and clears the changes made since the previous call. */
+  /** Returns the ranges of messages that were added or updated since the previous call. */
   List<MessageIndex.Change> takeChanges() {
     List<MessageIndex.Change> taken = changes;
     changes = new ArrayList<>();
@@ -99,8 +103,8 @@ final class MessageTable implements AutoCloseable {
   }
 
   /**
-   * Adds the messages of one bundle, in index order, unless they are stored already. If the last
-   * message is stored, all of them are.
+   * Adds the messages of one bundle, in index order, unless they are stored already. A bundle's
+   * messages are always added together, so only the last one is checked.
    */
   private void addMessages(List<MessageRecord> messages) throws StoreException {
     if (messages.isEmpty() || isAlreadyIndexed(messages)) {
@@ -148,8 +152,8 @@ final class MessageTable implements AutoCloseable {
   }
 
   /**
-   * Stores the parts of a range that have no record of this kind yet, so that the first report
-   * wins.
+   * Stores {@code range} only for those of its messages that have no record of the given kind yet.
+   * Existing records are never overwritten.
    */
   private void putIfAbsent(StreamId stream, int kind, StageRange range) throws StoreException {
     StageTable.StreamKind streamKind = new StageTable.StreamKind(stream, kind);
@@ -168,8 +172,8 @@ final class MessageTable implements AutoCloseable {
   }
 
   /**
-   * Registers a change notification for the range, and returns the cache of indexed ranges for this
-   * stream and kind.
+   * Adds the range to the changes that {@link #takeChanges} will report. Returns the cache that
+   * tells which messages already have a record of the given stream and kind.
    */
   private IndexedRanges beginChange(StageTable.StreamKind streamKind, StageRange range)
       throws StoreException {
@@ -190,7 +194,10 @@ final class MessageTable implements AutoCloseable {
     putTransaction(stream, single);
   }
 
-  /** Lists a range under its transaction, if the range has one. */
+  /**
+   * Adds a row that lets a search by transaction hash find the range's messages. Does nothing if
+   * the range has no transaction.
+   */
   private void putTransaction(StreamId stream, StageRange range) throws StoreException {
     if (range.transaction().isPresent()) {
       IndexColumns.putTransaction(
@@ -199,9 +206,9 @@ final class MessageTable implements AutoCloseable {
   }
 
   /**
-   * Stores a stage's transaction, time and outcome as the remote chain's nodes reported them,
-   * replacing an earlier report for the same stage. A failure reason that is already stored, such
-   * as the local chain's own, is kept.
+   * Stores the transaction, time and outcome that the remote chain's nodes reported for one
+   * lifecycle stage of a message, replacing any earlier report for that stage. Reported revert data
+   * is stored only if the message has none yet.
    */
   private void applyFact(MessageUpdate.Fact update) throws StoreException {
     EntryFact fact = update.fact();
@@ -270,7 +277,10 @@ final class MessageTable implements AutoCloseable {
     arrivalOldest = end;
   }
 
-  /** Deletes the stage records of all messages before the stream's oldest stored message. */
+  /**
+   * Deletes the stream's lifecycle records that cover only messages older than its oldest stored
+   * message.
+   */
   private void pruneStages(StreamId stream) throws StoreException {
     long kept =
         database
@@ -300,7 +310,7 @@ final class MessageTable implements AutoCloseable {
     batch.delete(IndexColumns.TRANSACTION, IndexColumns.transaction(transaction, stream, first));
   }
 
-  // --- the database ---
+  // --- database writes ---
 
   private void writeBatch() throws StoreException {
     if (batch.count() > 0) {

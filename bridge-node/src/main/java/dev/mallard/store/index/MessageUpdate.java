@@ -16,8 +16,8 @@ import org.apache.tuweni.bytes.Bytes;
  */
 sealed interface MessageUpdate {
   /**
-   * Returns the number of messages that this update counts as in the bounded queue. A stage range
-   * counts as 1, whatever its length.
+   * Returns how much of the update queue's capacity this update uses, measured in messages. A
+   * {@link Stage} update counts as 1, however many messages it covers.
    */
   default int weight() {
     return 1;
@@ -58,8 +58,8 @@ sealed interface MessageUpdate {
   record Rewound(StreamId stream, long count, boolean isIncoming) implements MessageUpdate {}
 
   /**
-   * Records a detail that the local chain reported about a single message; {@code kind} is a
-   * constant of {@link StageTable}.
+   * Records a detail that the local chain reported about a single message, such as its revert data
+   * or a payout delay. {@code kind} is the {@link StageTable} constant for that type of detail.
    */
   record Note(StreamId stream, int kind, StageRange single) implements MessageUpdate {}
 
@@ -73,7 +73,8 @@ sealed interface MessageUpdate {
   /**
    * Records the outcomes of a range of messages.
    *
-   * @param kind a stage's code, {@link StageTable#FINAL} or {@link StageTable#FINAL_RECEIPT}
+   * @param kind the kind of record to store: the code of a {@link MessageStage} or, for outcomes
+   *     from a finalized block, {@link StageTable#FINAL} or {@link StageTable#FINAL_RECEIPT}
    */
   record Outcomes(StreamId stream, int kind, StageRange range) implements MessageUpdate {
     @Override

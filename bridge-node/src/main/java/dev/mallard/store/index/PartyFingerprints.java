@@ -6,15 +6,16 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Lets a search by recipient skip messages that earlier searches have read and that cannot match.
- * The store has no index by recipient, because that would cost a write for each message. This cache
- * holds a 16-bit fingerprint of each sender and recipient by arrival number, in 2 MiB that the
- * first search allocates ([G-4]). Thread-safe.
+ * A cache that speeds up searches by recipient. The store has no index by recipient, because that
+ * would cost a write for each message, so these searches scan all messages. For each message that a
+ * search has read, the cache keeps 16-bit hashes (fingerprints) of its senders and recipients, so
+ * that later searches can skip it if none matches. The cache takes 2 MiB, allocated on first use
+ * ([G-4]). Thread-safe.
  */
 final class PartyFingerprints {
   /**
-   * The number of cache slots, which exceeds the default capacity of the index. A message whose
-   * slot was overwritten is read again.
+   * The number of messages that the cache can hold, which is more than the message index keeps by
+   * default. If a message is displaced from the cache, the next search reads it from the database.
    */
   private static final int SLOTS = 1 << 17;
 
@@ -26,8 +27,8 @@ final class PartyFingerprints {
   private long[] fingerprints = new long[0];
 
   /**
-   * Caches the fingerprints of the message with the given arrival number; {@code message} is empty
-   * if it was deleted.
+   * Caches hashes of a message's senders and recipients under its arrival number (its position in
+   * indexing order). {@code message} is empty if the message was deleted.
    */
   synchronized void put(long arrival, Optional<MessageRecord> message) {
     if (arrivals.length == 0) {
@@ -39,11 +40,12 @@ final class PartyFingerprints {
   }
 
   /**
-   * Returns the highest arrival number up to {@code from} whose message is not cached or may
-   * involve the account.
+   * Returns the arrival number (position in indexing order) of the next message that a search for
+   * the account must read. It counts down from {@code from}, inclusive, and skips messages whose
+   * cached sender and recipient hashes rule out the account.
    *
-   * @param oldest the lowest arrival number to consider, at least 1; the result is below it if
-   *     there is no candidate
+   * @param oldest the lowest arrival number to consider, at least 1; the result is below it if no
+   *     message needs to be read
    */
   synchronized long nextCandidate(Bytes account, long from, long oldest) {
     long wanted = fingerprintOf(account);
@@ -72,7 +74,10 @@ final class PartyFingerprints {
     return all;
   }
 
-  /** Returns an account's fingerprint. It is never zero, because zero marks an unused position. */
+  /**
+   * Returns a 16-bit hash of an account. It is never zero, because a message's hashes are packed
+   * into one {@code long}, whose unused bits are zero.
+   */
   private static long fingerprintOf(Bytes account) {
     return Math.max(1, (Arrays.hashCode(account.toArrayUnsafe()) * GOLDEN_RATIO) >>> BITS);
   }

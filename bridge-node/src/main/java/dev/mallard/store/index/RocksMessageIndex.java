@@ -269,7 +269,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   /**
    * Applies an update, or drops it if it exceeds the maximum record size. Third parties may control
-   * the size, so this must not stop the index.
+   * the size, so an oversized update must not stop the index.
    */
   private void apply(MessageUpdate update) throws StoreException {
     try {

@@ -15,8 +15,8 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param transaction the transaction that caused the stage, if any
  * @param outcomes one outcome code for each message, or empty
- * @param note extra data about a single message, for kinds that store more than a time; otherwise
- *     empty
+ * @param note extra data about a single message, such as revert data or an encoded payout delay;
+ *     empty if there is none
  */
 record StageRange(
     long first,
@@ -53,8 +53,8 @@ record StageRange(
   }
 
   /**
-   * Returns the record for a stage that the remote chain's nodes reported. A report about a receipt
-   * carries no outcome, because the local chain determines it.
+   * Converts a report from the remote chain's nodes about one message into a record. The record has
+   * an outcome only if the report comes from the destination, where the message was executed.
    */
   static StageRange of(MessageUpdate.Fact update) {
     EntryFact fact = update.fact();
@@ -82,7 +82,8 @@ record StageRange(
   }
 
   /**
-   * Returns a record that holds only extra data about one message, for kinds that are not stages.
+   * Returns a record that holds only extra data about one message, such as its revert data, and no
+   * time, transaction or outcome.
    */
   static StageRange note(long index, Bytes note) {
     return single(index, 0, Optional.empty(), Bytes.EMPTY, note);
@@ -120,8 +121,9 @@ record StageRange(
   }
 
   /**
-   * Validates the outcomes and the delay, and returns this range. Invalid data thus fails while the
-   * record is decoded, and is reported as damage, instead of failing later in an accessor.
+   * Returns this range, or throws {@code IllegalArgumentException} if its outcome codes or its
+   * encoded payout delay are invalid. The decoder calls this, so that a damaged record is reported
+   * when it is read and not later by an accessor.
    */
   StageRange validated(int kind) {
     if (!outcomes.isEmpty() && outcomes.size() - 1 != last - first) {

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Reads the stages that messages have reached, which are stored as {@link StageRange} records by
- * stream, kind and first message index. Records of one kind never overlap, because the first report
- * wins. An instance caches the records that it has read, to serve nearby messages, so each search
- * creates a new one.
+ * Reads the lifecycle stages that messages have reached, and details such as revert data. They are
+ * stored as {@link StageRange} records, keyed by stream, kind (which stage or detail) and first
+ * message index. Records of one stream and kind never overlap. An instance caches the records that
+ * it has read and does not see later changes to them, so each search creates a new instance.
  */
 final class StageTable {
   /**
@@ -29,19 +29,25 @@ final class StageTable {
   /** The record kind for deliveries in finalized blocks of the local chain. */
   static final int FINAL = 10;
 
-  /** The record kind for token payouts that were delayed on the local chain. */
+  /** The record kind for token payouts and refunds that were delayed on the local chain. */
   static final int DELAY = 11;
 
   /** The record kind for failed messages that were retried successfully. */
   static final int RETRIED = 12;
 
-  /** The record kind for the state of a {@link #DELAY} according to finalized blocks. */
+  /**
+   * The record kind for delayed token payouts and refunds, as of the local chain's finalized
+   * blocks.
+   */
   static final int FINAL_DELAY = 13;
 
   /** The record kind for receipts in finalized blocks of the local chain. */
   static final int FINAL_RECEIPT = 14;
 
-  /** The record kind for responses that a message's sender failed to handle. */
+  /**
+   * The record kind for messages whose sending application failed to handle the destination's
+   * response.
+   */
   static final int UNHANDLED_RESPONSE = 15;
 
   /** The number of record kinds, which are numbered from 1. */
@@ -54,8 +60,8 @@ final class StageTable {
   private final Map<StreamKind, Chunk> cache = new HashMap<>();
 
   /**
-   * Identifies a stream's records of one kind: a stage's code, or one of the constants of {@code
-   * StageTable}.
+   * Identifies a stream's records of one kind. {@code kind} is the code of a {@link MessageStage},
+   * or a constant such as {@link StageTable#REASON}.
    */
   record StreamKind(StreamId stream, int kind) {
     byte[] key(long first) {
@@ -79,13 +85,18 @@ final class StageTable {
     return times;
   }
 
-  /** Returns the record that covers a message for the given stage, if any. */
+  /**
+   * Returns the record which shows that message {@code index} has reached the given stage, if any.
+   */
   Optional<StageRange> stage(StreamId stream, MessageStage stage, long index)
       throws StoreException {
     return find(new StreamKind(stream, stage.code()), index);
   }
 
-  /** Returns the record that covers a message for one of this class's kind constants, if any. */
+  /**
+   * Returns the record of the given kind, such as {@link #DELAY}, whose range contains message
+   * {@code index}, if any.
+   */
   Optional<StageRange> find(StreamId stream, int kind, long index) throws StoreException {
     return find(new StreamKind(stream, kind), index);
   }
@@ -95,7 +106,10 @@ final class StageTable {
     return find(new StreamKind(stream, REASON), index).map(StageRange::note);
   }
 
-  /** Returns the record of the given stream and kind that covers a message, if any. */
+  /**
+   * Returns the record of the given stream and kind whose range contains message {@code index}, if
+   * any.
+   */
   Optional<StageRange> find(StreamKind kind, long index) throws StoreException {
     Chunk chunk = cache.get(kind);
     if (chunk == null || index < chunk.from() || index > chunk.to()) {

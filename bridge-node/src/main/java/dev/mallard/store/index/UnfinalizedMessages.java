@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Holds the messages of unfinalized blocks in memory. A block is passed in again with every new
- * block until it is finalized, but its messages are converted and hashed only once. One thread
- * calls {@code replace}; any thread may read.
+ * Holds the messages of unfinalized blocks in memory. Each call of {@code replace} passes the
+ * complete list of unfinalized blocks; the messages of a block object that the previous call also
+ * passed are reused, not converted again. One thread calls {@code replace}; any thread may read.
  */
 final class UnfinalizedMessages {
   private IdentityHashMap<UnfinalEntries, List<MessageRecord>> known = new IdentityHashMap<>();

@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 public final class CommitQueue {
   /**
-   * The hard limit on pending commits. It is far above what the windows of all streams allow in
-   * flight, so reaching it indicates a bug.
+   * The hard limit on pending commits. It is far above the number that flow control lets all
+   * streams have in flight, so reaching it indicates a bug.
    */
   public static final int COMMITS_MAX = 1 << 19;
 
@@ -38,8 +38,8 @@ public final class CommitQueue {
   }
 
   /**
-   * Returns whether the node may accept external work that leads to commits of the given size.
-   * Counts an overflow if not.
+   * Returns whether the queue can take {@code bytes} more bytes of commits, so that the node may
+   * accept new bundles or read more of its Outbox. If not, increments the {@code OVERFLOWS} metric.
    */
   public boolean hasCapacity(long bytes) {
     boolean hasCapacity =
@@ -52,8 +52,9 @@ public final class CommitQueue {
   }
 
   /**
-   * Queues a commit, even if {@link #hasCapacity} is false. If the commit is too large or the hard
-   * limit is reached, which both indicate a bug, returns the error instead.
+   * Queues a commit, even if {@link #hasCapacity} is false, and returns empty. If the commit is too
+   * large or {@link #COMMITS_MAX} commits are pending, which both indicate a bug, it queues nothing
+   * and returns the error.
    */
   public Optional<RuntimeException> add(QueuedCommit commit) {
     if (commit.bytes() > limits.commitBytesMax()) {
@@ -81,7 +82,10 @@ public final class CommitQueue {
     return pendingBytes;
   }
 
-  /** Returns whether all pending commits have been taken into a group. */
+  /**
+   * Returns whether {@link #takeGroup} has no commits left to take. Commits that it took earlier
+   * may not be on disk yet.
+   */
   public boolean isEmpty() {
     return queue.isEmpty();
   }
@@ -126,7 +130,8 @@ public final class CommitQueue {
     return new IllegalStateException(
         String.format(
             Locale.ROOT,
-            "store %s: %d commits of %d bytes wait for the disk, far more than the streams' windows allow",
+            "store %s: %d commits of %d bytes wait for the disk, far more than the streams' windows"
+                + " allow",
             name,
             pendingCommits,
             pendingBytes));

@@ -2,8 +2,8 @@ package dev.mallard.store.journal;
 
 /**
  * Signals that a commit contradicts durable state, for example with a second, different attestation
- * for the same count ([CERT-1]). The whole commit is rejected, and the store remains usable. The
- * cause is a bug in the caller, or a reorg of a finalized block.
+ * for the same position in a stream ([CERT-1]). The whole commit is rejected, and the store remains
+ * usable. The cause is a bug in the caller, or a reorg of a finalized block.
  */
 public final class ConflictingWriteException extends IllegalStateException {
   private static final long serialVersionUID = 1L;

@@ -43,7 +43,8 @@ public final class FinalizedState {
    * The parameters that are fixed when an outgoing stream is connected.
    *
    * @param validators the validator set that certifies the stream's first bundle
-   * @param outboxes the Outboxes that attestations name ([CERT-1]); empty for the version 1 domain
+   * @param outboxes the Outbox addresses that are part of the attestations' EIP-712 domains
+   *     ([CERT-1]); empty if the connection uses domain version 1, which includes no Outbox
    */
   public record Origin(
       StakeTable validators, BundleLimits limits, Optional<NamedOutboxes> outboxes) {}
@@ -73,8 +74,8 @@ public final class FinalizedState {
 
   /** Stores the parameters that were fixed when the stream to {@code remote} was connected. */
   public void saveOrigin(RsmId remote, Origin origin) throws StoreException {
-    // The Outboxes are written first, so that an origin without them always means the version 1
-    // domain.
+    // Write the Outbox addresses before the origin record. A crash then cannot leave an origin
+    // record without them, which would be misread as a connection that signs no Outbox address.
     if (origin.outboxes().isPresent()) {
       NamedOutboxes named = origin.outboxes().get();
       write(outboxesKey(remote), begin().address(named.local()).address(named.remote()));
@@ -119,7 +120,8 @@ public final class FinalizedState {
   }
 
   /**
-   * The last replacement of a remote validator set that has been applied to the store ([EPOCH-9]).
+   * The latest replacement of a remote validator set by the Inbox's administrator that this node
+   * has processed, including any rewind of its stored bundles ([EPOCH-9]).
    *
    * @param eventsFrom the first block whose Inbox events are reliable; earlier events may concern
    *     forged entries
@@ -127,8 +129,8 @@ public final class FinalizedState {
   public record Replaced(InboxRecovery recovery, long eventsFrom) {}
 
   /**
-   * Records that a replacement of the validator set of {@code remote} has been applied to the
-   * store.
+   * Records that this node has processed the administrator's replacement of the validator set of
+   * {@code remote}, including any rewind of its stored bundles.
    */
   public void saveReplaced(RsmId remote, Replaced replaced) throws StoreException {
     InboxRecovery recovery = replaced.recovery();
@@ -142,8 +144,8 @@ public final class FinalizedState {
   }
 
   /**
-   * Returns the last replacement of the validator set of {@code remote} that was marked as applied,
-   * or one with {@code InboxRecovery.NONE} if there was none.
+   * Returns the latest replacement of the validator set of {@code remote} that this node has
+   * processed. If there was none, the result holds {@code InboxRecovery.NONE}.
    */
   public Replaced replaced(RsmId remote) throws StoreException {
     return read(

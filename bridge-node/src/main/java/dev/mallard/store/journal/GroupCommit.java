@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * writes them in order as one atomic batch, syncs once, and completes their futures. Commits that
  * arrive meanwhile form the next group. No timer is needed: a lone commit is written at once, and
  * groups grow with the load. A commit that contradicts durable state is rejected without affecting
- * the rest of its group. After a failed write, every later commit fails too, so that no ack is ever
- * ahead of the disk ([G-3]).
+ * the rest of its group. After a failed write, every later commit fails too, so that the node never
+ * acknowledges data that is not on disk ([G-3]).
  */
 public final class GroupCommit implements AutoCloseable {
   private final RecordStore disk;
@@ -43,7 +43,8 @@ public final class GroupCommit implements AutoCloseable {
   }
 
   /**
-   * Queues a commit and returns its future, which has already failed if the commit was rejected.
+   * Queues a commit, and returns a future that completes once the commit is durable. If the commit
+   * cannot be queued, for example after a disk failure, the returned future has already failed.
    * Never blocks on the disk.
    */
   public CompletableFuture<Void> submit(List<StoreWrite> writes) {

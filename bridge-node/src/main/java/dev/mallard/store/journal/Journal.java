@@ -16,9 +16,9 @@ import java.util.concurrent.CompletableFuture;
 public interface Journal {
   /**
    * Makes the writes durable atomically. Concurrent commits share fsyncs ([RECV-3]), and become
-   * durable in call order. A commit is not rejected for lack of capacity: the protocol's windows
-   * bound the node's own work, provided that it checks {@link #hasCapacity} before accepting
-   * external work.
+   * durable in call order. A commit is accepted even if {@link #hasCapacity} is false. To keep the
+   * queue bounded, callers must check that method before they accept new bundles or read more of
+   * the Outbox; flow control bounds all other commits.
    *
    * @return a future that completes on the journal thread after the fsync. It fails with {@link
    *     StoreException} if the write fails; every later commit then fails too, because nothing may
@@ -28,15 +28,16 @@ public interface Journal {
   CompletableFuture<Void> commit(List<StoreWrite> writes);
 
   /**
-   * Returns whether the disk keeps up, so that the node may accept external work that leads to
-   * commits of the given size ([G-4]). Always false once the store is closing.
+   * Returns whether the commit queue can take {@code bytes} more bytes. While it cannot, the node
+   * must not accept new bundles or read more of its Outbox ([G-4]). Always false once the store is
+   * closing.
    */
   boolean hasCapacity(long bytes);
 
-  /** Loads the durable state of a stream's source side. Blocks. */
+  /** Loads the durable state of an outgoing stream. Blocks. */
   RecoveredSource loadSource(StreamId stream) throws StoreException;
 
-  /** Loads the durable state of a stream's destination side. Blocks. */
+  /** Loads the durable state of an incoming stream. Blocks. */
   RecoveredDestination loadDestination(StreamId stream) throws StoreException;
 
   /**
@@ -55,8 +56,9 @@ public interface Journal {
   Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence) throws StoreException;
 
   /**
-   * Returns the attestation that this replica signed, or was about to sign, for a recent outbound
-   * bundle, even if the bundle was already quacked by then. Blocks, so call it on a worker thread.
+   * Returns the attestation that this replica signed, or was about to sign, for an outbound bundle;
+   * empty if there is none or it has been pruned. Attestations of recently quacked bundles are
+   * still available. Blocks, so call it on a worker thread.
    */
   Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException;
 }

@@ -26,16 +26,16 @@ import java.util.Set;
  */
 final class JournalBatch implements AutoCloseable {
   /**
-   * The maximum number of records that are deleted one by one. A longer run becomes a range
-   * tombstone; many of those slow down reads.
+   * The maximum number of consecutive records that are deleted one by one. Only longer runs use a
+   * RocksDB range deletion, because many range deletions slow down reads.
    */
   private static final long POINT_DELETES_MAX = 2_048;
 
   /**
-   * The number of outbound bundles that are retained behind the last cumulatively quacked bundle,
-   * with their attestations. If a block is read again after a crash, its bundles can thus be
-   * attested again identically, and in no other way. The bundles also serve a destination that has
-   * lost them; it has executed all earlier ones.
+   * The number of bundles up to the quack frontier that stay stored, with their attestations. If a
+   * block is read again after a crash, the stored attestations ensure that only identical ones are
+   * signed. The stored bundles can be resent to a destination that has lost them. It never needs
+   * older ones, because it holds at most this many unexecuted bundles.
    */
   private static final long RETAINED_BUNDLES_MAX = C3bParameters.HELD_AHEAD_MAX;
 
@@ -97,8 +97,8 @@ final class JournalBatch implements AutoCloseable {
   }
 
   /**
-   * Empties the batch. A cleared batch and the record writer keep their memory, so after an
-   * oversized batch that memory is released.
+   * Empties the batch. If the batch was unusually large, this also reallocates it and the record
+   * writer's buffer, which would otherwise keep their memory.
    */
   private void clear() {
     attestedInBatch.clear();
@@ -172,8 +172,9 @@ final class JournalBatch implements AutoCloseable {
 
   /**
    * Records an attestation before it is signed, as the last defence against double-signing
-   * ([CERT-1]). An attestation beyond the high-water mark raises the mark. Any other must be
-   * identical to the one recorded for its bundle.
+   * ([CERT-1]). If it comes after the highest attestation so far (the high-water mark), it becomes
+   * the new high-water mark. Otherwise it must be identical to the attestation already recorded for
+   * its bundle, or the commit is rejected.
    */
   private void addHighWater(Attestation requested) throws StoreException {
     StreamId stream = requested.stream();
@@ -183,7 +184,8 @@ final class JournalBatch implements AutoCloseable {
       checkSignedBefore(requested, highest.get());
       return;
     }
-    // After a rewind, recorded attestations can lie beyond the high-water mark.
+    // A rewind can reset the record of the highest attestation but keeps the earlier attestations,
+    // so this bundle may already have one.
     Optional<Attestation> signed = storedAttestationFor(requested);
     if (signed.isPresent() && !signed.get().equals(requested)) {
       checkSignedBefore(requested, signed.get());
@@ -251,9 +253,10 @@ final class JournalBatch implements AutoCloseable {
   }
 
   /**
-   * Lowers the last cumulatively quacked bundle number and, if the Outbox is to be read again,
-   * resets the cursor and the high-water mark. Recorded attestations are kept, and constrain the
-   * bundles that are rebuilt.
+   * Lowers the quack frontier after a rewind. If the Outbox must be read again, it also deletes the
+   * cursor, the record of the highest attestation, and the bundles and certificates after the new
+   * frontier. Each bundle's recorded attestation is kept, so a rebuilt bundle cannot be signed
+   * differently.
    */
   private void addRewound(StoreWrite.OutboundRewound rewound) throws StoreException {
     StreamId stream = rewound.stream();
@@ -322,9 +325,10 @@ final class JournalBatch implements AutoCloseable {
   }
 
   /**
-   * Returns the number of the last pruned outbound bundle. Retention counts from the last bundle
-   * built if that is below the last quacked bundle, because after a forgery acks can cover bundles
-   * that do not exist yet ([EPOCH-9]).
+   * Returns the number of the last pruned outbound bundle, or 0 if none is pruned. Pruning stays
+   * {@link #RETAINED_BUNDLES_MAX} bundles behind the quack frontier or the last attested bundle,
+   * whichever is lower. The frontier can be the higher one after a forgery, when the destination
+   * acks bundle numbers that the source has not reached yet ([EPOCH-9]).
    */
   private static long outboundPrunedUpTo(StreamWatermarks marks) {
     long built = marks.highWater().map(Attestation::sequence).orElse(marks.quacked());

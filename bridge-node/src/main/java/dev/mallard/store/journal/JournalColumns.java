@@ -33,12 +33,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Declares the journal's column families, with the key and the encoding of each record. In a
- * record, fixed-width big-endian fields precede variable-length ones. The encoding is independent
- * of the wire format.
+ * Declares the journal's column families, with the key and the encoding of each record. Numbers are
+ * stored big-endian. The encoding is independent of the wire format.
  */
 public final class JournalColumns {
-  /** The format version of the journal, and of all its records except evidence. */
+  /**
+   * The format version of the journal, and of all its records except those of {@link #EVIDENCE}.
+   */
   public static final int VERSION = 2;
 
   private static final int EVIDENCE_VERSION = 3;
@@ -127,7 +128,10 @@ public final class JournalColumns {
             return new CertifiedBundle(header, new EncodedEntries(in.blob()), certificate);
           });
 
-  /** The local Inbox's execution progress and the pruning position of each incoming stream. */
+  /**
+   * For each incoming stream, how far the local Inbox has executed it, and the last bundle that was
+   * pruned from the store.
+   */
   public static final Column<Executed> EXECUTED =
       new Column<>(
           "executed",

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The journal's write logic, without a thread or clock of its own: it turns groups of commits into
  * atomic batches on any {@link RecordStore}. The caller {@link #add}s the commits of a group, then
  * calls {@link #write}, which makes them durable and returns each commit's result. The node's
- * journal thread drives it, and so does the simulator, in virtual time; a crash between the two
- * calls models a crash while the group is in flight. Not thread-safe.
+ * journal thread drives it, and so does the simulator, in virtual time; the simulator crashes a
+ * node between the two calls to model a crash during the disk write. Not thread-safe.
  */
 public final class JournalSteps implements AutoCloseable {
   private final RecordStore store;
@@ -71,8 +71,8 @@ public final class JournalSteps implements AutoCloseable {
   }
 
   /**
-   * Makes the current group durable atomically ([G-3]), starts the next group, and returns the
-   * result of each commit.
+   * Writes and syncs, as one atomic batch, the accepted commits that were added since the previous
+   * call ([G-3]). Returns the result of each added commit.
    */
   public List<CommitResult> write() {
     if (failure == null) {
@@ -137,7 +137,7 @@ public final class JournalSteps implements AutoCloseable {
         bug);
   }
 
-  /** Marks the store as failed, so that no commit of this or any later group is acknowledged. */
+  /** Marks the store as failed, so that the commits being written and all later commits fail. */
   private void onFailure(StoreException cause) {
     metrics.add(StoreMetrics.Counter.FAILURES, 1);
     store.fail(cause);

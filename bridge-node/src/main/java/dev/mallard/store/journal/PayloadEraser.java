@@ -26,12 +26,16 @@ import org.slf4j.LoggerFactory;
  * Attestations and certificates are kept. Runs on a dedicated thread.
  */
 public final class PayloadEraser implements AutoCloseable {
-  /** The time between two purges of the database files. */
+  /**
+   * The time between two purges, which compact the database files to remove deleted bundle bodies
+   * from the disk.
+   */
   public static final Duration PURGE_INTERVAL = Duration.ofSeconds(30);
 
   /**
    * The time between two sweeps, which delete the bundle bodies that are no longer needed. It is
-   * short, so that most bodies are deleted before they are compacted.
+   * short, so that most bodies are deleted before a RocksDB compaction copies them into further
+   * files.
    */
   private static final long SWEEP_MILLIS = 250;
 
@@ -50,8 +54,8 @@ public final class PayloadEraser implements AutoCloseable {
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("mallard-eraser").factory());
 
   /**
-   * Whether the files may contain deleted values. It starts as true, because an earlier run may
-   * have left some.
+   * Whether RocksDB's files may still contain deleted bundle bodies. It starts as true, because the
+   * node may have stopped before it had removed them.
    */
   private boolean isPurgeNeeded = true;
 
@@ -59,8 +63,8 @@ public final class PayloadEraser implements AutoCloseable {
   private boolean isFailing;
 
   /**
-   * The state after the last sweep of an outgoing stream: the number of entries with a receipt, the
-   * last quacked bundle, and the first bundle that it kept.
+   * The progress of deleting an outgoing stream's bundles: the number of entries with a receipt and
+   * the quack frontier at the last deletion pass, and the bundle at which the next pass starts.
    */
   private record Sweep(long receipted, long quacked, long next) {}
 
@@ -72,7 +76,10 @@ public final class PayloadEraser implements AutoCloseable {
     compaction.setCanceled(false);
   }
 
-  /** Starts deleting and purging bundle bodies periodically. */
+  /**
+   * Starts the periodic task that deletes bundle bodies that are no longer needed, and removes them
+   * from the database files.
+   */
   public void start() {
     Future<?> _ = thread.scheduleWithFixedDelay(this::run, 0, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -111,8 +118,9 @@ public final class PayloadEraser implements AutoCloseable {
   }
 
   /**
-   * Deletes the outbound bundles that are both quacked and receipted. Unquacked bundles stay even
-   * if receipted, because a restart loads them and expects no gap.
+   * Deletes the quacked outbound bundles whose entries are all among the first {@code count}, for
+   * which receipts have arrived. Unquacked bundles stay even if they have receipts, because a
+   * restart loads all unquacked bundles and expects no gap.
    */
   private void sweepOutgoing(StreamId stream, long count) throws StoreException {
     long quacked = StreamWatermarks.read(database, stream).quacked();
@@ -138,7 +146,7 @@ public final class PayloadEraser implements AutoCloseable {
           });
       if (batch.count() > 0) {
         isPurgeNeeded = true;
-        // After a crash, the next sweep repeats the deletion.
+        // No fsync is needed: if a crash loses the deletion, it is repeated after the restart.
         database.write(batch, /* sync= */ false);
       }
     }
@@ -152,7 +160,8 @@ public final class PayloadEraser implements AutoCloseable {
       isPurgeNeeded = true;
       journal.commit(List.of(new StoreWrite.InboundDropped(stream, last))).join();
     } else if (marks.dropped() != dropped.getOrDefault(stream, 0L)) {
-      // The stream also prunes bundles itself, according to its configured retention.
+      // The replica's regular pruning also deletes inbound bundles, and their bodies must be
+      // removed from the files as well.
       isPurgeNeeded = true;
       dropped.put(stream, marks.dropped());
     }
@@ -160,7 +169,9 @@ public final class PayloadEraser implements AutoCloseable {
 
   private void purge() throws StoreException {
     purgeAtNanos = System.nanoTime() + purgeNanos;
-    sweeps.clear(); // A bundle may have been built after its receipt arrived, so sweeps start over.
+    // Restart the deletion scans from the first bundle. A lagging replica may have stored a bundle
+    // after its receipt arrived, and an earlier scan would have missed that bundle.
+    sweeps.clear();
     if (isPurgeNeeded) {
       database.purge(List.of(JournalColumns.OUTBOUND, JournalColumns.INBOUND), compaction);
       isPurgeNeeded = false;
@@ -168,7 +179,9 @@ public final class PayloadEraser implements AutoCloseable {
     }
   }
 
-  /** Cancels a running purge, and waits for the thread to stop. */
+  /**
+   * Cancels any database compaction that this object is running, and waits for the thread to stop.
+   */
   @Override
   public synchronized void close() {
     if (!thread.isShutdown()) {

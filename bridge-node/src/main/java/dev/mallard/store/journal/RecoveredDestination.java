@@ -4,7 +4,7 @@ import dev.mallard.c3b.stream.BundleHeader;
 import java.util.List;
 
 /**
- * The state of a stream's destination side, as recovered from disk.
+ * The state of an incoming stream, as recovered from disk.
  *
  * @param executedSequence the last bundle executed in a finalized block
  * @param executedCount the number of entries up to and including that bundle

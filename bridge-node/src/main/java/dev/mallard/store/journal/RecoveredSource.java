@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The state of a stream's source side, as recovered from disk. Its size depends on the unquacked
- * bundles, not on history ([CATCH-1]).
+ * The state of an outgoing stream, as recovered from disk. Its size depends on the number of
+ * unquacked bundles, not on the length of the stream ([CATCH-1]).
  *
  * @param cursor the position up to which the Outbox was read; empty if it was never read
  * @param outbound the unquacked outbound bundles, in order

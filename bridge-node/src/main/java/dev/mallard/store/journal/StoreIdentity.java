@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Identifies the replica that owns a store. It is written when the store is created and checked
- * whenever the store is opened, because the high-water mark of another key or chain would not
- * prevent double-signing ([CERT-1]).
+ * whenever the store is opened, because a store that records what another key or chain signed would
+ * not prevent this replica from double-signing ([CERT-1]).
  *
  * @param rsm the node's local chain
  * @param key the address of the replica's bridge key

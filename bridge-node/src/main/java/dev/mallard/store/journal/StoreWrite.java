@@ -45,8 +45,8 @@ public sealed interface StoreWrite {
   }
 
   /**
-   * Stores an attestation as this replica's signing high-water mark. It must be durable before the
-   * signature leaves the node ([CERT-1]).
+   * Records an attestation that this replica is about to sign, so that it never signs a conflicting
+   * one. The record must be durable before the signature leaves the node ([CERT-1]).
    */
   record HighWater(Attestation attestation) implements StoreWrite {
     @Override
@@ -56,9 +56,8 @@ public sealed interface StoreWrite {
   }
 
   /**
-   * Stores the quack frontier (the last bundle quacked without a gap) and the acks that prove it
-   * ([QUACK-2]), and prunes the outbound bundles that fall out of the retention window behind it
-   * ([GC-1]).
+   * Stores the quack frontier and the acks that prove it ([QUACK-2]). It also prunes old outbound
+   * bundles, keeping a fixed number of the most recently quacked ones ([GC-1]).
    */
   record QuackFrontier(StreamId stream, long quacked, Map<ReplicaId, SignedAck> acks)
       implements StoreWrite {
@@ -94,11 +93,11 @@ public sealed interface StoreWrite {
   record InboundRewound(StreamId stream, long sequence, long count) implements StoreWrite {}
 
   /**
-   * Lowers the last cumulatively quacked bundle number, because the destination no longer holds
-   * bundles that it had quacked ([EPOCH-9]).
+   * Lowers the quack frontier to {@code quacked} after a rewind of the destination's Inbox, because
+   * the destination no longer holds bundles that it had quacked ([EPOCH-9]).
    *
-   * @param isReadAgain whether the store lacks some later bundles, so that the Outbox must be read
-   *     again from its start
+   * @param isReadAgain whether the store lacks some of the bundles after {@code quacked}, or the
+   *     validator set that certified them, so that the Outbox must be read again from its start
    */
   record OutboundRewound(StreamId stream, long quacked, boolean isReadAgain)
       implements StoreWrite {}
@@ -113,11 +112,12 @@ public sealed interface StoreWrite {
   record StakesDropped(StreamId stream, Epoch before) implements StoreWrite {}
 
   /**
-   * Stores proof that a replica equivocated: two different, validly signed attestations for one
-   * count ([CERT-3]). Only the newest proof for each replica is kept, so the validator set bounds
-   * their number.
+   * Stores proof that a replica equivocated: two different, validly signed attestations for the
+   * same position in the stream ([CERT-3]). Only the newest proof for each replica is kept, so
+   * there is at most one proof for each validator of a stream.
    *
-   * @param isSettled whether reporting the evidence to the chain has concluded ([EPOCH-7])
+   * @param isSettled whether the node has finished reporting the evidence to the chain for slashing
+   *     ([EPOCH-7])
    */
   record Evidence(
       StreamId stream,
@@ -126,13 +126,16 @@ public sealed interface StoreWrite {
       SignedAttestation other,
       boolean isSettled)
       implements StoreWrite {
-    /** Creates newly found evidence, which is not settled yet. */
+    /** Creates newly found evidence, which has yet to be reported to the chain for slashing. */
     public Evidence(
         StreamId stream, ReplicaId replica, SignedAttestation one, SignedAttestation other) {
       this(stream, replica, one, other, false);
     }
 
-    /** Returns a settled copy, which stays in the store but is no longer reported to the chain. */
+    /**
+     * Returns a copy that is marked as needing no further report to the chain. The evidence itself
+     * stays in the store.
+     */
     public Evidence settled() {
       return new Evidence(stream, replica, one, other, true);
     }

@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /**
  * Implements the journal's reads on any {@link RecordStore}, for both the node and the simulator.
- * Scans start after the last quacked or executed bundle, so their cost depends on the pending
- * bundles, which the windows bound, and not on history ([CATCH-1]).
+ * Scans start after the last quacked or executed bundle, so their cost depends on the number of
+ * pending bundles, which flow control limits, and not on the length of the stream ([CATCH-1]).
  */
 public abstract class StoredJournal implements Journal {
   /** Returns the store to read from. Other threads may write to it concurrently. */

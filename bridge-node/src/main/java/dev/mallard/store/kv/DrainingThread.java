@@ -59,8 +59,8 @@ public final class DrainingThread<P> implements AutoCloseable {
   }
 
   /**
-   * Returns whether closing has begun, after which nothing may be queued. The caller must hold the
-   * lock.
+   * Returns whether {@link #close} has been called, after which nothing may be queued. Call it only
+   * inside {@link #withLock}.
    */
   public boolean isClosing() {
     return closing;
@@ -76,7 +76,10 @@ public final class DrainingThread<P> implements AutoCloseable {
     }
   }
 
-  /** Waits until there is work. Returns false once closing has begun and the queue is empty. */
+  /**
+   * Waits until there is work. Returns false once {@link #close} has been called and the queue is
+   * empty.
+   */
   private boolean awaitWork() {
     lock.lock();
     try {
@@ -101,7 +104,7 @@ public final class DrainingThread<P> implements AutoCloseable {
     }
     withLock(() -> closing = true);
     if (thread.isAlive()) {
-      ended.join(); // This wait is uninterruptible.
+      ended.join(); // Unlike Thread.join, CompletableFuture.join is not ended by an interrupt.
     }
   }
 }

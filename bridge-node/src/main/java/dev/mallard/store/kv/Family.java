@@ -3,9 +3,9 @@ package dev.mallard.store.kv;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A RocksDB column family, whose title is part of the on-disk format. A database looks a family up
- * by object identity and not by title, so only code with access to the constant can reach its
- * records.
+ * A RocksDB column family, whose name is part of the on-disk format. {@link StoreDatabase} looks a
+ * family up by object identity and not by name, so only code that can access the original {@code
+ * Family} instance can reach its records.
  */
 public sealed class Family permits Column {
   /** The default column family, which RocksDB requires. It stays empty. */

@@ -7,8 +7,8 @@ import java.util.function.IntFunction;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Encodes one record at a time into a reused buffer, from which the store takes bundle bodies
- * without an extra copy. Not thread-safe.
+ * Encodes one record at a time into a reused buffer. A write batch reads directly from that buffer,
+ * which saves a copy of large records such as bundles. Not thread-safe.
  */
 public final class RecordWriter {
   private static final int INITIAL_BYTES = 4 << 10;

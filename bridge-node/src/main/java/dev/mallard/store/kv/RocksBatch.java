@@ -5,8 +5,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * A RocksDB write batch. It is filled from direct buffers, so a record is copied only once, in
- * native code.
+ * A RocksDB write batch. A record that is passed in a direct buffer is copied only once, in native
+ * code.
  */
 final class RocksBatch implements RecordBatch {
   static final int KEY_BYTES_MAX = 128;

@@ -12,8 +12,9 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * RocksDB options that are tuned for low resident memory and bounded disk usage ([G-4]). They are
- * native objects, so close this after the database.
+ * RocksDB options that are tuned for low resident memory and bounded disk usage ([G-4]). The
+ * options are native objects that the open database uses, so close the database before closing this
+ * object.
  */
 final class RocksSettings implements AutoCloseable {
   private static final long MIB = 1L << 20;

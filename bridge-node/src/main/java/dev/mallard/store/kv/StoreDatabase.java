@@ -52,8 +52,8 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     CREATE,
     WRITE,
     /**
-     * Opens read-only, without changing a file or taking the lock. The families must include the
-     * default one.
+     * Opens read-only, without changing any file or taking RocksDB's file lock. The column families
+     * to open must include {@link Family#DEFAULT}.
      */
     READ
   }
@@ -160,16 +160,16 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
   }
 
   /**
-   * Returns the number at the end of the lowest key from {@code from}, inclusive, to {@code to},
-   * exclusive.
+   * Finds the lowest key from {@code from}, inclusive, to {@code to}, exclusive, and returns its
+   * last 8 bytes as a number; empty if the range has no key.
    */
   public OptionalLong firstNumber(Family family, byte[] from, byte[] to) throws StoreException {
     return number(family, from, to, /* isDown= */ false);
   }
 
   /**
-   * Returns the number at the end of the highest key from {@code from}, inclusive, to {@code to},
-   * exclusive.
+   * Finds the highest key from {@code from}, inclusive, to {@code to}, exclusive, and returns its
+   * last 8 bytes as a number; empty if the range has no key.
    */
   public OptionalLong lastNumber(Family family, byte[] from, byte[] to) throws StoreException {
     return number(family, from, to, /* isDown= */ true);
@@ -256,7 +256,8 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
       return;
     }
     try (RecordBatch batch = newBatch()) {
-      // The batch is filled under the lock, because another thread may close the store.
+      // Filling the batch uses a native column family handle, so it runs inside access(), which
+      // keeps other threads from closing the database meanwhile.
       access(
           "write " + family.title(),
           r -> {
@@ -268,9 +269,9 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
   }
 
   /**
-   * Removes the deleted values of the given families from all files. Flushing every family retires
-   * the write-ahead log; the compaction then rewrites the table files that a deletion overlaps.
-   * Blocks.
+   * Removes the deleted values of the given families from all files. It first flushes every family,
+   * so that RocksDB discards the write-ahead log. It then compacts the given families, which
+   * rewrites the table files that hold deleted values. Blocks.
    */
   public void purge(List<Family> families, CompactRangeOptions compaction) throws StoreException {
     access(

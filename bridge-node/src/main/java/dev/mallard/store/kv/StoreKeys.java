@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Builds and parses record keys. Keys consist of big-endian words, so that RocksDB's byte order
+ * Builds and parses record keys. Numbers in keys are big-endian, so that RocksDB's byte order
  * equals numeric order.
  */
 public final class StoreKeys {
@@ -53,7 +53,7 @@ public final class StoreKeys {
     return numbered(stream, -1);
   }
 
-  /** Returns the number in the last word of a key. */
+  /** Returns the last 8 bytes of a key as a big-endian number. */
   public static long numberAtEnd(byte[] key) {
     return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
   }

@@ -6,16 +6,18 @@ import static dev.mallard.limit.Bounds.checkPositive;
 /**
  * The store's limits on queues, memory and disk ([G-4]).
  *
- * @param journalQueueCommitsMax the number of pending commits at which the node stops accepting
- *     external work; work that it has begun is still committed
- * @param journalQueueBytesMax the same threshold for the total size of the pending commits
+ * @param journalQueueCommitsMax the number of pending commits at which the node stops accepting new
+ *     bundles and reading its Outbox; work that it has already begun is still committed
+ * @param journalQueueBytesMax the total size of pending commits at which the node stops in the same
+ *     way
  * @param groupCommitsMax the maximum number of commits that share one fsync ([RECV-3])
- * @param groupBytesMax the maximum size of a group; a single larger commit forms a group of its own
+ * @param groupBytesMax the maximum total size of the commits that share one fsync; a single larger
+ *     commit is written alone
  * @param commitBytesMax the maximum size of one commit
  * @param indexQueueMessagesMax the maximum number of messages in the index's queued updates;
  *     further updates are counted and dropped
- * @param messagesMax the number of newest messages that the index keeps; it may be exceeded by
- *     about 0.1 %, and by one batch during pruning
+ * @param messagesMax the number of newest messages that the index keeps; the index may hold about
+ *     0.1 % more, plus the latest batch of updates until pruning catches up
  * @param searchScanMax the maximum number of records that a search scans for one page
  * @param blockCacheBytes the size of RocksDB's block cache, shared by all column families
  * @param writeBuffersBytes the total size of RocksDB's memtables, shared by all column families

@@ -21,7 +21,10 @@ public final class StoreMetrics {
      * Commits rejected because they contradict durable state ([CERT-1]), or are otherwise invalid.
      */
     CONTRADICTIONS,
-    /** Times that external work was refused because the commit queue was full. */
+    /**
+     * Times that the commit queue was found to be full, so that the node dropped an incoming bundle
+     * or postponed reading its Outbox.
+     */
     OVERFLOWS,
     /** Journal writes that failed. */
     FAILURES,

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Computes the EIP-712 message that a validator's bridge key signs for its contact. The signature
- * lets any node relay the contact, and none alter it ([EPOCH-6]).
+ * Computes the EIP-712 message that a validator's bridge key signs for its contact. Because of the
+ * signature, any node can relay the contact but cannot alter it ([EPOCH-6]).
  */
 public final class ContactDigest {
   private static final Hash32 TYPE =

@@ -10,13 +10,17 @@ import java.util.List;
  * The statement with which a node identifies itself in the peer handshake.
  *
  * @param rsm the chain that the node validates; the signature identifies the validator
- * @param called the peer that the node intends to reach, or a wildcard; see {@link #isDiscovery}
+ * @param called the peer that the node intends to reach, or {@link #anyValidator} if the connection
+ *     is only for peer discovery
  * @param signsFor the Inboxes of the node's own chain and of all chains that it serves, sorted by
  *     {@link SigningDomain#ordered}. Two nodes communicate only about the chains for which they
  *     name the same Inbox
  */
 public record Introduction(RsmId rsm, ReplicaId called, List<SigningDomain> signsFor) {
-  /** The maximum number of chains that one node can name: its own and those connected to it. */
+  /**
+   * The maximum number of chains that a node can list in its handshake, counting its own chain and
+   * those connected to it.
+   */
   public static final int DOMAINS_MAX = 32;
 
   public Introduction {
@@ -28,8 +32,8 @@ public record Introduction(RsmId rsm, ReplicaId called, List<SigningDomain> sign
   }
 
   /**
-   * Returns the wildcard that a discovery connection uses to address any validator of the given
-   * chain.
+   * Returns a wildcard id that stands for any validator of the given chain. A node names it as the
+   * intended peer when it connects only for peer discovery.
    */
   public static ReplicaId anyValidator(RsmId rsm) {
     return new ReplicaId(rsm, BridgeAddress.ZERO);

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the data that the index keeps besides stages: token transfers, facts from the remote chain,
- * and messages of unfinalized blocks.
+ * Tests the data that the index keeps besides lifecycle stages: token transfers, transactions and
+ * outcomes that remote nodes report, and messages of unfinalized blocks.
  */
 class MessageDetailsIndexTest {
   private static final BridgeAddress BRIDGE = address(50);
@@ -232,7 +232,10 @@ class MessageDetailsIndexTest {
     assertEquals(1, countOf(hash(81)));
   }
 
-  /** A user who is wrongly shown that a payout was cancelled would not credit it. */
+  /**
+   * An executed transfer has no refund, so the source's report of a cancelled refund is false.
+   * Showing it would make the recipient think that the tokens never arrived.
+   */
   @Test
   void aDelayReportedByTheSourceIsIgnoredForAnExecutedTransfer() throws Exception {
     addTransfer(IN, 1, BOB, ALICE);
@@ -245,7 +248,10 @@ class MessageDetailsIndexTest {
     assertEquals(Optional.empty(), find(IN, 1).status().delay());
   }
 
-  /** Otherwise each response from a Byzantine remote chain would leave another row behind. */
+  /**
+   * If replaced transactions stayed listed, Byzantine remote nodes could grow the index without
+   * limit by reporting a new transaction for the same message each time.
+   */
   @Test
   @Tag("G-4")
   void aReplacedTransactionIsNoLongerListed() throws Exception {
@@ -292,7 +298,10 @@ class MessageDetailsIndexTest {
     waitFor("that is final", () -> index.facts(IN, 1).getFirst().transaction().equals(hash(71)));
   }
 
-  /** The source's nodes repeat their request, because a retry can change the outcome. */
+  /**
+   * A failed message may succeed on a retry, so a later report of its outcome from the destination
+   * must replace the earlier one.
+   */
   @Test
   void theLatestRemoteFactWins() throws Exception {
     addTransfer(OUT, 1, ALICE, BOB);
@@ -303,7 +312,10 @@ class MessageDetailsIndexTest {
         () -> has(OUT, m -> m.status().outcome().equals(Optional.of(Outcome.EXECUTED))));
   }
 
-  /** Every message with a fee gets a receipt, but the receipt covers only the first attempt. */
+  /**
+   * The receipt reports only the failed first attempt, so the destination's report of a successful
+   * retry must override it.
+   */
   @Test
   void aRetriedMessageIsShownAsExecutedAtTheSourceDespiteItsReceipt() throws Exception {
     index.onEntries(OUT, 1, 1, List.of(retryableEntry()), List.of(hash(1)));
@@ -335,7 +347,10 @@ class MessageDetailsIndexTest {
     assertEquals(Optional.of(other), find(IN, 2).status().delay());
   }
 
-  /** Remote nodes learn of a release only once it is finalized. */
+  /**
+   * The destination reports a delayed payout to the source's nodes as delayed until the block that
+   * releases the payout is finalized.
+   */
   @Test
   void aDelayedPayoutIsReportedToTheSource() throws Exception {
     addTransfer(IN, 1, BOB, ALICE);

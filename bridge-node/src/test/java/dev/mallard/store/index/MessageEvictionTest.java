@@ -30,7 +30,10 @@ class MessageEvictionTest {
   private static final int KEPT = 300;
   private static final int EACH_STREAM = 600;
 
-  /** Small steps exercise row-by-row deletion, and large steps exercise range deletion. */
+  /**
+   * {@code step} is the number of messages added to each stream between flushes. Small values make
+   * pruning delete row by row, and large values make it use range deletions.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 10, 200})
   @Tag("G-4")

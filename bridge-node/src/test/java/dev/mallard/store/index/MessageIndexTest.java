@@ -178,7 +178,8 @@ class MessageIndexTest {
     index().onStage(OUT, 1, 2, MessageStage.QUACKED, 4_000);
     index().onStage(OUT, 1, 2, MessageStage.QUACKED, 6_000);
     index().onFailure(OUT, 1, Bytes.of(9));
-    index().onFailure(OUT, 1, Bytes.of(1, 2)); // A reorg replaced the block.
+    // A second failure report, as after a reorg, replaces the revert data of the first.
+    index().onFailure(OUT, 1, Bytes.of(1, 2));
     index().onOutcomes(OUT, 1, List.of(Outcome.FAILED), MessageStage.RECEIPT, hash(70), 9_000);
     awaitStage(OUT, 1, MessageStage.RECEIPT);
     close();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * it is used.
  */
 class StageRangeTest {
-  /** A note with the length of an encoded delay, but with an unknown state code. */
+  /** Bytes that have the length of an encoded {@code TransferDelay}, but an unknown state code. */
   private static final Bytes INVALID_DELAY = Bytes.fromHexString("ff".repeat(17));
 
   @Test

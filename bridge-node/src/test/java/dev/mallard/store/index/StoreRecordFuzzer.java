@@ -43,7 +43,7 @@ public final class StoreRecordFuzzer {
 
   private StoreRecordFuzzer() {}
 
-  /** Returns one valid record of each kind as the seed corpus. */
+  /** Returns the seed corpus: valid encoded records of the journal and the message index. */
   public static List<byte[]> seeds() {
 
     Optional<Hash32> transaction = Optional.of(StoreFixtures.hash(1));
@@ -82,13 +82,13 @@ public final class StoreRecordFuzzer {
                 DELAYS, new StageRange(1, 2, 3, transaction, Bytes.of(1, 2), Bytes.EMPTY))));
   }
 
-  /** Decodes the input as a record of each kind. */
+  /** Passes the input to each of the record decoders under test. */
   public static void fuzzerTestOneInput(byte[] input) {
     for (RecordReader.Decoder<?> decoder : DECODERS) {
       try {
         var _ = decoder.decode(new RecordReader(input, () -> "the record"));
       } catch (StoreException refused) {
-        // This is the only failure that a decoder may raise.
+        // StoreException is the only exception that a decoder may throw for damaged input.
       }
     }
   }
