@@ -24,7 +24,10 @@ final class InboxEventCursor {
    */
   private static final int FAILURES_MAX = 2;
 
-  /** The number of blocks behind the head that are never skipped. */
+  /**
+   * The number of newest blocks that are never skipped as pruned. It is also the safety margin that
+   * is skipped beyond the last pruned block.
+   */
   private static final int RECENT_BLOCKS = 16;
 
   private final ChainConnector chain;
@@ -49,11 +52,13 @@ final class InboxEventCursor {
   }
 
   /**
-   * Reads the events up to the block of the given Inbox state, and passes them to the sink. Nearly
-   * all events accompany accepted entries, so no query is made while the Inbox's count is
-   * unchanged, unless {@code isAnyAwaited} is set.
+   * Reads the events up to the block of the given Inbox state, and passes them to the sink. Most
+   * events occur only when the Inbox accepts entries, so the query is skipped while the Inbox's
+   * entry count is unchanged.
    *
    * @param head the number of the latest block
+   * @param isAnyAwaited whether to query even so, because an event without a delivery is expected,
+   *     such as a retry or the release of a payout
    */
   void read(InboxState inbox, long head, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
       throws ChainUnavailableException {
@@ -89,8 +94,9 @@ final class InboxEventCursor {
   }
 
   /**
-   * Returns the last block to skip as pruned. It finds the oldest block that the RPC still serves
-   * by bisection, and adds a margin because pruning continues.
+   * Returns the last block whose events are skipped because the RPC has pruned them. It bisects
+   * between a block that is {@code pruned} and one that is still {@code served}, and then skips a
+   * few more blocks, because the RPC keeps pruning meanwhile.
    */
   private long lastPruned(long pruned, long served) {
     long low = pruned;

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the local chain's side of the two streams with one remote chain: the Outbox up to the
- * finalized head, and the Inbox. Outbox entries are never skipped, except up to a verified
- * checkpoint.
+ * Reads the local contracts for one remote chain: the Outbox's entries to that chain, up to the
+ * finalized head, and the Inbox's state for the stream from that chain. Outbox entries are never
+ * skipped, except up to a verified checkpoint.
  */
 public final class LinkFollower {
   private static final Logger LOG = LoggerFactory.getLogger(LinkFollower.class);
@@ -31,8 +31,9 @@ public final class LinkFollower {
   private static final int CACHED_BLOCKS_MAX = 256;
 
   /**
-   * The finality lag, in blocks, from which unreadable finalized state is assumed to be pruned.
-   * Such a failure causes no back-off.
+   * If the finalized block is at least this many blocks behind the latest block, a failure to read
+   * its state is taken to mean that the RPC has pruned that state. Polling then continues without
+   * back-off.
    */
   private static final int PRUNED_LAG_BLOCKS_MIN = 32;
 
@@ -59,7 +60,8 @@ public final class LinkFollower {
   private boolean finalityBroken;
 
   /**
-   * Whether the cursor is still the connector's starting point, from which nothing has been read.
+   * Whether the Outbox cursor is still the initial cursor that {@code ChainConnector.start}
+   * returned, and no read has advanced it.
    */
   private boolean isCursorInitial;
 
@@ -91,8 +93,8 @@ public final class LinkFollower {
   }
 
   /**
-   * Makes the next {@link #read} query the contracts again even if the heads are unchanged.
-   * Otherwise one wrong response would persist for as long as the chain is idle.
+   * Makes the next {@link #read} query the contracts again even if the heads are unchanged. Without
+   * this, one wrong RPC response would persist for as long as the chain is idle.
    */
   void refresh() {
     lastReadHeads = null;
@@ -105,7 +107,7 @@ public final class LinkFollower {
    */
   void read(ChainHeads now) throws ChainUnavailableException {
     if (chain.continuity() instanceof Continuity.Replaced(BlockRef expected, BlockRef found)) {
-      // This detects a reorg even while a full send window stops Outbox reads.
+      // Outbox reads also detect a reorg, but they stop while the send window is full.
       haltForReorg(expected, found);
     }
     @Nullable ChainUnavailableException inboxFailure = null;
@@ -144,8 +146,8 @@ public final class LinkFollower {
   }
 
   /**
-   * Reports a failed Outbox read to the recovery, and returns whether the cursor has moved to a
-   * checkpoint.
+   * Reports a failed Outbox read to the {@link OutboxRecovery}, and returns whether the cursor has
+   * moved to a checkpoint.
    */
   private boolean recover(BlockHead finalized, String reason) {
     Optional<OutboxCursor> adopted =
@@ -167,7 +169,7 @@ public final class LinkFollower {
     }
     if (from.block().number() > finalized.ref().number()) {
       if (isCursorInitial) {
-        cursor = null; // The endpoint that supplied the starting point may have been wrong.
+        cursor = null; // Fetch the initial cursor again: the RPC's response may have been wrong.
       } else {
         listener.onBehind(from.block());
       }
@@ -202,7 +204,8 @@ public final class LinkFollower {
   private boolean isReadPossible(OutboxCursor from, BlockRef finalized) {
     long ahead = finalized.number() - from.block().number();
     boolean isDue = ahead > 0 || (ahead == 0 && (isRereadDue || finalityBroken));
-    // A halted stream sends nothing, so a full send window must not keep the halt from ending.
+    // A halt after a suspected reorg ends only with a successful read. That read must not wait for
+    // capacity in the send window, because a halted stream sends nothing and so never frees any.
     return isDue
         && (finalityBroken
             ? chain.continuity() instanceof Continuity.Confirmed
@@ -252,8 +255,9 @@ public final class LinkFollower {
 
   /**
    * Reads the Inbox at the latest and the finalized block, and returns whether the finalized state
-   * could be read. Deliveries need only the latest state, but that never substitutes for the
-   * finalized state ([CATCH-3]).
+   * could be read. If it could not, the latest state is reported on its own, so that deliveries
+   * continue. The latest state is never reported as finalized, because a reorg could still undo it
+   * ([CATCH-3]).
    */
   private boolean readInbox(ChainHeads now) throws ChainUnavailableException {
     InboxState latest = chain.inbox(outgoing.reverse(), now.latest().ref());
@@ -291,8 +295,9 @@ public final class LinkFollower {
   }
 
   /**
-   * Returns the finalized Inbox state as the connector confirms it. If confirmation fails, only the
-   * latest state is reported: deliveries continue, but no bundle is pruned ([GC-3]).
+   * Has the connector verify the finalized Inbox state, and returns the verified state, which may
+   * be a corrected one. If verification fails, the method reports only the latest state to the
+   * listener and throws. Deliveries then continue, but the node discards no stored bundle ([GC-3]).
    */
   private InboxState confirm(InboxState latest, InboxState finalized)
       throws ChainUnavailableException {
@@ -310,8 +315,9 @@ public final class LinkFollower {
 
   /**
    * Reports the remote validator set that the Inbox trusts, whenever its epoch changes. A node that
-   * was offline learns the current set this way: it does not fetch bundles that its chain has
-   * executed ([GC-3]), and it cannot trust former validators.
+   * was offline has no other way to learn the current set. It does not fetch the bundles that
+   * announced the set, because its chain has already executed them ([GC-3]), and it cannot trust
+   * what former validators tell it.
    */
   private void readEpoch(InboxState finalized) throws ChainUnavailableException {
     if (!finalized.epoch().equals(epoch) && !chain.continuity().isInDoubt()) {
@@ -321,8 +327,9 @@ public final class LinkFollower {
   }
 
   /**
-   * Reads the Inbox's events up to the finalized and the latest block, for display only. While both
-   * cursors are at the same block, one query serves both.
+   * Reads the Inbox's events up to the finalized and the latest block, for display only. Finalized
+   * and latest events have separate cursors. If the two are at the same block, the finalized events
+   * are queried once and reported as both kinds.
    */
   private void readEvents(InboxState latest, InboxState finalized)
       throws ChainUnavailableException {

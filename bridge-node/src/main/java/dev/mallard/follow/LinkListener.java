@@ -8,8 +8,9 @@ import dev.mallard.stake.BelievedTable;
 import java.util.List;
 
 /**
- * Receives the local chain's state of the two streams with one remote chain. The methods are called
- * on the thread that drives the follower, and must hand off their work without blocking.
+ * Receives what the follower reads from the local Outbox and Inbox about the streams to and from
+ * one remote chain. The methods are called on the thread that drives the follower, and must hand
+ * off their work without blocking.
  */
 public interface LinkListener {
   /**
@@ -31,8 +32,8 @@ public interface LinkListener {
   void onFinalityBroken(BlockRef expected, BlockRef found);
 
   /**
-   * Called when the chain has confirmed the stream's cursor again, which shows that the apparent
-   * reorg was an RPC fault.
+   * Called after {@link #onFinalityBroken} when the chain again contains the blocks that were read,
+   * which shows that the apparent reorg was an RPC fault. The outgoing stream may resume.
    */
   default void onFinalityRestored() {}
 
@@ -52,8 +53,8 @@ public interface LinkListener {
   default void onLatestInbox(InboxState latest, String reason) {}
 
   /**
-   * Called with the Inbox's state at the latest block while its state at the finalized block cannot
-   * be confirmed.
+   * Called with the Inbox's state at the latest block when its state at the finalized block was
+   * read, but {@code ChainConnector.confirmInbox} could not verify it.
    */
   default void onUnconfirmedInbox(InboxState latest) {}
 
@@ -62,7 +63,10 @@ public interface LinkListener {
   /** Called after a consistent read of the Outbox, whether or not the cursor advanced. */
   default void onOutboxConsistent() {}
 
-  /** Called with the Outbox's entry count at the latest block, which is not verified. */
+  /**
+   * Called with the Outbox's entry count at the latest block. The count is neither final nor
+   * verified, and serves only for monitoring.
+   */
   default void onSent(long count) {}
 
   /**
@@ -72,25 +76,29 @@ public interface LinkListener {
   default void onSuspect(String reason) {}
 
   /**
-   * Called when the finalized head is behind {@code readTo}, the block up to which an earlier run
-   * has read.
+   * Called when the finalized head is behind {@code readTo}, the block up to which this node has
+   * already read the Outbox.
    */
   default void onBehind(BlockRef readTo) {}
 
   /**
-   * Returns whether the listener expects Inbox events that can occur without a delivery. The
-   * follower then reads the events of every new block.
+   * Returns whether the listener expects Inbox events that can occur without a delivery, such as a
+   * retry or the release of a delayed payout. The follower then reads the events of every new
+   * block.
    */
   default boolean isAwaitingEvents() {
     return false;
   }
 
-  /** Called with the deliveries and receipts in new blocks, for the message index. */
+  /**
+   * Called with the Inbox's events in new blocks, which may not be final yet, so that the node can
+   * show the status of messages.
+   */
   default void onInboxEvents(List<InboxEvent> events) {}
 
   /**
-   * Called with the Inbox's events a second time, once their blocks are final and no reorg can undo
-   * them.
+   * Called with the Inbox's events once their blocks are final. {@link #onInboxEvents} reports the
+   * same events without waiting for finality.
    */
   default void onFinalEvents(List<InboxEvent> events) {}
 }

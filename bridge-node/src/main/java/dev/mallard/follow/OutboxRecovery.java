@@ -21,7 +21,8 @@ public interface OutboxRecovery {
   default void onRead() {}
 
   /**
-   * Called when the entries after the first {@code count} could not be read.
+   * Called when an Outbox read has failed. {@code count} is the number of entries that were read
+   * before the failure.
    *
    * @return the cursor from which reading continues, if the stream has adopted a checkpoint
    */
@@ -30,8 +31,9 @@ public interface OutboxRecovery {
   }
 
   /**
-   * Returns whether the failure persists and this recovery reports it, so that the follower need
-   * not back off.
+   * Returns whether Outbox reads have failed so often that this object now reports the problem and
+   * throttles the reads itself. The follower then ignores their failures instead of slowing down
+   * its polls.
    */
   default boolean isStalled() {
     return false;

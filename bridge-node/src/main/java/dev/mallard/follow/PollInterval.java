@@ -3,8 +3,8 @@ package dev.mallard.follow;
 /**
  * Chooses how long to wait for a new-head notification before polling the chain anyway. While
  * notifications announce the new blocks, they are considered reliable, and timed polls are only an
- * infrequent fallback. A block that a timed poll finds first restores the normal interval. Used
- * only on the follower's thread.
+ * infrequent fallback. If a timed poll finds a block that no notification has announced, the normal
+ * interval applies again. Used only on the follower's thread.
  */
 final class PollInterval {
   /**

@@ -27,8 +27,9 @@ public final class UnfinalFollower {
   static final int BLOCKS_MAX = 64;
 
   /**
-   * The number of finalized blocks whose messages are still shown, to cover the time until {@link
-   * LinkFollower} has read them.
+   * The number of newest finalized blocks whose messages this class keeps reporting. Without this
+   * overlap, a message would vanish from the display between becoming final and being read by
+   * {@link LinkFollower}.
    */
   static final int FINAL_BLOCKS = 8;
 

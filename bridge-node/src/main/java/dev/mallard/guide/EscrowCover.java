@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param chain the chain that holds the escrow
  * @param remote the chain whose validators could steal it
  * @param slashableStake the least stake that a forging quorum would lose, in wei of the remote
- *     chain; empty if that is unknown, or if no quorum exists
+ *     chain; empty if that is unknown, or if the Inbox accepts no certificates
  * @param comparison the native token's escrow, valued against that stake; empty unless stake is
  *     slashable and an exchange rate is known
  */
@@ -30,11 +30,14 @@ public record EscrowCover(
     escrow = List.copyOf(escrow);
   }
 
-  /** The basis on which the slashable stake was determined. */
+  /**
+   * Tells how the slashable stake was computed, or why no stake can be slashed or the amount is
+   * unknown.
+   */
   public enum Basis {
     /**
-     * The slashable stake is a quorum of the trusted validator set, less the bonds that were
-     * already slashed.
+     * Bonds can be slashed. The slashable stake is the stake that a certificate needs in the
+     * validator set that the Inbox trusts, minus the bonds that were already slashed.
      */
     BONDS,
     /** A staking module holds the stake, so nothing can be slashed. */
@@ -43,22 +46,27 @@ public record EscrowCover(
     LEDGER,
     /** The remote Outbox does not know this chain's Inbox yet, so no forgery can be reported. */
     NOT_REPORTABLE,
-    /** The remote registry does not have the trusted set, so its keys have no bonds. */
+    /**
+     * The validator set that the Inbox trusts is unknown to the remote chain's StakeRegistry, so
+     * that set's keys have no bonds to slash.
+     */
     FOREIGN_SET,
     /**
      * The Inbox has no validator set of the remote chain, or an expired one, and accepts no
      * deliveries.
      */
     NO_TRUSTED_SET,
-    /** The slashable stake cannot be read, because the remote chain's file is missing. */
+    /**
+     * The slashable stake cannot be read, because the chain file of the remote chain is missing.
+     */
     UNKNOWN
   }
 
   /** The origin of an exchange rate. */
   public enum RateSource {
     /**
-     * The rate is the ratio of the two Outboxes' reference prices for messages, which their
-     * administrators set.
+     * The exchange rate is inferred from the message prices that the two chains' administrators
+     * have set: it is the ratio of the centres of the two Outboxes' allowed price ranges.
      */
     MESSAGE_PRICES,
     /** The user supplied the rate. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The governance state of one chain's contracts, such as pending administrator actions and pauses,
- * as a list of notices.
+ * as a list of warnings ({@link Notice}).
  *
  * @param version the contracts' version
  * @param notices the notices, sorted by kind
@@ -22,14 +22,17 @@ public record Governance(String version, List<Notice> notices) {
   public enum Kind {
     /** The administrator has announced that it will replace a remote validator set. */
     REPLACEMENT,
-    /** The remote chain has reported that its administrator will replace this chain's set. */
+    /**
+     * The remote chain has reported that its administrator will replace the validator set that its
+     * Inbox trusts for this chain.
+     */
     REMOTE_REPLACEMENT,
     /**
-     * An announced replacement was not carried out in time. The announcement keeps deposits closed
-     * until it is withdrawn.
+     * An announced replacement of a validator set was not carried out in time. The TokenBridge
+     * refuses deposits until the announcement is withdrawn.
      */
     LAPSED,
-    /** The Inbox is being rewound after a replacement. */
+    /** A rewind of the Inbox has begun and is not complete yet. */
     REWIND,
     /** A remote validator set has expired, or is about to. */
     EXPIRY,
@@ -38,7 +41,10 @@ public record Governance(String version, List<Notice> notices) {
      * last 30 days.
      */
     PRICE_RANGE,
-    /** A stream's {@code messageGas} is far from the value that the two validator sets need. */
+    /**
+     * A stream's {@code messageGas}, the fixed gas that every message pays for, is far from the
+     * value that the Outbox recommends for the two chains' validator sets.
+     */
     MESSAGE_GAS,
     /** A contract is paused. */
     PAUSE,
@@ -62,9 +68,11 @@ public record Governance(String version, List<Notice> notices) {
    * A governance event or condition that holders and operators should know about.
    *
    * @param remote the other chain of the connection, if the notice concerns only one connection
-   * @param time the time, by the chain's clock, when a replacement or an approved proposal becomes
-   *     possible, a set expires, a pause ends, or an announcement lapsed
-   * @param text a description without control characters; a proposer may have chosen part of it
+   * @param time a time by the chain's clock, whose meaning depends on the kind: when a validator
+   *     set replacement or an approved proposal can be executed, when a validator set expires, when
+   *     a pause ends, or when an announced replacement lapsed
+   * @param text a description without control characters; part of it may be untrusted text from the
+   *     author of a council proposal
    */
   public record Notice(Kind kind, Optional<RsmId> remote, Optional<Instant> time, String text) {}
 

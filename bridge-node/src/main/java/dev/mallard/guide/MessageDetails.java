@@ -9,15 +9,16 @@ import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The details of a message that a node does not store, and reads from the chains on request.
+ * Those details of a message that a node reads from the chains on request, because it does not
+ * store them.
  *
  * @param entry the entry, as the source's Outbox logged it
  * @param transferSender the account that called the TokenBridge, for a token transfer
  * @param result the recipient's return data, if the message was executed and requested a response
  * @param keptUntilSeconds the time until which the Inbox accepts a retry, by the destination's
  *     clock; empty if it does not keep the message, {@link Long#MAX_VALUE} for no deadline
- * @param gatewayFailure the failure behind the ERC-7786 gateway, while the gateway stores the
- *     message for a retry
+ * @param gatewayFailure the revert of the application that the ERC-7786 gateway called; present
+ *     while the gateway stores the message for a retry
  */
 public record MessageDetails(
     OutboxEntry entry,
@@ -29,8 +30,8 @@ public record MessageDetails(
     Optional<GatewayFailure> gatewayFailure) {
 
   /**
-   * A revert of the application behind a gateway, although the Inbox executed the message
-   * successfully.
+   * A revert of the application to which the ERC-7786 gateway forwarded a message. The gateway
+   * catches the revert, so the Inbox counts the message as executed.
    *
    * @param entryHash the entry hash to pass to the gateway's {@code retry}
    * @param reason the revert data

@@ -1,6 +1,6 @@
 /**
- * The interface and data types through which a chain family supplies information about its
- * contracts, prices and governance.
+ * The interface and data types through which the code for a chain family, such as EVM chains,
+ * supplies information about its contracts, prices and governance.
  *
  * <p>The REST API, health checks and metrics use only these types, so they do not depend on a chain
  * family. The data is for display: nothing that a node signs depends on it.

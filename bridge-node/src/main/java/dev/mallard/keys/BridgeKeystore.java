@@ -39,12 +39,15 @@ public final class BridgeKeystore {
   private static final int DERIVED_BYTES = 32;
   private static final int CIPHER_KEY_BYTES = 16;
 
-  /** The maximum accepted value of scrypt's r · p, which measures memory in units of 128 bytes. */
+  /**
+   * The maximum accepted product of a keystore's scrypt parameters r and p. It bounds scrypt's
+   * working buffer, which takes 128 · r · p bytes.
+   */
   private static final int SCRYPT_BLOCKS_MAX = 1024;
 
   /**
-   * The maximum accepted value of scrypt's n · r · p. It is twice geth's value, and takes several
-   * seconds.
+   * The maximum accepted product of a keystore's scrypt parameters n, r and p. It is twice the
+   * product of geth's parameters; deriving a key at this limit takes several seconds.
    */
   private static final int SCRYPT_WORK_MAX = 1 << 22;
 

@@ -9,16 +9,16 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Derives the candidate passwords from a password file, because tools read such files differently.
- * geth takes the bytes of the first line, cast drops trailing white space, ethers normalizes to
- * NFKC, and earlier releases of Mallard dropped white space at both ends. The keystore's MAC
- * identifies the right candidate. A file without such ambiguities yields only one.
+ * geth takes the bytes of the first line, Foundry's cast drops trailing white space, ethers
+ * normalizes to NFKC, and earlier releases of Mallard dropped white space at both ends. The
+ * keystore's MAC identifies the right candidate. A file without such ambiguities yields only one.
  */
 final class Passwords {
   private Passwords() {}
 
   /**
-   * Returns the distinct candidate passwords for a file's content. New keystores are encrypted with
-   * the first.
+   * Returns the distinct candidate passwords for a file's content. The first candidate is the
+   * file's first line, with which new keystores are encrypted.
    */
   static List<Bytes> inFile(byte[] file) {
     String lenient = new String(file, StandardCharsets.UTF_8);

@@ -10,13 +10,17 @@ import org.apache.tuweni.bytes.MutableBytes;
 
 /**
  * A signer that writes its address in place of a signature. It serves streams between clusters
- * whose members may crash but are never Byzantine ({@link Protection}). There, connections identify
- * the peers, and statements that one peer relays for another are trusted.
+ * whose members may crash but are never Byzantine ({@link Protection}). In such clusters, a peer is
+ * identified by its network connection, and statements that one peer relays for another are
+ * trusted.
  *
  * @param address the address that identifies this replica in validator sets
  */
 public record PlaceholderSigner(BridgeAddress address) implements BridgeSigner {
-  /** Returns the address that a placeholder signature claims, without any verification. */
+  /**
+   * A recovery function that reads the address that a {@link PlaceholderSigner} wrote in place of a
+   * signature. It verifies nothing.
+   */
   public static final SignerRecovery UNVERIFIED_RECOVERY = PlaceholderSigner::claimedAddress;
 
   private static final Bytes PADDING =

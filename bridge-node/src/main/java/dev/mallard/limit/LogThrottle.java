@@ -12,7 +12,10 @@ import java.util.Map;
  * @param <S> the key by which events are grouped, for example the kind of a peer's fault
  */
 public final class LogThrottle<S> {
-  /** The interval between the first two log lines of a subject. */
+  /**
+   * The minimum interval between two log lines about the same subject. The interval starts at this
+   * value, and doubles while the events continue.
+   */
   public static final long PAUSE_MILLIS = 60_000;
 
   private static final long PAUSE_MILLIS_MAX = 60 * PAUSE_MILLIS;

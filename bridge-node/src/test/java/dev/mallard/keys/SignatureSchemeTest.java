@@ -61,8 +61,8 @@ class SignatureSchemeTest {
   }
 
   /**
-   * EIP-2098 has 255 bits for s, slightly more than n/2 needs. Most high-s values therefore have no
-   * compact form, and the remaining ones must be rejected.
+   * A signature's s must not exceed half of the group order. The compact form (EIP-2098) stores s
+   * in 255 bits, which can still hold values just above that half, so recovery must reject them.
    */
   @Test
   void valuesOutsideTheGroupAreRefused() {

@@ -50,7 +50,7 @@ public final class SentEntries {
       implements Entry {}
 
   /**
-   * A response that refunds a transfer of the reverse stream.
+   * A response entry that refunds a token transfer that was sent in the opposite direction.
    *
    * @param whole the complete entry, as the Outbox logged it
    */
@@ -74,10 +74,16 @@ public final class SentEntries {
   private final Set<Hash32> transfers = new HashSet<>();
   private final Set<Hash32> answers = new HashSet<>();
 
-  /** The Outbox's accumulator after {@link #executed} entries; empty until it is known. */
+  /**
+   * The Outbox's accumulator after the first {@link #executed} entries, which are as many as the
+   * Inbox has executed; empty until it is known.
+   */
   private Optional<Hash32> genuineAcc = Optional.empty();
 
-  /** The lowest entry index that has been read so far. */
+  /**
+   * The lowest entry index that has been read so far, going backwards from the newest entry. Before
+   * the first read it is the newest index plus one.
+   */
   private long lowest;
 
   public SentEntries(PinnedChain source, PinnedChain destination) throws IOException {
@@ -131,13 +137,19 @@ public final class SentEntries {
     return Optional.ofNullable(byHash.get(hash));
   }
 
-  /** Returns whether the stream contains the transfer with the given refund ID. */
+  /**
+   * Returns whether the stream contains a transfer whose index and payload hash to the given refund
+   * ID (see {@link #refundOf}).
+   */
   public boolean hasTransfer(Hash32 refund) throws IOException {
     readDownTo(1);
     return transfers.contains(refund);
   }
 
-  /** Returns whether the stream contains the refund with the given ID. */
+  /**
+   * Returns whether the stream contains a response entry that refunds the transfer with the given
+   * refund ID (see {@link #refundOf}).
+   */
   public boolean hasAnswer(Hash32 refund) throws IOException {
     readDownTo(1);
     return answers.contains(refund);
@@ -162,8 +174,9 @@ public final class SentEntries {
   }
 
   /**
-   * Indexes an entry only if it directly precedes the lowest entry read so far, so that a gap in
-   * the logs is detected. Returns the lowest index read.
+   * Records an entry while the logs are read backwards, and returns the lowest entry index read so
+   * far. An entry is ignored unless its index directly precedes the lowest index. A gap in the logs
+   * therefore stops the progress, which the caller detects.
    */
   private long addIfContiguous(Sent next) {
     if (next.entry().index() == lowest - 1) {
@@ -203,7 +216,8 @@ public final class SentEntries {
       return Optional.empty();
     }
     if (answer.isExecuted() && destination.version().has(CLAIMS)) {
-      // Such a response answers a forged message, and only version 1 contracts pay for it.
+      // A response that reports success to the TokenBridge can only answer a forged message.
+      // Only version 1 contracts pay a refund for it.
       return Optional.empty();
     }
     Hash32 refund = refundOf(answer.index(), answer.echo());
@@ -211,7 +225,10 @@ public final class SentEntries {
         .map(tokens -> new Answer(index, logged.hash(), refund, tokens, logged));
   }
 
-  /** Returns the ID of a transfer's refund, as {@code SystemPayload.refundOf} computes it. */
+  /**
+   * Returns a transfer's refund ID: a hash of its index and payload, as {@code
+   * SystemPayload.refundOf} computes it.
+   */
   public static Hash32 refundOf(long index, Bytes payload) {
     byte[] words = new byte[2 * Hash32.HASH_BYTES];
     ByteBuffer.wrap(words).putLong(Hash32.HASH_BYTES - Long.BYTES, index);

@@ -40,8 +40,8 @@ public final class EvmServices implements ContractServices {
   @Override
   public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
       throws IOException {
-    // This validator set is only advisory and needs no finality, so the newest block is read
-    // whatever the chain's finality rule.
+    // The validator set read here is only advisory, so it need not be final. The INSTANT profile
+    // reads it at the newest block, whatever the chain's finality rule.
     return new RegistryReader(chain, registry.address(), registry.rpcUrls(), ChainProfile.INSTANT)
         .read();
   }

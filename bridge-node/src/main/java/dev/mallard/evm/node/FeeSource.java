@@ -84,8 +84,9 @@ public final class FeeSource implements AutoCloseable {
   }
 
   /**
-   * Returns the source chain's contracts version and the centre of its range of allowed prices.
-   * While the source is unreachable, it returns the values that were last read.
+   * Returns the source chain's contracts version and the centre of the range in which its Outbox
+   * allows message prices. While the source is unreachable, it returns the values that were last
+   * read, or empty if none were.
    */
   private Optional<LossNote.Side> readSource() {
     try {
@@ -94,7 +95,7 @@ public final class FeeSource implements AutoCloseable {
       }
       return lastSource;
     } catch (IOException unreachable) {
-      return lastSource; // The source's governance health check reports the failure.
+      return lastSource; // The source chain's governance health check reports the outage.
     }
   }
 

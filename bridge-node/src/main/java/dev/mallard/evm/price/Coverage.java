@@ -30,8 +30,9 @@ public record Coverage(BigInteger earnedWei, BigInteger costWei) {
   }
 
   /**
-   * Returns the lowest exchange rate at which the income covers the cost, rounded up, or empty if
-   * the rate does not matter.
+   * Returns the lowest exchange rate at which the income covers the cost, rounded up to three
+   * significant digits. Returns empty if the income or the cost is zero, because the rate then does
+   * not matter.
    */
   public Optional<String> breakEvenRate() {
     if (isCovered(Optional.empty()).isPresent()) {

@@ -11,7 +11,7 @@ final class DeliveryInput {
   private static final int WORD = 32;
 
   /**
-   * The Outbox's {@code RESPONSE_BYTES_MAX}. A message that requests a response pays for this many
+   * The Outbox's {@code ANSWER_BYTES_MAX}. A message that requests a response pays for this many
    * extra bytes.
    */
   private static final int ANSWER_BYTES = 1_024;

@@ -42,7 +42,10 @@ public record DeliveryTotals(
         chargedBytes + other.chargedBytes);
   }
 
-  /** Returns the gas that the Outbox would charge for the same messages. */
+  /**
+   * Returns the gas that the Outbox would charge for the messages in these totals: their gas
+   * limits, plus {@code messageGas} per message and {@code byteGas} per charged byte.
+   */
   BigInteger chargedGas(long messageGas, long byteGas) {
     return BigInteger.valueOf(messages * messageGas + gasLimits + chargedBytes * byteGas);
   }

@@ -11,8 +11,8 @@ import java.math.BigInteger;
  */
 public enum FeeShare {
   /**
-   * The whole fee, which all validators share by stake. This applies if either chain has version 1,
-   * where the delivering validator gets no share of its own.
+   * The whole fee, which all validators share by stake. This applies if the source or the
+   * destination has version 1 contracts, which give the delivering validator no share of its own.
    */
   BY_STAKE(1, 1, "all validators together"),
 
@@ -33,8 +33,9 @@ public enum FeeShare {
   }
 
   /**
-   * Returns the share for a stream. The source's Outbox rewards the submitter only if the
-   * destination's receipts name it, so both chains must support delivery fees.
+   * Returns the share of the fees that pays for a stream's deliveries. The source's Outbox can
+   * reward a delivery's submitter only if the destination's receipts name that submitter, so the
+   * result is {@link #BY_STAKE} unless both chains support delivery fees.
    */
   public static FeeShare of(ContractsVersion source, ContractsVersion destination) {
     if (!source.has(DELIVERY_FEES) || !destination.has(DELIVERY_FEES)) {

@@ -18,7 +18,8 @@ public final class LossNote {
   private LossNote() {}
 
   /**
-   * One chain's inputs to the comparison.
+   * The values of one chain, a stream's source or destination, that are needed to compare the
+   * stream's fees with its delivery cost.
    *
    * @param centreWei the centre of the Outbox's {@link PriceRange} for messages to the other chain,
    *     in wei per gas; zero if no price is set
@@ -28,7 +29,8 @@ public final class LossNote {
   /**
    * Returns a report that compares the deliveries' fees with their cost.
    *
-   * @param source the source chain's inputs; empty if the node cannot read that chain
+   * @param source the source chain's contracts version and centre price; empty if the node cannot
+   *     read that chain
    */
   public static FeeReport of(
       StreamId stream, DeliveryTotals cost, Optional<Side> source, Side destination) {
@@ -40,8 +42,8 @@ public final class LossNote {
     Coverage coverage =
         new Coverage(
             share.map(part -> part.apply(cost.feesWei())).orElse(cost.feesWei()), cost.costWei());
-    // `connect` gives both directions prices of equal value, so the ratio of their centres is the
-    // exchange rate that it was given.
+    // `mallard connect` takes an exchange rate and sets prices of equal value in both directions.
+    // Those prices become the centres of the allowed price ranges, so their ratio is that rate.
     Optional<BigDecimal> implied =
         source
             .map(Side::centreWei)

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Computes the {@code messageGas} that fits the validator sets of two chains. This fixed part of a
- * message's price covers its certificates and its receipt.
+ * Computes a suitable {@code messageGas}, the fixed amount of gas that every message pays for. It
+ * covers the certificates of the message and of its receipt, so it grows with the validator sets of
+ * both chains.
  */
 public final class MessageGas {
   private static final int UNUSUAL_FACTOR = 2;
@@ -41,8 +42,9 @@ public final class MessageGas {
   }
 
   /**
-   * Returns the Outbox's {@code messageGasFor} for the source's current validator set and the
-   * remote set that its Inbox trusts, or empty if either set is missing.
+   * Returns the {@code messageGas} that the Outbox recommends, given how many signatures the
+   * certificates of both chains can need. Returns empty if the source has no validator set yet, or
+   * its Inbox knows none of the destination.
    */
   static Optional<Long> usual(DeployedChain source, BigInteger destination) throws IOException {
     Optional<NamedTable> own = RemoteSet.of(source, callView(source.registry().epoch()));
@@ -58,7 +60,8 @@ public final class MessageGas {
   }
 
   /**
-   * Returns whether {@code messageGas} is more than twice the usual value, or less than half of it.
+   * Returns whether {@code messageGas} is more than twice or less than half of {@code usual}, the
+   * value that the Outbox recommends.
    */
   static boolean isUnusual(long messageGas, long usual) {
     return messageGas > UNUSUAL_FACTOR * usual || UNUSUAL_FACTOR * messageGas < usual;

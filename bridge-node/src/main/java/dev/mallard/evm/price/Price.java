@@ -19,14 +19,14 @@ public record Price(BigInteger weiPerGas, long messageGas) {
   public static final BigInteger WEI_PER_GAS_MAX = BigInteger.TWO.pow(56).subtract(BigInteger.ONE);
 
   /**
-   * Returns the fee of a message without gas or payload. The Outbox limits changes of this fee as
-   * well as of {@code weiPerGas}.
+   * Returns the fee in wei of a message with a gas limit of zero and no payload. The Outbox limits
+   * changes of this fee as well as of {@code weiPerGas}.
    */
   BigInteger messageWei() {
     return weiPerGas.multiply(BigInteger.valueOf(messageGas));
   }
 
-  /** Returns both values as a phrase for use in a sentence. */
+  /** Returns {@code weiPerGas} and {@code messageGas} as a phrase for use in a sentence. */
   public String text() {
     return weiPerGas + " wei per gas with a messageGas of " + messageGas;
   }

@@ -29,7 +29,8 @@ public record PriceBounds(PriceRange range, Instant setAt, Optional<Instant> ran
   static final Duration RANGE_INTERVAL = Duration.ofDays(30);
 
   /**
-   * Reads a stream's bounds with two contract calls. Returns empty if the stream has no price yet.
+   * Reads the bounds on a stream's next price change from the source's Outbox. Returns empty if the
+   * stream has no price yet.
    */
   public static Optional<PriceBounds> read(PinnedChain source, BigInteger destination)
       throws IOException {

@@ -40,8 +40,8 @@ public final class PriceHistory {
   }
 
   /**
-   * Returns the current price, or empty if it can be derived neither from a log nor from the
-   * Outbox's quotes.
+   * Returns the stream's current price from its {@code PriceSet} log or, if the RPC lacks that log,
+   * derives it from the Outbox's fee quotes. Returns empty if neither works.
    */
   Optional<Price> currentPrice(PriceBounds bounds) throws IOException {
     List<Price> set = setAt(bounds.setAt());
@@ -106,8 +106,9 @@ public final class PriceHistory {
   }
 
   /**
-   * Derives the price from two quotes that differ by one unit of gas. Returns empty at price zero,
-   * and when the backlog is so large that the quotes may include a surcharge or are refused.
+   * Derives the price from the Outbox's fee quotes for the gas limits 0 and 1. Returns empty if the
+   * price is zero. It also returns empty if so many messages are undelivered that the Outbox may
+   * add a congestion surcharge, or refuses to quote.
    */
   private Optional<Price> fromQuotes() throws IOException {
     BigInteger empty;

@@ -16,9 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the governance notices about one chain's prices: a move of the range of allowed prices, and
- * an unusual {@code messageGas}. Results are cached, so a repeated read costs two contract calls
- * while a stream's bounds are unchanged. Not thread-safe.
+ * Reads two kinds of governance warnings about one chain's message prices: the range of allowed
+ * prices has moved, or {@code messageGas} is far from the recommended value. Results are cached,
+ * and a repeated read only checks that the stream's {@link PriceBounds} are unchanged. Not
+ * thread-safe.
  */
 public final class PriceNotices {
   /**
@@ -41,10 +42,12 @@ public final class PriceNotices {
   }
 
   /**
-   * Returns the notices about the stream to a remote chain. A failed log search is not an error, so
-   * that it does not hide the other governance notices. After such a failure the previous notices
-   * are kept, provided that the {@link PriceBounds} are unchanged and the range of allowed prices
-   * was set or moved in the last 30 days. This avoids a false warning.
+   * Returns the price warnings for the stream to a remote chain.
+   *
+   * <p>A failed log search does not throw, because that would hide the chain's other governance
+   * warnings. Without the logs, however, the first setting of the allowed price range looks like a
+   * move of the range. To avoid that false warning, the last successful result is reused if the
+   * {@link PriceBounds} are unchanged and the range was set or moved in the last 30 days.
    */
   public List<Notice> read(PinnedChain source, RsmId remote, Instant now) throws IOException {
     Optional<PriceBounds> bounds = PriceBounds.read(source, BigInteger.valueOf(remote.value()));
@@ -62,12 +65,13 @@ public final class PriceNotices {
   }
 
   /**
-   * Returns the result to cache after a failed log search: the previous result if it still holds,
-   * or else the uncertain new result.
+   * Returns the result to cache after a failed log search. The previous result is kept if its
+   * search succeeded, the price bounds are unchanged, and the price range was set or moved in the
+   * last 30 days. Otherwise {@code uncertain}, the result of the failed search, is used.
    */
   private static Result afterFailedSearch(@Nullable Result last, Result uncertain, Instant now) {
     if (last == null) {
-      return uncertain.until(now); // A failure of the first search is retried without a delay.
+      return uncertain.until(now); // Expire at once, so that the next read searches again.
     }
     boolean isLastStillTrue =
         last.isCertain()
@@ -91,8 +95,9 @@ public final class PriceNotices {
     boolean isCertain = true;
     Optional<Instant> recent = bounds.rangeSetAt().filter(time -> isMoveRecent(bounds, now));
     if (recent.isPresent()) {
-      // A stream's first price becomes the centre of its range, while a price that moves the range
-      // never does. This tells a move from the initial setting.
+      // The Outbox stores the same timestamp for the first setting of the price range and for a
+      // move. Only a first setting makes the new price the range's centre, so the range has moved
+      // if none of the prices that were set at that time equals the centre.
       List<Price> set = history.setAt(recent.get());
       isCertain = !set.isEmpty();
       if (!set.contains(bounds.range().centre())) {

@@ -10,11 +10,14 @@ import java.math.BigInteger;
 public record PriceRange(Price centre) {
   /**
    * The largest factor by which a price may differ from the centre, the Outbox's {@code
-   * PRICE_MULTIPLE_MAX}.
+   * PRICE_TIMES_MAX}.
    */
   private static final BigInteger TIMES_MAX = BigInteger.TEN;
 
-  /** The Outbox's {@code PRICE_SMALL}: a rise up to 1 gwei per gas is always allowed. */
+  /**
+   * The Outbox's {@code PRICE_SMALL}, 1 gwei per gas. A price may rise to this value in one step,
+   * however low it was.
+   */
   private static final BigInteger SMALL = BigInteger.TEN.pow(9);
 
   /** An interval of wei that includes both ends. */
@@ -23,7 +26,11 @@ public record PriceRange(Price centre) {
       return value.compareTo(min) >= 0 && value.compareTo(max) <= 0;
     }
 
-    /** Returns the part of this interval that one price change can reach from the current value. */
+    /**
+     * Returns the part of this interval that one price change can reach from {@code present}. A
+     * change may at most halve or double the value, except that it may always raise it to {@code
+     * small}.
+     */
     private Interval around(BigInteger present, BigInteger small) {
       BigInteger lowest = min.max(present.shiftRight(1));
       BigInteger highest = max.min(present.shiftLeft(1).max(small));
@@ -53,8 +60,9 @@ public record PriceRange(Price centre) {
   }
 
   /**
-   * Returns the range after its centre has moved towards the current price, as far as one move
-   * allows.
+   * Returns the range that results when the Outbox moves the centre towards the current price. One
+   * move at most halves or doubles the centre's wei per gas, except that a very low centre may rise
+   * to 0.2 gwei.
    */
   PriceRange movedTowards(Price present) {
     BigInteger old = centre.weiPerGas();

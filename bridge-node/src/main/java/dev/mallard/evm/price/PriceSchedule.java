@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   /**
-   * An upper bound on the number of steps. No schedule reaches it, because each step doubles or
-   * halves a 56-bit or a 32-bit value.
+   * An upper bound on the number of steps. Real schedules stay far below it: a step normally
+   * doubles or halves the wei per gas or the message gas, which have only 56 and 32 bits.
    */
   private static final int STEPS_MAX = 400;
 
@@ -33,11 +33,14 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
 
   /** The stage of a stream's setup, which determines the limits on a price change. */
   public enum Stage {
-    /** The stream is unused and tokens cannot arrive yet, so any price can be set at once. */
+    /**
+     * The stream has sent no entry, and the TokenBridge is not connected to the destination yet or
+     * has version 1. Any price can be set at once.
+     */
     UNBOUND,
     /**
-     * Tokens can arrive, but the stream has sent nothing. The {@link PriceRange} limits each
-     * change, but changes need not be a day apart.
+     * The TokenBridge is connected to the destination, but the stream has sent no entry. The {@link
+     * PriceRange} limits each change, but changes need not be a day apart.
      */
     BOUND,
     /**
@@ -53,8 +56,9 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   }
 
   /**
-   * Plans the steps to the wanted price, assuming that no pause or cancellation delays a move of
-   * the {@link PriceRange}.
+   * Plans the price changes that lead to the wanted price. The times assume that no contract is
+   * paused and no payout is cancelled meanwhile, because either restarts the 30-day wait before the
+   * {@link PriceRange} can move.
    */
   public static PriceSchedule plan(
       Price present, PriceBounds bounds, Stage stage, Price wanted, Instant now) {
@@ -77,7 +81,10 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
           step.movesRange()
               ? new PriceBounds(state.range().movedTowards(price), time, Optional.of(time))
               : new PriceBounds(state.range(), time, state.rangeSetAt());
-      waits |= step.movesRange(); // A range move sends an entry, which starts the stream.
+      waits |=
+          step
+              .movesRange(); // Moving the range sends an entry; from then on, changes must be a day
+                             // apart.
       price = step.price();
       steps.add(step);
     }
@@ -85,8 +92,9 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   }
 
   /**
-   * Returns the next step, or empty if no change is possible. The step waits until the {@link
-   * PriceRange} can move only if no change fits the current range.
+   * Returns the next price change towards {@code wanted}, or empty if none is possible. If the
+   * price can still advance within the current {@link PriceRange}, the change does not wait for the
+   * time at which the range may move.
    */
   private static Optional<Step> next(
       Price present, PriceBounds bounds, Price wanted, Instant allowed, Instant now) {

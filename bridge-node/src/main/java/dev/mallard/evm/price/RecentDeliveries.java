@@ -22,9 +22,9 @@ import org.web3j.utils.Numeric;
 
 /**
  * Tracks the cost and fees of one stream's most recent successful deliveries. Only deliveries by
- * validators count, because any other account could inflate the cost of its own. An update reads
- * only the logs of new blocks, and the transaction and receipt of each delivery that it keeps. Not
- * thread-safe.
+ * validators count, because any other account could distort the result by submitting needlessly
+ * expensive deliveries. An update reads only the logs of new blocks, and the transaction and
+ * receipt of each delivery that it keeps. Not thread-safe.
  */
 public final class RecentDeliveries {
   private final BigInteger source;
@@ -129,7 +129,7 @@ public final class RecentDeliveries {
       return Optional.empty();
     }
     Transaction sent = response.getTransaction().get();
-    // Receipts lack this field before EIP-1559.
+    // Transaction receipts from before EIP-1559 have no effective gas price.
     String effective = receipt.get().getEffectiveGasPrice();
     BigInteger price = effective == null ? sent.getGasPrice() : Numeric.decodeQuantity(effective);
     BigInteger gas = receipt.get().getGasUsed();

@@ -20,12 +20,14 @@ import org.web3j.protocol.core.methods.response.EthGasPrice;
  * The message price of one stream, together with the cost of its recent deliveries.
  *
  * @param now the time by the source chain's clock
- * @param usualMessageGas the {@code messageGas} that the two validator sets need
+ * @param usualMessageGas the {@code messageGas} that the Outbox recommends for the validator sets
+ *     of the two chains
  * @param gasPrice the destination's current gas price, in its wei
  * @param measured the totals of the recent deliveries with messages
  * @param receipts the totals of the recent deliveries without messages
- * @param hasLowestPrice whether an announced validator set replacement may let transfers pay the
- *     stream's lowest past price instead of the current price
+ * @param hasLowestPrice whether either chain has announced a validator set replacement, during
+ *     which tokens that return to their origin chain may pay the stream's lowest past price; always
+ *     false before contracts version 2.1
  */
 public record StreamPrice(
     PinnedChain source,
@@ -134,8 +136,8 @@ public record StreamPrice(
   }
 
   /**
-   * Returns the wei per gas at which the recent deliveries would break even, or zero if there are
-   * none.
+   * Returns the message price, in wei of the source per gas, at which the fees of the recent
+   * deliveries would just cover their cost. Returns zero if no recent delivery carried a message.
    *
    * @param rate the value of one native token of the source, in native tokens of the destination
    * @param destinationWei the cost of a unit of gas on the destination

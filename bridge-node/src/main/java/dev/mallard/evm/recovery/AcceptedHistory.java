@@ -94,8 +94,9 @@ public final class AcceptedHistory {
   }
 
   /**
-   * Drops the deliveries that begin at or after the given index. A rewind must have undone them,
-   * because otherwise no index is delivered twice.
+   * Removes from {@code effective} the deliveries that begin at or after the given entry index,
+   * because a rewind has undone them. A rewind is evident when a later delivery repeats that index,
+   * or when the Inbox's entry count is below it.
    */
   private void dropFrom(long index) {
     while (!effective.isEmpty() && effective.getLast().firstIndex() >= index) {
@@ -122,8 +123,8 @@ public final class AcceptedHistory {
   }
 
   /**
-   * Returns the index of the last entry that no rewind has undone, for the delivery at the given
-   * position in {@link #effective()}.
+   * Returns the index of the last entry of one delivery that no rewind has undone. The delivery is
+   * the element of {@link #effective()} at {@code position}.
    */
   long lastEffectiveIndex(int position) {
     return position + 1 < effective.size()
@@ -140,8 +141,8 @@ public final class AcceptedHistory {
     while (first > 0 && lastEffectiveIndex(first - 1) > count) {
       first--;
     }
-    // The logs give the accumulator before a delivery only if no rewind has truncated the previous
-    // delivery.
+    // Hashing must start from a known accumulator. The logs give one only for the end of each
+    // delivery, so go back further while a rewind has undone the end of the preceding delivery.
     while (first > 0 && lastEffectiveIndex(first - 1) != effective.get(first - 1).count()) {
       first--;
     }
@@ -162,7 +163,8 @@ public final class AcceptedHistory {
       throw new IOException(
           "the deliveries on chain "
               + stream.destination()
-              + " do not add up to its Inbox's accumulator: repeat the command, or use another RPC");
+              + " do not add up to its Inbox's accumulator: repeat the command, or use another"
+              + " RPC");
     }
     return held;
   }

@@ -24,7 +24,8 @@ public final class DeliveryCalldata {
   private static final BigInteger WRAP = BigInteger.TWO.pow(256);
 
   /**
-   * The size limit for a dynamic field, which exceeds the memory that any transaction can pay for.
+   * The maximum length of a decoded {@code bytes} value. No real delivery reaches it, because no
+   * transaction can pay for that much EVM memory.
    */
   private static final int BYTES_MAX = 1 << 25;
 
@@ -45,14 +46,16 @@ public final class DeliveryCalldata {
   /**
    * An entry that the Inbox accepted.
    *
-   * @param subject the index by which a delayed payout refers to this entry: the entry's own index
-   *     or, for a response, the index of the message that it answers
+   * @param subject the index that the {@code TransferDelayed} event carries if this entry's payout
+   *     is delayed: the entry's own index or, for a response, the index of the message that it
+   *     responds to
    */
   public record Entry(long index, Hash32 hash, long subject) {}
 
   /**
-   * Returns the last {@code count} entries of the call, which are those that the Inbox newly
-   * accepted.
+   * Returns the last {@code count} entries of the {@code deliver} call, numbered from {@code
+   * firstIndex}. The Inbox skips leading entries that it already has, so the newly accepted entries
+   * are the last ones.
    */
   List<Entry> entries(StreamId stream, long firstIndex, int count) throws IOException {
     BigInteger array = resolveOffset(ARGUMENTS, 1);

@@ -15,8 +15,9 @@ import java.util.OptionalLong;
 public record Divergence(
     DeployedChain source, DeployedChain destination, AcceptedHistory accepted, SentHistory sent) {
   /**
-   * The entry count and bundle number of the last delivery that honest validators could have
-   * certified. Both are zero if there is no such delivery.
+   * The state to which a rewind returns an Inbox: the entry count and bundle number of the last
+   * delivery that matches a bundle that the source really sent. Both are zero if no delivery
+   * matches.
    */
   public record Anchor(long count, long sequence) {}
 
@@ -31,7 +32,8 @@ public record Divergence(
   }
 
   /**
-   * Returns whether the Inbox's state differs from the state at the end of every genuine bundle.
+   * Returns whether the Inbox has accepted a forgery that no rewind has undone: its entry count,
+   * bundle number and accumulator match no bundle that the source really sent.
    */
   public boolean hasDiverged() {
     AcceptedHistory.State state = accepted.state();

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The false certificates that an Inbox accepted, as evidence for slashing their signers on the
- * source ([EPOCH-7]).
+ * The forged certificates that an Inbox accepted, which serve as evidence for slashing their
+ * signers on the source ([EPOCH-7]).
  */
 public final class FalseCertificates {
   private static final int SIGNERS_PER_STEP = 16;
@@ -49,8 +49,8 @@ public final class FalseCertificates {
   private final Set<BridgeAddress> signers = new HashSet<>();
 
   /**
-   * A false certificate, with the signatures of only those signers that appear in no earlier false
-   * certificate.
+   * A forged certificate that the Inbox accepted. {@code signatures} omits the validators that also
+   * signed an earlier forged certificate, so that each validator is reported only once.
    */
   private record Forgery(
       Delivery delivery,
@@ -108,8 +108,9 @@ public final class FalseCertificates {
   }
 
   /**
-   * Returns whether the validators that signed a false certificate or are slashed hold more than
-   * {@code r} of the given epoch's stake, the most that may be Byzantine.
+   * Returns whether the misbehaving validators of the given epoch hold more stake than {@code r},
+   * the most that may be Byzantine. A validator counts as misbehaving if it signed a forged
+   * certificate or is already slashed.
    */
   public boolean exceedsFaultBound(BigInteger epoch) throws IOException {
     var table = callView(registry.table(epoch));
@@ -123,7 +124,7 @@ public final class FalseCertificates {
     return faulty.compareTo(table.component3()) > 0;
   }
 
-  /** Returns the signers whose bonds can still be slashed. */
+  /** Returns the signers of the forged certificates whose bonds can still be slashed. */
   public List<BridgeAddress> slashable() throws IOException {
     List<BridgeAddress> keys = new ArrayList<>();
     for (Forgery forgery : forgeries) {
@@ -161,7 +162,8 @@ public final class FalseCertificates {
   }
 
   /**
-   * Returns a plan that slashes the signers. The plan has no steps if no signer is slashable.
+   * Returns a plan that slashes the signers of the forged certificates. The plan has no steps if no
+   * signer is slashable.
    *
    * @param reporter an account on the source, which receives the reward
    */
@@ -207,9 +209,10 @@ public final class FalseCertificates {
   }
 
   /**
-   * Returns a step that records the genuine accumulator at the delivery's count in the
-   * StakeRegistry. No such proof is needed, and the result is empty, if the stream has not reached
-   * that count or the certificate has more bundles than entries.
+   * Returns a step that proves to the StakeRegistry the Outbox's real accumulator at the delivery's
+   * entry count, so that the registry can see that the certificate differs. Returns empty if the
+   * certificate is evidently false without that proof: it counts more entries than the Outbox has
+   * sent, or its bundle number exceeds its entry count.
    */
   private Optional<Step> accumulatorProofStep(Wallet reporter, Delivery delivery)
       throws IOException {

@@ -45,8 +45,9 @@ public final class ForgedPayouts {
   }
 
   /**
-   * Returns whether a forged entry caused the payout. A void entry that the source did send does
-   * not count, because it becomes valid when it is delivered again.
+   * Returns whether a forged entry caused the payout with the given ID. An entry is forged if its
+   * hash is in {@code forged}, or if a rewind made it void and the source never sent it. A void
+   * entry that the source did send becomes valid when it is delivered again.
    */
   private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
       throws IOException {
@@ -58,8 +59,9 @@ public final class ForgedPayouts {
   }
 
   /**
-   * Returns whether a forged entry caused the payout, by matching the transaction and the index.
-   * This serves version 1 contracts, which do not record a payout's cause.
+   * Returns whether the event of a delayed payout has the same transaction and index as a forged
+   * entry. Version 1 contracts need this comparison, because they do not record which entry caused
+   * a payout.
    */
   private static boolean matchesForgedEntry(
       List<AcceptedEntry> forged, TokenBridge.TransferDelayedEventResponse event) {

@@ -24,13 +24,16 @@ import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * The refunds that forged transfers have triggered on the source. The destination responds to a
- * failed forged transfer as to any other, so a source before version 2.1 refunds tokens that were
- * never deposited. A later version refunds only a forgery that copies a genuine transfer's index
- * and payload. The response itself is genuine: no rewind voids it, and only the source's
- * administrator can cancel the refund.
+ * The refunds that forged transfers have triggered on the source.
  *
- * @param inFlight the number of such responses that the source has not received yet
+ * <p>When a forged transfer fails on the destination, the destination sends a failure response, as
+ * for any failed transfer. A source with contracts before version 2.1 then refunds tokens that were
+ * never deposited. Later versions do so only if the forgery copies a genuine transfer's index and
+ * payload. Because the destination really sent the response, no rewind voids it, and only the
+ * source's administrator can cancel the refund.
+ *
+ * @param inFlight the number of failure responses to forged transfers that the source has not
+ *     received yet
  * @param waiting the refunds that are delayed payouts on the source; empty on version 1, which does
  *     not record a payout's cause
  */

@@ -23,8 +23,9 @@ import java.util.OptionalLong;
  */
 public final class Rewind {
   /**
-   * The number of entries that one transaction unwinds. Each entry writes a storage slot, and this
-   * many fit into the lowest supported transaction gas limit.
+   * The maximum number of entries in one {@code Inbox.unwind} transaction. Each entry costs a
+   * storage write, and 128 entries fit into the lowest transaction gas limit of any supported
+   * chain.
    */
   private static final int ENTRIES_PER_STEP = 128;
 

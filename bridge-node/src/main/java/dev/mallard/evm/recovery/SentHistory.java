@@ -104,8 +104,9 @@ public final class SentHistory {
   }
 
   /**
-   * Returns whether the genuine bundle with the given number ends at this count and accumulator, so
-   * that honest validators would attest to these values.
+   * Returns whether the source really has a bundle numbered {@code sequence} that ends after {@code
+   * count} entries with the accumulator {@code acc}. Honest validators attest only to values that
+   * pass this check.
    */
   boolean endsBundle(long count, long sequence, Hash32 acc) {
     return hasAccumulator(count, acc) && Collections.binarySearch(bundleEnds, count) == sequence;

@@ -23,8 +23,9 @@ public record BridgeSuccession(
     WritableChain holder, WritableChain origin, ChainFile newHolder, ChainFile newOrigin) {
 
   /**
-   * Checks that each of the two bridges is connected in both directions, and that the successor has
-   * suitable contracts: version 2 or later, and outdated only if the old bridge's are too.
+   * Checks that the old bridge and its successor are each connected in both directions, and that
+   * the successor's contracts have version 2 or later. It also rejects an outdated successor of an
+   * up-to-date bridge, which suggests that the chain files were swapped.
    */
   public void verify() throws IOException {
     requireSuccessor(holder, newHolder);
@@ -35,7 +36,10 @@ public record BridgeSuccession(
     requirePeer(origin.chain(), newOrigin, newHolder);
   }
 
-  /** Returns this pair of bridges with the holder's chain and the origin chain swapped. */
+  /**
+   * Returns the same old bridge and successor with the roles of the two chains swapped, for tokens
+   * that originate on the other chain.
+   */
   public BridgeSuccession reversed() {
     return new BridgeSuccession(origin, holder, newOrigin, newHolder);
   }
@@ -53,14 +57,14 @@ public record BridgeSuccession(
     return holder.wrapped(origin.number(), token);
   }
 
-  /** Returns the account's balance of a token on the holder's chain. */
+  /** Returns the user's balance of a token on the chain where the wrapped tokens are held. */
   public BigInteger balance(BridgeAddress token) throws IOException {
     return holder.balance(token, BridgeAddress.fromHex(holder.wallet().address()));
   }
 
   /**
-   * Returns the original token of one of the old bridge's wrapped tokens, or empty if the token
-   * does not come from the origin chain.
+   * Returns the original token of one of the old bridge's wrapped tokens, or empty if the token's
+   * origin chain is not {@link #origin}.
    */
   Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
     var home = callView(holder.bridge().homeOf(wrapped.toHex()));

@@ -17,8 +17,8 @@ import java.util.List;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
- * Settles one open claim for a cancelled payout, using the sent entry that proves the claim
- * ([DLV-6]). An instance is used once.
+ * Settles one open claim for a cancelled payout, by proving that this chain's Outbox sent the entry
+ * that the claim refers to ([DLV-6]). An instance is used once.
  */
 final class Claim {
   /**
@@ -35,9 +35,12 @@ final class Claim {
   private List<String> nextSteps = List.of();
 
   /**
-   * Creates a claim that the entry {@code sent} proves.
+   * Prepares the settlement of a claim on the chain {@code end}.
    *
-   * @param isForRefund whether this chain cancelled the refund of {@code sent}
+   * @param cause the hash of the entry that caused the cancelled payout
+   * @param sent the entry of this chain's Outbox that the claim refers to
+   * @param isForRefund whether the cancelled payout was this chain's refund of the transfer {@code
+   *     sent}, rather than a payout on the remote chain
    */
   Claim(WritableChain end, byte[] cause, Sent sent, boolean isForRefund) {
     this.end = end;

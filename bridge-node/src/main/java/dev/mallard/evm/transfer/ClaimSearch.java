@@ -25,7 +25,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Finds one chain's open claims that concern a remote chain, and the sent entries that prove them.
+ * Finds one chain's open claims that concern a remote chain. For each claim it also finds the
+ * Outbox entry that must be proven to settle the claim.
  */
 final class ClaimSearch {
   private final WritableChain end;
@@ -37,10 +38,11 @@ final class ClaimSearch {
   }
 
   /**
-   * Returns the open claims. A claim that no sent entry proves is listed as forged, unless {@code
-   * only} is present.
+   * Returns the open claims. In an unrestricted search, a claim that matches no entry of the Outbox
+   * is returned as blocked, because its payout was forged.
    *
-   * @param only if present, the transfer, sent by either chain, to which the result is restricted
+   * @param only if present, restricts the result to the claims about this transfer, which either
+   *     chain may have sent
    */
   List<Claimable> find(Optional<Sent> only) throws IOException {
     Map<Hash32, List<byte[]>> causes = openCausesBySubject();
@@ -86,8 +88,9 @@ final class ClaimSearch {
   }
 
   /**
-   * Returns the sent entry for each claim subject (the entry hash or refund ID that a claim names)
-   * that has one, newest first. The logs are read in one pass.
+   * Finds the Outbox entries that claims refer to, in one pass over the logs, newest first. Each of
+   * {@code subjects} is the entry hash or refund ID by which a claim refers to its entry. Subjects
+   * that match no entry are missing from the result.
    */
   private Map<Hash32, Sent> proofs(Set<Hash32> subjects) throws IOException {
     Map<Hash32, Sent> proofs = new LinkedHashMap<>();
@@ -105,9 +108,9 @@ final class ClaimSearch {
   }
 
   /**
-   * Returns the claim subjects that an entry can prove: its hash and, for a transfer, its refund
-   * ID. Only transfers, responses and cancellations cause payouts, so a claim for any other entry
-   * is forged.
+   * Returns the identifiers by which a claim can refer to an entry: its hash and, for a transfer,
+   * its refund ID. The list is empty unless the entry is a transfer, a response or a cancellation,
+   * because no other entry causes a payout.
    */
   private List<Hash32> subjectsOf(Sent sent) {
     OutboxEntry entry = sent.entry();
@@ -124,8 +127,8 @@ final class ClaimSearch {
   }
 
   /**
-   * Returns whether an entry is the given transfer, or the other chain's response to it or
-   * cancellation of it.
+   * Returns whether {@code sent} is the given transfer itself, or an entry in the opposite
+   * direction that responds to the transfer or reports the cancellation of its payout.
    */
   private static boolean isAbout(Sent sent, Sent transfer) {
     if (sent.stream().equals(transfer.stream())) {

@@ -4,7 +4,10 @@ import dev.mallard.evm.client.TransactionPlan;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** An amount that the bridge may owe a holder: an open claim or a delayed payout. */
+/**
+ * An amount that the bridge may owe a holder: an open claim, a delayed payout, or a cancelled
+ * payout whose claim is not open yet.
+ */
 public sealed interface Claimable {
   /**
    * A claim or payout that can be collected now.

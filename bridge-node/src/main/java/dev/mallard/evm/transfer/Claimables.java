@@ -20,8 +20,9 @@ public final class Claimables {
   private Claimables() {}
 
   /**
-   * Returns all open claims and deferred cancellations between the chains, and the delayed payouts
-   * to the paying account.
+   * Returns everything that can be collected on the given chains: all open claims, all cancelled
+   * payouts that are not yet reported to their source, and the delayed payouts whose recipient is
+   * the user's own account.
    */
   public static List<Claimable> all(List<WritableChain> ends) throws IOException {
     List<Claimable> found = new ArrayList<>();
@@ -37,8 +38,8 @@ public final class Claimables {
   }
 
   /**
-   * Returns the claims, delayed payouts and deferred cancellation of one transfer, even if they
-   * benefit another account.
+   * Returns everything that can be collected for one transfer, whichever account receives it: open
+   * claims, delayed payouts, and a cancelled payout that is not yet reported to the source.
    */
   public static List<Claimable> of(MessageId id, WritableChain source, WritableChain destination)
       throws IOException {
@@ -52,8 +53,8 @@ public final class Claimables {
   }
 
   /**
-   * Returns one transfer's delayed payouts on the chain of {@code deployment}: its refund if that
-   * chain is the source, or else the payout to its recipient.
+   * Returns one transfer's pending delayed payouts on the chain {@code deployment}. On the source
+   * these are refunds of the transfer; on the destination they are payouts to its recipient.
    */
   public static List<DelayedPayouts.Payout> payouts(
       MessageId id, DeployedChain source, DeployedChain deployment) throws IOException {
@@ -74,8 +75,8 @@ public final class Claimables {
   }
 
   /**
-   * Returns the last sent entry of each stream that has undelivered entries. These matter because a
-   * claim opens only when its cancellation is delivered.
+   * Returns the last sent entry of each stream that has undelivered entries. An undelivered entry
+   * may report a cancelled payout, so more claims may open once these entries are delivered.
    */
   public static List<MessageId> inFlight(List<WritableChain> ends) throws IOException {
     List<MessageId> last = new ArrayList<>();

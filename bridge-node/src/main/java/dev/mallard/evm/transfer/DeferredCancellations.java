@@ -18,15 +18,16 @@ import java.util.Set;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Finds the cancelled payouts that the destination has not reported to the source yet, because the
- * rate limit on governance entries was exhausted ([DLV-6]).
+ * Finds the cancelled payouts that the destination has not reported to the source yet, because its
+ * Outbox limits the rate of such reports. Any account can send a deferred report later, which opens
+ * the claim on the source ([DLV-6]).
  */
 record DeferredCancellations(WritableChain source, WritableChain destination) {
   private static final long GAS = 200_000;
 
   /**
-   * Returns the deferred cancellations of transfers that the source really sent. Forged transfers
-   * are left out, because no holder is owed a refund.
+   * Returns the cancelled payouts that the destination has yet to report to the source. Forged
+   * transfers are left out, because no holder is owed a refund.
    */
   List<Claimable> all() throws IOException {
     if (!canDefer()) {
@@ -70,7 +71,10 @@ record DeferredCancellations(WritableChain source, WritableChain destination) {
     return causes;
   }
 
-  /** Returns the deferred cancellation of one transfer, or empty if none is waiting to be sent. */
+  /**
+   * Returns a plan that reports the cancellation of one transfer's payout to the source, or empty
+   * if the destination has no such report waiting to be sent.
+   */
   Optional<Claimable> of(Sent sent) throws IOException {
     Outbox outbox = destination.outbox();
     byte[] cause = sent.hash().toBytes();

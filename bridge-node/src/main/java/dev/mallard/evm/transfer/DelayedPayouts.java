@@ -34,12 +34,16 @@ import org.web3j.protocol.core.methods.response.Log;
  * chains' transfers and from refunds.
  */
 public final class DelayedPayouts {
-  /** The gas estimate for a release, which must have {@code TokenBridge.RELEASE_GAS} available. */
+  /**
+   * The gas estimate for releasing a payout. It exceeds {@code TokenBridge.RELEASE_GAS}, the least
+   * gas that the contract demands of a caller other than the recipient.
+   */
   private static final long GAS = 250_000;
 
   /**
-   * The gas limit for a payout that the user did not select by its number. The recipient's code
-   * runs at the payer's expense, so its cost must be bounded.
+   * The most gas that releasing a payout may need, unless the user asks for that payout by its
+   * number. A release can run the recipient's code at the user's expense, so the cost must be
+   * bounded.
    */
   private static final BigInteger UNSELECTED_GAS_MAX = BigInteger.valueOf(1_000_000);
 
@@ -190,8 +194,9 @@ public final class DelayedPayouts {
   }
 
   /**
-   * Returns whether the payout's delay has passed, but the chain is idle and has no block with a
-   * late enough timestamp.
+   * Returns whether the payout's delay has passed by the wall clock, but not yet by the timestamp
+   * of the newest block. This happens on an idle chain, which needs a new block before the payout
+   * can be released.
    */
   private boolean awaitsBlock(Payout payout) throws IOException {
     return payout.readyAt().signum() > 0
@@ -200,8 +205,9 @@ public final class DelayedPayouts {
   }
 
   /**
-   * Returns a plan with one transaction for each payout. On an idle chain, a first step produces a
-   * block with a late enough timestamp.
+   * Returns a plan that releases each payout in its own transaction. If an idle chain's newest
+   * block is older than the end of a payout's delay, the plan first makes the chain produce a
+   * block.
    */
   public TransactionPlan planRelease(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to)
       throws IOException {

@@ -70,8 +70,8 @@ final class EscrowList {
   }
 
   /**
-   * Returns the escrow of each local token that is wrapped on the remote chain, or of which an
-   * amount is held for that chain.
+   * Returns the amounts that the local TokenBridge holds in escrow for the remote chain. A token is
+   * listed if its amount is positive, or if it has a wrapped token on the remote chain.
    */
   private List<Holding> escrow(DeployedChain local, RsmId remote) throws IOException {
     BigInteger number = BigInteger.valueOf(remote.value());

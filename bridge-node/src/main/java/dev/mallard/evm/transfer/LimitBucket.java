@@ -92,7 +92,7 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
 
   /**
    * Returns the chain's time in seconds, like {@code ChainTime.now}. It does not fetch the block's
-   * transactions, because the clients for quotes limit the size of responses.
+   * transactions, because the RPC clients that serve quotes reject large responses.
    */
   private static BigInteger now(DeployedChain deployment) throws IOException {
     EthBlock head =

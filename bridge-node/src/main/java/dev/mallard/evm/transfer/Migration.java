@@ -23,14 +23,14 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
 /**
- * Moves wrapped tokens to a bridge's successor with one transfer. The first leg returns them to a
- * Migrator contract on their origin chain, which sends the second leg through the successor. An
- * instance is used once.
+ * Moves wrapped tokens to a bridge's successor with one transfer by the user. That transfer (the
+ * first leg) returns the tokens over the old bridge to a Migrator contract on their origin chain.
+ * The Migrator then sends them back over the successor (the second leg). An instance is used once.
  */
 public final class Migration {
   /**
-   * The gas for the Migrator's deposit into the successor, in the worst case that its storage slots
-   * were never written.
+   * The gas limit for the call in which the Migrator contract deposits the tokens into the new
+   * bridge. It covers the worst case, in which every storage slot is written for the first time.
    */
   private static final long CALL_GAS = 700_000;
 
@@ -48,7 +48,7 @@ public final class Migration {
    *
    * @param wrapped the old bridge's wrapped token
    * @param recipient the account that receives the new tokens
-   * @throws IOException if the successor does not support the token
+   * @throws IOException if the new bridge does not support the token
    */
   public Migration(
       BridgeSuccession bridges,
@@ -79,22 +79,22 @@ public final class Migration {
     this.firstLeg = new Transfer(bridges.holder(), bridges.origin().file(), request);
   }
 
-  /** Returns the successor's wrapped token. */
+  /** Returns the address of the wrapped token that the new bridge mints. */
   public BridgeAddress newToken() {
     return newToken;
   }
 
   /**
-   * Returns whether the original is a native token. The second leg's fee is then deducted from the
-   * amount; otherwise it is prepaid.
+   * Returns whether the migrated token wraps the origin chain's native token. If so, the new
+   * bridge's fee is deducted from the amount; otherwise the user prepays that fee.
    */
   public boolean isNative() {
     return original.equals(BridgeAddress.ZERO);
   }
 
   /**
-   * Returns the quote warnings of both legs. The account's balance is not checked here, because the
-   * transaction plan shows it.
+   * Returns the warnings for the migration's two transfers, over the old bridge and over its
+   * successor. The user's balance is not checked, because the transaction plan shows it.
    */
   public List<Quote.Warning> warnings() throws IOException {
     List<Quote.Warning> warnings = new ArrayList<>();
@@ -122,19 +122,22 @@ public final class Migration {
         warning.code(), prefix + warning.text(), warning.remedy(), warning.isFatal());
   }
 
-  /** Returns the old bridge's fee, in wei of the holder's chain. */
+  /**
+   * Returns the fee for returning the tokens over the old bridge, in wei of the chain where the
+   * wrapped tokens are held.
+   */
   public BigInteger firstFee() throws IOException {
     return firstLeg.fee();
   }
 
-  /** Returns the successor's fee, in wei of the origin chain. */
+  /** Returns the fee for sending the tokens over the new bridge, in wei of their origin chain. */
   public BigInteger secondFee() throws IOException {
     return callView(Transfer.quote(successor, bridges.newHolder(), 0, 0));
   }
 
   /**
-   * Returns the two plans in order: preparing the Migrator on the origin chain, and sending the
-   * first leg from the holder's chain.
+   * Returns two plans, to be executed in order. The first prepares the Migrator contract on the
+   * token's origin chain, and the second sends the wrapped tokens to it over the old bridge.
    */
   public List<TransactionPlan> plans() throws IOException {
     BigInteger fee = secondFee();
@@ -149,17 +152,17 @@ public final class Migration {
     return List.of(migrator.planPreparation(prepaid), firstLeg.plan());
   }
 
-  /** Returns the message ID of the first leg, which must have been sent. */
+  /** Returns the message ID of the transfer over the old bridge, which must have been sent. */
   public MessageId firstLeg() {
     return firstLeg.id();
   }
 
   /**
-   * Returns the message ID of the second leg. One delivery may carry many migrations, so the method
-   * looks for the transfer that the Migrator sent right after the old bridge released this first
-   * leg.
+   * Returns the message ID of the transfer that the Migrator contract sent over the new bridge. One
+   * delivery may carry many migrations, so the method takes the first transfer that is logged after
+   * the old bridge released this migration's tokens.
    *
-   * @param transaction the hash of the transaction that executed the first leg
+   * @param transaction the hash of the delivery that executed the transfer over the old bridge
    */
   public MessageId secondLeg(String transaction) throws IOException {
     boolean isReleased = false;

@@ -61,7 +61,7 @@ public final class MigratorContract {
     return BridgeAddress.fromHex(contract.getContractAddress());
   }
 
-  /** Returns a plan that pays the account's unused prepaid fees back to it. */
+  /** Returns a plan that withdraws the user's unused prepaid fees from the Migrator contract. */
   public TransactionPlan planWithdrawal() throws IOException {
     Step step =
         new Step(
@@ -72,7 +72,7 @@ public final class MigratorContract {
     return origin.plan(List.of(step));
   }
 
-  /** Returns the account's balance of prepaid fees, in wei. */
+  /** Returns the unused fees that the user has prepaid to the Migrator contract, in wei. */
   public BigInteger prepaid() throws IOException {
     return callView(contract.feeBalance(origin.wallet().address()));
   }

@@ -16,7 +16,8 @@ import java.util.Optional;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Finds an overdue message from the two chains alone, without a bridge node.
+ * Finds an overdue message by reading only its source and destination chains, without a bridge
+ * node.
  *
  * <p>A message is overdue when it is older than a minute plus twice the source's finality lag. The
  * lag counts twice because finality can advance in steps, as it does on Ethereum.
@@ -33,8 +34,8 @@ public final class OverdueCheck {
   private OverdueCheck() {}
 
   /**
-   * Returns the warning {@code overdue} if the stream's oldest undelivered message is overdue. The
-   * search may be slow.
+   * Returns a warning with the code {@code overdue} if the stream's oldest undelivered message is
+   * overdue. The search may be slow.
    *
    * @throws IOException if a chain cannot be read
    */

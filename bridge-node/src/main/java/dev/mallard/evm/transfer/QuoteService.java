@@ -37,7 +37,10 @@ import org.apache.tuweni.bytes.Bytes;
  * chain files.
  */
 public final class QuoteService implements BridgeGuide {
-  /** How long token routes, pauses and limits are cached. */
+  /**
+   * How long a {@link TokenRoute}, with the pauses and the rate limit that apply to a token's
+   * transfers, is cached.
+   */
   private static final Duration ROUTE_TTL = Duration.ofSeconds(5);
 
   private static final int ROUTES_MAX = 256;
@@ -46,8 +49,8 @@ public final class QuoteService implements BridgeGuide {
   private static final int NAMES_MAX = 4_096;
 
   /**
-   * How long a request waits for the token scans. Tokens that are found later appear in a later
-   * response.
+   * How long a request for the token list waits for the background scans of the chains' logs.
+   * Tokens that are found later appear in a later response.
    */
   private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(4);
 

@@ -38,8 +38,8 @@ public final class TokenList {
 
   /**
    * Returns the tokens of one origin chain: its native token, the tokens in its chain file, and the
-   * logged tokens. A token is left out if its decimals are unknown, or if it has neither a symbol
-   * nor a wrapped token.
+   * tokens in {@code logged}, which were found in its TokenBridge's registration logs. A token is
+   * left out if its decimals are unknown, or if it has neither a symbol nor a wrapped token.
    */
   List<Token> read(DeployedChain origin, List<BridgeAddress> logged) {
     Set<BridgeAddress> listed = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
@@ -107,9 +107,9 @@ public final class TokenList {
   }
 
   /**
-   * Runs a request against a chain, and returns empty if it fails. An unreachable chain gets no
-   * further requests. A revert or malformed result, as from a token without a name, affects only
-   * that request.
+   * Runs a request against a chain, and returns empty if it fails. If the chain turns out to be
+   * unreachable, later requests to it return empty without being sent. A revert or a malformed
+   * result, for example from a token without {@code name()}, fails only this request.
    */
   private <T> Optional<T> tryRead(DeployedChain chain, ExpiringCache.Loader<T> request) {
     if (unreachable.contains(chain)) {

@@ -87,11 +87,11 @@ record TokenRoute(
   }
 
   /**
-   * Returns whether the token can be sent although the source's TokenBridge is paused. Wrapped
-   * tokens can return to their origin chain once the guardian's pause has ended, even if the
-   * administrator has prolonged it, but no view function reports that. The method therefore
-   * simulates a transfer with too little gas for its recipient, which the contract refuses right
-   * after the pause check.
+   * Returns whether the token can be sent although the source's TokenBridge is paused. A pause that
+   * the administrator has prolonged does not stop wrapped tokens from returning to their origin
+   * chain, but no view function reports this exception. The method therefore simulates a transfer
+   * with an invalid gas limit. The contract checks the pause first, so a revert with {@code
+   * GasLimitOutside} shows that the pause does not apply.
    */
   private static boolean passesPause(
       DeployedChain source, DeployedChain destination, BridgeAddress token) throws IOException {

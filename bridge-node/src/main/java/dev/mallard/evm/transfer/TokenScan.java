@@ -20,7 +20,8 @@ import org.web3j.protocol.core.methods.response.Log;
 /**
  * Finds the original tokens that one chain's TokenBridge has registered, which only its logs
  * enumerate. A long history takes many requests, so it is scanned once, in the background, newest
- * blocks first. The result may include registrations that a reorg has undone.
+ * blocks first. The result holds at most {@link #TOKENS_MAX} tokens, and may include registrations
+ * that a reorg has undone.
  */
 final class TokenScan implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TokenScan.class);
@@ -38,8 +39,9 @@ final class TokenScan implements AutoCloseable {
   private final Map<BridgeAddress, Long> found = new HashMap<>();
 
   /**
-   * The first block of the scanned range, which ends at {@code newest} and is empty while {@code
-   * newest} is negative. Only one scan thread at a time uses these two fields.
+   * The oldest block that has been scanned; the scanned range ends at {@code newest}, which is
+   * negative before the first read. The two fields need no lock, because only one scan thread runs
+   * at a time.
    */
   private long oldest;
 

@@ -126,9 +126,9 @@ public record TransferCalls(
   }
 
   /**
-   * Returns the call of {@code TokenBridge.send}. It names the sender as the refund address,
-   * because the bridge defaults to the caller only if the caller signed the transaction or has no
-   * code.
+   * Returns the call of {@code TokenBridge.send}. It names the sender explicitly as the refund
+   * address. Without an explicit address, the TokenBridge uses its caller only if that caller
+   * signed the transaction or has no code, which excludes contract wallets.
    */
   private Call send(String amount) throws IOException {
     String data =

@@ -60,7 +60,8 @@ public record TransferPayout(State state, String why) {
     for (int i = 0; i < logs.size(); i++) {
       if (EventLogs.isOf(logs.get(i), destination.bridge(), TokenBridge.TRANSFERDELAYED_EVENT)) {
         var delay = TokenBridge.getTransferDelayedEventFromLog(logs.get(i));
-        // A delayed refund emits the same event, with an index of the reverse stream.
+        // A delayed refund also emits TransferDelayed, and its index, which belongs to the
+        // reverse stream, may equal this transfer's. Only a refund is followed by AnswerReceived.
         boolean isRefund =
             i + 1 < logs.size()
                 && EventLogs.isOf(logs.get(i + 1), destination.inbox(), Inbox.ANSWERRECEIVED_EVENT)

@@ -22,8 +22,9 @@ final class TransferQuote {
   private static final int AMOUNT_BYTES = 32;
 
   /**
-   * The gas that is added when the arrival is simulated as a transaction of its own. In a real
-   * delivery the Inbox calls the TokenBridge from within a transaction.
+   * The extra gas for simulating a transfer's arrival at the destination's TokenBridge. The
+   * simulation is a transaction of its own, so it also pays intrinsic gas, unlike the Inbox's
+   * internal call in a real delivery.
    */
   private static final BigInteger CALL_OVERHEAD_GAS = BigInteger.valueOf(30_000);
 
@@ -36,9 +37,8 @@ final class TransferQuote {
   /**
    * The pending checks of a transfer's recipient.
    *
-   * @param isContract whether the recipient is a contract on the destination. A delegated account
-   *     (EIP-7702) counts only for a transfer with a call, because it is not a contract but can be
-   *     called
+   * @param isContract whether the recipient is a contract on the destination. An EOA with delegated
+   *     code (EIP-7702) counts as a contract only if the transfer calls the recipient
    * @param isContractOnSource whether the recipient's address is a contract on the source
    * @param refusal why the destination's TokenBridge would refuse to pay the recipient
    */

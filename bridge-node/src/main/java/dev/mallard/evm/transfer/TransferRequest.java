@@ -30,16 +30,20 @@ public record TransferRequest(
     return token.equals(BridgeAddress.ZERO);
   }
 
-  /** Returns a quote request for this transfer, which also checks the sender and the recipient. */
+  /**
+   * Returns a quote request for this transfer that names the sender and the recipient, so that the
+   * quote also checks the sender's balance and whether the recipient can be paid.
+   */
   public QuoteRequest toQuoteRequest(BridgeAddress sender, RsmId from, RsmId to) {
     return toQuoteRequest(from, to, Optional.of(sender), Optional.of(recipient));
   }
 
   /**
-   * Returns a quote request for this transfer. The quote skips the checks that need an account that
-   * is not given.
+   * Returns a quote request for this transfer. Without {@code sender}, the quote does not check the
+   * sender's balance and allowance.
    *
-   * @param checked the recipient to check, if any
+   * @param checked the recipient that the quote checks; if empty, the sender is checked as the
+   *     recipient
    */
   QuoteRequest toQuoteRequest(
       RsmId from, RsmId to, Optional<BridgeAddress> sender, Optional<BridgeAddress> checked) {

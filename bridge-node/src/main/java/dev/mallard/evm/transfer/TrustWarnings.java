@@ -29,8 +29,8 @@ final class TrustWarnings {
    *     it
    * @param onDestination the status of the source's validator set on the destination; empty if the
    *     destination is unreachable
-   * @param isDeposit whether the tokens are locked on the source; otherwise they return to their
-   *     origin chain, which is never refused
+   * @param isDeposit whether the tokens leave their origin chain. If false, they return to it, and
+   *     none of the warnings is fatal
    */
   static List<Quote.Warning> of(
       RemoteSetStatus onSource, Optional<RemoteSetStatus> onDestination, boolean isDeposit) {
@@ -41,8 +41,9 @@ final class TrustWarnings {
         .filter(set -> !set.version().weaknesses().isEmpty())
         .min(Comparator.comparingLong(set -> set.version().major()))
         .ifPresent(set -> warnings.add(oldContracts(set)));
-    // The destination's announcement closes deposits on the source, even while the entry that
-    // reports it is in flight.
+    // If both chains support SHARED_NOTICE, the source refuses deposits once it learns that the
+    // destination has announced a validator set replacement. The warning is fatal even while that
+    // report is still in flight.
     boolean isShared = both.stream().allMatch(set -> set.version().has(SHARED_NOTICE));
     for (RemoteSetStatus set : both) {
       boolean isOnSource = set.chain() == onSource.chain();
@@ -100,8 +101,9 @@ final class TrustWarnings {
   }
 
   /**
-   * Returns the warning for a remote announcement that only the source's record shows. Either the
-   * destination is unreachable, or the entry that ends its announcement has not arrived yet.
+   * Returns the warning for a validator set replacement that the destination has reported to the
+   * source, but that the destination's contracts do not confirm. Either the destination is
+   * unreachable, or its announcement has ended and the source has not learned that yet.
    */
   private static Quote.Warning reported(ReplacementNotice notice, boolean isFatal) {
     return new Quote.Warning(

@@ -43,14 +43,15 @@ public sealed interface BondPlan {
   record TooLarge() implements BondPlan {}
 
   /**
-   * Computes the plan by mirroring the registry's cap on new stake. The registry does not report
-   * how much of the allowance for returning bonds is in use, so it may still temporarily refuse a
-   * key that rejoins.
+   * Computes how much can be bonded now, by the same rules as the registry's cap on new stake. Keys
+   * that rejoin with an existing bond use a separate allowance, whose state the registry does not
+   * report. The registry may therefore temporarily refuse a rejoining key that this plan accepts.
    *
    * @param wanted the wanted total bond
    * @param bondMin the registry's minimum bond
    * @param validatorsMax the maximum size of the validator set
-   * @param leftFrom the first epoch without the key; 0 if the key has never left an epoch
+   * @param leftFrom the first epoch whose validator set no longer has the key; 0 if the key has
+   *     never left a validator set
    */
   static BondPlan of(
       EpochOutlook outlook,
@@ -73,8 +74,8 @@ public sealed interface BondPlan {
         return new TooLarge();
       }
     }
-    // While the allowance is unused, the registry accepts the smallest bond that enters the set,
-    // even if that exceeds the allowance.
+    // While none of the allowance for new bonds is in use, the registry accepts the smallest bond
+    // with which a key enters the validator set, even if that bond exceeds the allowance.
     BigInteger available =
         cap.available().equals(cap.allowance()) ? cap.available().max(entryBond) : cap.available();
     if (target.subtract(exempt).compareTo(available) <= 0) {
@@ -89,15 +90,16 @@ public sealed interface BondPlan {
       return new NotYet(minimum, outlook.now().plus(cap.timeUntil(needed)));
     }
     BigInteger bond = minimum.max(exempt.add(worthBonding(available, cap))).min(target);
-    // The remainder is negative if entering the set took more than the allowance.
+    // The remaining allowance is negative if the smallest bond that enters the validator set
+    // exceeded the whole allowance.
     BigInteger left = cap.available().subtract(bond.subtract(exempt));
     StakeLimits.Cap after = new StakeLimits.Cap(left, cap.allowance(), cap.period());
     return new Part(bond, outlook.now().plus(after.timeUntil(target.subtract(bond))));
   }
 
   /**
-   * Returns the smallest bond that enters the validator set. If the set is full, it must exceed the
-   * set's smallest bond.
+   * Returns the smallest bond with which a key can enter the validator set: {@code bondMin} or, if
+   * the set is full, at least one wei more than the lowest bond among the candidates.
    */
   private static BigInteger entryBond(
       EpochOutlook outlook, BigInteger bondMin, long validatorsMax) {
@@ -110,9 +112,9 @@ public sealed interface BondPlan {
 
   /**
    * Returns the remaining allowance for new bonds, rounded down to three significant digits, or
-   * zero if less than 1 % of the allowance remains. Tiny top-ups are not worthwhile: the allowance
-   * recovers every second, and each top-up restarts the wait of all the key's stake that does not
-   * count yet.
+   * zero if less than 1 % of the allowance remains. The allowance recovers every second, so a tiny
+   * amount is nearly always available. Bonding it would do harm: new stake counts only after a
+   * waiting period, and each top-up restarts that period for all of the key's waiting stake.
    */
   private static BigInteger worthBonding(BigInteger available, StakeLimits.Cap cap) {
     return available.multiply(BigInteger.valueOf(100)).compareTo(cap.allowance()) < 0

@@ -11,7 +11,7 @@ import java.math.BigInteger;
  * @param paid the amount already paid to its bridge key's account, by stake and for deliveries
  * @param forDeliveries the amount that it has earned by submitting deliveries; zero on contracts
  *     version 1
- * @param due the amount that a claim would pay now
+ * @param due the amount that {@code Outbox.payFees} would pay now
  */
 public record EpochFees(
     long epoch,

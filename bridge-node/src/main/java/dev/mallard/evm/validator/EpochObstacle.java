@@ -16,13 +16,14 @@ import java.util.Optional;
 
 /**
  * Explains why an epoch cannot end. The registry reverts with {@code NotEnoughAwake} for two
- * causes: validators send no heartbeats, or so much stake leaves that the epoch must run its full
- * length.
+ * causes: validators send no heartbeats, or so much stake is leaving the validator set that the
+ * epoch may end only at its maximum length.
  *
  * @param offline the stake of validators that stay, but have no recent heartbeat
  * @param excluded the part of the offline stake that no longer counts, because it has sent no
  *     heartbeat for too long
- * @param latestEnd the time from which leaving stake no longer keeps the epoch from ending
+ * @param latestEnd when the epoch reaches its maximum length, after which it can end although much
+ *     stake is leaving
  */
 record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd) {
   private static final int SELECTOR_BYTES = 4;
@@ -93,8 +94,9 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
   }
 
   /**
-   * Returns the stake with a recent heartbeat that {@code endEpoch} requires: over 2/3 of the stake
-   * that counts, and over half of all stake.
+   * Returns how much stake must have a recent heartbeat for {@code endEpoch} to succeed. It must be
+   * over half of {@code total}, and over 2/3 of what remains of {@code total} without the
+   * validators that are excluded for being offline too long.
    */
   private BigInteger needed(BigInteger total) {
     return moreThanTwoThirds(total.subtract(excluded)).max(moreThanHalf(total));

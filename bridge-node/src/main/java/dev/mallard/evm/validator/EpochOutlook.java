@@ -37,7 +37,8 @@ import java.util.stream.Stream;
  * @param isConfirmedByAllChains whether all connected chains have adopted the current validator set
  * @param members the current validators, the candidates, and the keys whose bond is still held,
  *     sorted by key
- * @param formerKeys replaced keys that no longer validate, but can still get their bond slashed
+ * @param formerKeys replaced keys that no longer validate, but whose misbehaviour can still get the
+ *     owner's bond slashed
  * @param evidence how long a key stays slashable once no connected chain trusts it
  * @param limits the limits on stake; empty on contracts version 1
  */
@@ -55,8 +56,8 @@ public record EpochOutlook(
     ContractsVersion version,
     Optional<StakeLimits> limits) {
   /**
-   * The number of past epochs that are searched for former validators. A key that was in none of
-   * them has withdrawn its bond, or could have.
+   * The number of past epochs whose validator sets are searched for former validators. A key that
+   * left earlier is assumed to be past its unbonding period.
    */
   private static final long EPOCHS_BACK = 30;
 
@@ -75,16 +76,16 @@ public record EpochOutlook(
    * The state of one bridge key in the StakeRegistry.
    *
    * @param stake the key's stake in the current epoch, in wei; 0 if it is not in the set
-   * @param stakeBehind its bond's stake in the current epoch, which may still be listed under the
-   *     key that it replaces
+   * @param stakeBehind the stake that its bond has in the current epoch: {@code stake} or, after a
+   *     key rotation in this epoch, the stake of the replaced key
    * @param bonded its bond in wei, also after it has left; with a staking module, the stake that
    *     the registry has recorded
    * @param isListed whether it is a candidate for future epochs
    * @param isSlashed whether it was slashed or tombstoned for attesting to something that the chain
    *     never sent
    * @param isReplacement whether it replaces another key, whose stake it takes over without a wait
-   * @param countsFrom when its most recently bonded stake begins to count; the delay gives other
-   *     validators time to respond
+   * @param countsFrom when its most recently bonded stake becomes eligible for a validator set; the
+   *     delay gives other validators time to react to new stake
    * @param hasRecentHeartbeat whether its node has sent a heartbeat in the last day
    * @param silentAfter the time after which the next epoch excludes it, unless its node sends a
    *     heartbeat
@@ -258,10 +259,13 @@ public record EpochOutlook(
   }
 
   /**
-   * Returns when enough validators without a heartbeat stop counting for the others to end the
-   * epoch. The result is empty if no wait is needed, or if waiting cannot help: on contracts
-   * version 1, and where the validators with a heartbeat have at most half of the stake, or where
-   * the remaining stake would be below the registry's minimum total stake.
+   * Returns the time from which the online validators can end the epoch on their own. The registry
+   * stops counting a validator that has sent no heartbeat for too long, so the online validators
+   * eventually hold over 2/3 of the counted stake.
+   *
+   * <p>The result is empty if no wait is needed. It is also empty if waiting cannot help: the
+   * contracts have version 1, the online validators hold at most half of the stake, or the counted
+   * stake would fall below the registry's minimum total stake.
    */
   public Optional<Instant> endWithoutOfflineValidators() {
     List<Member> listed = members.stream().filter(Member::isListed).toList();
@@ -289,8 +293,9 @@ public record EpochOutlook(
   }
 
   /**
-   * Returns the stake that a member without a recent heartbeat keeps in the next epoch. Such a
-   * member cannot gain stake.
+   * Returns the stake that a member without a recent heartbeat keeps in the next epoch. This is the
+   * lower of its bond and its current stake, because a top-up takes effect only with a recent
+   * heartbeat.
    */
   static BigInteger retainedStake(Member member) {
     return member.bonded().min(member.stakeBehind());

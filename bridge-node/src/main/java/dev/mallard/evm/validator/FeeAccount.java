@@ -29,7 +29,7 @@ public final class FeeAccount {
   /** The number of epochs that are read concurrently. */
   private static final int EPOCHS_AT_ONCE = 8;
 
-  /** The largest possible validator set, the Inbox's {@code VALIDATORS_MAX}. */
+  /** The maximum number of validators in a set, the Inbox's {@code VALIDATORS_MAX}. */
   private static final int VALIDATORS_MAX = 700;
 
   private final ChainClient remote;
@@ -85,7 +85,8 @@ public final class FeeAccount {
   }
 
   /**
-   * Returns the newest epoch of the key's chain that the remote chain knows, or 0 if it knows none.
+   * Returns the newest epoch of the validator's own chain that the remote chain's Inbox has
+   * adopted, or 0 if it has adopted none.
    */
   public long newestEpoch() throws IOException {
     return callView(inbox.stream(localChain)).component3().longValue();
@@ -113,7 +114,8 @@ public final class FeeAccount {
   private Optional<EpochFees> read(long number) throws IOException {
     BigInteger epoch = BigInteger.valueOf(number);
     BigInteger shared = callView(outbox.feesEarned(localChain, epoch));
-    // Every delivery also adds to the shared fees, so zero means that no validator earned anything.
+    // Part of every fee is shared by stake. If that shared total is zero, no validator has earned
+    // anything in this epoch, not even for deliveries.
     Optional<Row> validator = shared.signum() == 0 ? Optional.empty() : findKey(epoch);
     if (validator.isEmpty()) {
       return Optional.empty();
@@ -168,8 +170,8 @@ public final class FeeAccount {
   }
 
   /**
-   * Returns the validator at an index, or empty if the index is past the set's end or the remote
-   * chain never had a set for the epoch.
+   * Returns the validator at an index of an epoch's validator set, as the remote Inbox stores it.
+   * Returns empty if the index is past the set's end, or the Inbox has no set for that epoch.
    */
   private Optional<Row> row(BigInteger epoch, int index) throws IOException {
     try {

@@ -57,7 +57,10 @@ public final class KeyReuse {
   private enum Digests {
     /** At least one connection uses version 1 attestations, which do not name the Outbox. */
     UNNAMED,
-    /** No chain is connected yet, so the kind is still open. */
+    /**
+     * No remote chain is connected yet, so it is not known which attestation format the validators
+     * will sign.
+     */
     UNDECIDED,
     /** All connections use attestations that name the Outbox. */
     NAMED
@@ -78,8 +81,9 @@ public final class KeyReuse {
   /**
    * Checks that the key can be registered safely.
    *
-   * @throws IOException if the key could be slashed for a true statement, or if this deployment
-   *     uses version 1 attestations and the chain's history cannot be searched
+   * @throws IOException if the key has served another deployment on this chain, so that an honest
+   *     attestation for one deployment could get it slashed in the other; or if this deployment
+   *     uses version 1 attestations and the search for such earlier use is incomplete
    */
   public void requireSafe(BridgeAddress key) throws IOException {
     Digests ownDigests =
@@ -123,8 +127,9 @@ public final class KeyReuse {
   }
 
   /**
-   * Adds to {@code writers} the other contracts that logged a registration of the key. Returns why
-   * the search may be incomplete, or empty if it is complete.
+   * Searches the chain's logs for registrations of the key, and adds to {@code writers} each
+   * contract that logged one, except the registry that the key is about to join. Returns why the
+   * search may be incomplete, or empty if it is complete.
    */
   private Optional<String> search(BridgeAddress key, Set<BridgeAddress> writers) {
     String word = "0x" + "0".repeat(24) + key.toHex().substring(2);
@@ -148,8 +153,8 @@ public final class KeyReuse {
   }
 
   /**
-   * Returns the Outbox of a contract that is a real registry: the contract names the Outbox, and
-   * the Outbox names the contract as its registry. Otherwise the result is empty.
+   * Returns the Outbox that belongs to a contract, or empty if the contract is not a real
+   * StakeRegistry. It counts as real if it names an Outbox that in turn names it as its registry.
    */
   private Optional<String> outboxOf(BridgeAddress contract) throws IOException {
     Optional<String> outbox =

@@ -101,7 +101,8 @@ public final class Registration {
   /**
    * Returns how much of the wanted bond the registry accepts now.
    *
-   * @param outlook an outlook that was read with this key as its own key
+   * @param outlook the result of {@link EpochOutlook#read}, with this registration's key passed as
+   *     {@code own}
    * @param bond the wanted total bond in wei, including any existing bond
    * @throws IOException if the owner needs the administrator's admission
    */

@@ -30,8 +30,9 @@ public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmi
    */
   public record Cap(BigInteger available, BigInteger allowance, Duration period) {
     /**
-     * Returns the minimum wait until the given amount may be bonded. For an amount above the
-     * allowance, it returns the wait until the allowance has fully recovered.
+     * Returns the minimum wait until the given amount may be bonded. An amount above {@link
+     * #allowance} can never be bonded at once; the result is then the wait until the whole
+     * allowance is available again.
      */
     public Duration timeUntil(BigInteger wei) {
       BigInteger missing = wei.min(allowance).subtract(available).max(BigInteger.ZERO);
@@ -42,8 +43,8 @@ public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmi
   }
 
   /**
-   * The value to which a longer growth period is clamped, so that the period's end can be
-   * represented as a date.
+   * The upper bound on the period in which the allowance for new bonds recovers. A longer period in
+   * the registry is clamped to it, so that the period's end can be represented as a date.
    */
   private static final BigInteger PERIOD_SECONDS_MAX = BigInteger.TWO.pow(40);
 

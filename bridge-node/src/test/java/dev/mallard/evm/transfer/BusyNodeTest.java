@@ -134,8 +134,8 @@ final class BusyNodeTest {
   }
 
   /**
-   * The mock fails only the simulated arrival, which is the only call that is sent from the Inbox's
-   * address.
+   * A quote checks the recipient by simulating the transfer's arrival with an {@code eth_call} from
+   * the Inbox's address. The mock RPC fails only that call.
    */
   @Test
   void aBusyRpcIsNotTreatedAsARefusedRecipient() throws IOException {
@@ -147,8 +147,8 @@ final class BusyNodeTest {
   }
 
   /**
-   * The mock reports a full rate limit bucket, and its storage does not show by how much the
-   * capacity is exceeded.
+   * The mock RPC reports that the rate limit is used up. The amount that already waits beyond the
+   * limit cannot be read from the contract's storage, so the quote can give only a minimum delay.
    */
   @Test
   void aWaitIsALowerBoundIfTheLimitsLevelCannotBeRead() throws IOException {

@@ -100,7 +100,7 @@ final class TokenScanTest {
     assertTrue(scan.isComplete());
     assertEquals(DEPLOYMENT, oldestRequested.getAndSet(Long.MAX_VALUE));
 
-    // A reorg adds the first of these tokens to a block that was already scanned.
+    // A reorg adds a token to block 24,990, which was already scanned. Block 40,000 is new.
     registered.addAll(List.of(24_990L, 40_000L));
     head = 40_000;
     assertFinds(DEPLOYMENT, 14_743, 14_744, 24_990, 25_000, 40_000);

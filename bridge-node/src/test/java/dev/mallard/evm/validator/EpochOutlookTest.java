@@ -20,8 +20,9 @@ final class EpochOutlookTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
   /**
-   * Returns a member that is excluded in {@code daysLeft} days unless it sends a heartbeat. Its
-   * last heartbeat counts as recent if 30 days are left.
+   * Returns a member that is excluded in {@code daysLeft} days unless it sends a heartbeat. A
+   * {@code daysLeft} of 30, the full period, stands for an online validator with a recent
+   * heartbeat.
    */
   private static Member member(long stake, int daysLeft) {
     BigInteger wei = BigInteger.valueOf(stake);
@@ -102,8 +103,8 @@ final class EpochOutlookTest {
   }
 
   /**
-   * Returns the plan for a returning bond in epoch 1, while the allowance for new stake is
-   * exhausted.
+   * Returns the plan for a key that has left and rejoins with its existing bond in epoch 1, while
+   * the allowance for new stake is exhausted.
    */
   private static BondPlan planReturn(long bonded, long wanted, long leftFrom) {
     Member left =
