@@ -58,8 +58,9 @@ public final class Parameters {
 
   /**
    * Parses an optional query parameter. Returns empty if it is absent or invalid, and records an
-   * error if it is invalid. * @param remedy the advice that the error gives the client
+   * error if it is invalid.
    *
+   * @param remedy the advice that the error gives the client
    * @param read the parser, which rejects a value by returning empty or throwing {@code
    *     IllegalArgumentException}
    */

@@ -125,10 +125,8 @@ public final class IndexReads implements AutoCloseable {
   }
 
   private void onFailure(Exchange exchange, Exception cause) {
-    if (cause
-        instanceof
-        IllegalArgumentException) { // A read throws this if the pagination parameter "before" is
-                                    // invalid.
+    if (cause instanceof IllegalArgumentException) {
+      // A read throws this exception if the pagination parameter "before" is invalid.
       exchange.parameters().addError("before", BEFORE_REMEDY);
       exchange.checkParameters();
     } else {

@@ -55,10 +55,8 @@ final class MessageLatency {
   private OptionalLong read(StreamId stream) {
     try {
       return median(stream);
-    } catch (
-        StoreException
-            unreadable) { // Not logged, because the node's health check of its database reports the
-                          // failure.
+    } catch (StoreException unreadable) {
+      // Not logged, because the node's health check of its database reports the failure.
       return OptionalLong.empty();
     }
   }

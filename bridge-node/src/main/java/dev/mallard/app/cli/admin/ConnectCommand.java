@@ -270,9 +270,9 @@ public final class ConnectCommand extends BaseCommand {
     Function<Side, BigInteger> wei =
         side -> side.here().equals(left) ? price.onFirst() : price.onSecond();
     List<String> last = new ArrayList<>();
-    for (Side current :
-        sides) { // Lists the final steps for a dry run. It also rejects an invalid message price up
-                 // front.
+    for (Side current : sides) {
+      // Collects the final steps for a dry run's output. The call also rejects an invalid
+      // message price before the loop below sends anything.
       for (String step : current.connection().lastSteps(current.there(), wei.apply(current))) {
         last.add("  - on chain " + current.here().file().id() + ", " + step);
       }

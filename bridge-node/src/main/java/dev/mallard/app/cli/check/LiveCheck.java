@@ -49,13 +49,8 @@ final class LiveCheck {
     }
     rows.addAll(new InboxChecks(config, dependencies).run(key.map(BridgeSigner::address)));
     rows.addAll(new RemoteChecks(config).run());
-    if (local.isPresent()
-        && key.isPresent()
-        && config
-            .net()
-            .protection()
-            .isEncrypted()) { // Peers are checked only if connections are encrypted, because
-                              // PeerProbe supports only TLS.
+    if (local.isPresent() && key.isPresent() && config.net().protection().isEncrypted()) {
+      // Peers are checked only if connections are encrypted, because PeerProbe supports only TLS.
 
       rows.addAll(peers(local.get(), key.get()));
     }
