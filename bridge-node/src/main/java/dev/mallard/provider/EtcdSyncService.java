@@ -7,7 +7,10 @@ import dev.mallard.chain.spi.NodeService;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Synchronizes the keys that an etcd cluster shares, and reports their health and metrics. */
+/**
+ * The node service that replicates selected key-value pairs between the local etcd cluster and
+ * remote clusters, and reports the replication's health and metrics.
+ */
 record EtcdSyncService(Clerk leader) implements NodeService {
   @Override
   public void start() {

@@ -77,8 +77,9 @@ public final class EvmProvider implements ConnectorProvider {
   }
 
   /**
-   * Reads the RPC quorum. Reports a configuration error if the quorum exceeds the number of URLs,
-   * or if it is above 1 and an endpoint is listed twice and so would confirm its own responses.
+   * Reads the {@code rpc-quorum} setting, the number of RPC endpoints that must agree. Reports a
+   * configuration error if it exceeds the number of URLs. With a quorum above 1, an endpoint that
+   * is listed twice is also an error, because it would count twice.
    */
   private static int rpcQuorum(ChainSettings fields, Optional<List<URI>> rpcUrls) {
     int quorum = fields.integer(RPC_QUORUM, 1, EvmOptions.RPC_URLS_MAX, 1);
@@ -87,7 +88,8 @@ public final class EvmProvider implements ConnectorProvider {
       if (urls.stream().map(EvmProvider::target).distinct().count() < urls.size()) {
         fields.note(
             RPC_QUORUM,
-            "chain.rpc-urls names one endpoint twice, so it would confirm itself: remove the repetition");
+            "chain.rpc-urls names one endpoint twice, so it would confirm itself: remove the"
+                + " repetition");
       } else if (quorum > urls.size()) {
         fields.note(
             RPC_QUORUM,
@@ -109,9 +111,9 @@ public final class EvmProvider implements ConnectorProvider {
   }
 
   /**
-   * Returns the configured value of a profile key. Finality is always {@code instant} or {@code
-   * node}, because a bridge node never auto-detects it; {@link ProofsReader} validates that key's
-   * other values.
+   * Returns the configured value of a chain profile setting. For the finality setting, returns
+   * {@code instant} if that is configured and otherwise {@code node}, so that finality is never
+   * auto-detected. {@link ProofsReader} handles {@code verified} and rejects invalid values.
    */
   private static Optional<Object> valueOf(ChainSettings fields, ProfileKey key) {
     Optional<Object> value = fields.value(key.toString());

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Parses and opens ledger URLs, such as the value of {@code chain.ledger}. The scheme selects the
- * provider.
+ * Parses ledger URLs, such as the value of {@code chain.ledger}, and opens their ledgers. The URL's
+ * scheme selects the provider.
  */
 public final class Ledgers {
   private static final String SCHEMES = "ledger schemes";
   private static final String REMEDY =
-      "write an etcd member's address and a prefix for its keys, http://host:2379/mallard/, or the absolute path of a"
-          + " file, file:/srv/blocks.log";
+      "write an etcd member's address and a prefix for its keys, http://host:2379/mallard/, or the"
+          + " absolute path of a file, file:/srv/blocks.log";
 
   private Ledgers() {}
 
@@ -35,7 +35,7 @@ public final class Ledgers {
     try {
       parsed = provider.parse(url);
     } catch (RuntimeException malformed) {
-      // The exception is dropped because its message may quote the URL.
+      // The exception is dropped because it may quote the URL, which may hold credentials.
       parsed = Optional.empty();
     }
     if (parsed.isEmpty()) {
@@ -48,7 +48,7 @@ public final class Ledgers {
     return parsed.get();
   }
 
-  /** Opens a ledger without contacting it. */
+  /** Returns a client for the ledger at the URL, without contacting the ledger yet. */
   public static Ledger open(URI url) throws IOException {
     LedgerProvider provider = provider(url.getScheme());
     return provider.hidesCredentials() ? provider.open(url) : new RedactedLedger(provider, url);

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  */
 final class RedactedLedger implements Ledger {
   /**
-   * Matches the password of {@code user:password@} or {@code user/password@}, and the values of
-   * secret parameters.
+   * Matches the secrets in a URL: the password of {@code user:password@} or {@code user/password@},
+   * a lone {@code token@}, and the values of parameters such as {@code password=}.
    */
   private static final Pattern SECRET =
       Pattern.compile(

@@ -99,7 +99,10 @@ public final class BridgeReplica implements AutoCloseable {
     return remoteStatus;
   }
 
-  /** Returns the outgoing stream's stored state, which says where reading the chain resumes. */
+  /**
+   * Returns the outgoing stream's state as it was loaded from disk at construction. It includes the
+   * cursor from which the follower resumes.
+   */
   public RecoveredSource recovered() {
     return recovered;
   }

@@ -26,11 +26,15 @@ import java.util.Set;
 
 /**
  * Requests checkpoints of the outgoing stream from the remote chain's nodes, and serves their
- * requests ([CATCH-2]). A request is an Ask message for an entry index that cannot exist, and goes
- * only to peers of wire version 10 or later; the response is the bundle. Thread-safe.
+ * requests ([CATCH-2]). A request is an {@code AskMessage} that encodes a bundle number as an entry
+ * index too large for any real entry; the response is that bundle. Requests go only to peers of
+ * wire protocol version 10 or later. Thread-safe.
  */
 final class CheckpointExchange {
-  /** An {@code AskMessage} for this entry index plus k requests bundle k. */
+  /**
+   * The offset that marks a checkpoint request: an {@code AskMessage} with the entry index {@code
+   * REQUEST_BASE + k} requests bundle k.
+   */
   static final long REQUEST_BASE = PeerMessage.AskMessage.CHECKPOINT_BASE;
 
   /** The period in which each peer is served at most one bundle ([G-4]). */
@@ -72,8 +76,8 @@ final class CheckpointExchange {
   }
 
   /**
-   * Serves a checkpoint request, subject to the rate limit. Always returns false, because the
-   * connection need not wait for the response.
+   * Sends a peer the checkpoint bundle that it requests, unless the peer exceeds the rate limit.
+   * Always returns false, which tells the transport not to wait for a completion callback.
    */
   synchronized boolean onRequest(ReplicaId peer, PeerMessage.AskMessage message) {
     long now = loop.nowMillis();
@@ -88,7 +92,10 @@ final class CheckpointExchange {
     return false;
   }
 
-  /** Requests a bundle from all remote validators. Each may respond once until the next request. */
+  /**
+   * Requests the given bundle, as a checkpoint, from all remote validators. Only one response from
+   * each is accepted per request.
+   */
   void request(long sequence) {
     List<ReplicaId> remotes = topology.remoteTable().replicas();
     synchronized (this) {
@@ -150,8 +157,8 @@ final class CheckpointExchange {
   }
 
   /**
-   * Returns whether {@code signers} certified the checkpoint that a peer sent. A forged one is
-   * dropped and counts against its peer.
+   * Returns whether {@code signers} certified the checkpoint that a peer sent. If not, discards the
+   * checkpoint and reports the peer for misbehaviour.
    */
   boolean verify(Offer offer, StakeTable signers) {
     if (verifier.trusting(signers).isValid(offer.certificate())) {

@@ -12,13 +12,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a checkpoint against the local chain: all later logs, folded onto its accumulator, must
- * give the Outbox's finalized count and accumulator ([CATCH-2]). Blocks on RPC calls.
+ * Checks a checkpoint against the local chain: extending the checkpoint's accumulator with all
+ * later entries in the Outbox's logs must yield the Outbox's finalized entry count and accumulator
+ * ([CATCH-2]). Blocks on RPC calls.
  */
 final class CheckpointReplay {
   /**
-   * The maximum number of Outbox reads in one step, because the same follower thread also drives
-   * deliveries.
+   * The maximum number of Outbox reads in one call of {@link #step}. The limit keeps the follower's
+   * thread available for polling the Inbox, on which deliveries depend.
    */
   private static final int READS_MAX = 64;
 
@@ -39,8 +40,9 @@ final class CheckpointReplay {
   }
 
   /**
-   * Advances the replay. Returns the cursor just after the checkpoint once the replay has reached
-   * {@code finalized}, and empty until then.
+   * Verifies the next portion of the Outbox's logs that follow the checkpoint. Returns empty until
+   * all logs up to block {@code finalized} are verified, and then the cursor just after the
+   * checkpoint.
    *
    * @throws ChainUnavailableException if logs are missing or contradict the checkpoint
    */

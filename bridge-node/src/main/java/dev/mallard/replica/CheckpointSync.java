@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the outgoing stream to a checkpoint when its Outbox history stays unreadable ([CATCH-2]).
- * The checkpoint is the last cumulatively quacked bundle, so the destination holds every skipped
+ * The checkpoint is the bundle at the quack frontier, so the destination holds every skipped
  * bundle. Confined to the follower's thread, except for {@link #problem} and {@link
  * #stalledMillis}.
  */
 public final class CheckpointSync implements OutboxRecovery {
-  /** The number of consecutive failed reads that still count as transient. */
+  /**
+   * The number of consecutive failed Outbox reads that are tolerated before the node looks for a
+   * checkpoint.
+   */
   private static final int FAILURES_MAX = 2;
 
   private static final long PAUSE_MILLIS_MIN = 1_000;
@@ -55,16 +58,16 @@ public final class CheckpointSync implements OutboxRecovery {
   }
 
   /**
-   * Returns why the node attests no new bundle of this stream, or empty if reading is not stalled.
-   * Thread-safe.
+   * Returns why the node cannot read the Outbox and so attests no new bundle; empty unless reads
+   * have failed repeatedly. Thread-safe.
    */
   public Optional<String> problem() {
     return Optional.of(problem).filter(text -> !text.isEmpty());
   }
 
   /**
-   * Returns how long reads have been failing. Meaningful only while there is a {@link #problem}.
-   * Thread-safe.
+   * Returns how long reads of the Outbox have been failing. Meaningful only while there is a {@link
+   * #problem}. Thread-safe.
    */
   public long stalledMillis() {
     return loop.nowMillis() - failingSinceMillis;
@@ -110,7 +113,8 @@ public final class CheckpointSync implements OutboxRecovery {
       requestDueMillis = now + ROUND_MILLIS;
       exchange.request(source.status().quacked());
     }
-    // A search through pruned history can be slow, so it gets at most half of the follower's time.
+    // A failing read of pruned logs can be slow. Pausing for at least as long as this attempt took
+    // leaves half of the follower's time for its other work.
     readDueMillis = now + Math.max(PAUSE_MILLIS_MIN, now - attemptMillis);
     problem =
         "this node signs no new bundle: it cannot read the Outbox after entry "
@@ -155,8 +159,8 @@ public final class CheckpointSync implements OutboxRecovery {
     if (offers.isEmpty()) {
       return Optional.empty();
     }
-    // An idle chain's last block is old, and the local clock may be slow, so the later time is
-    // used.
+    // Trusting periods are checked against the later of the wall clock and the block's timestamp,
+    // because either may lag: the clock may be slow, or the chain idle.
     long seconds = Math.max(loop.wallMillis() / 1000, finalized.timestampSeconds());
     return trust.choose(
         offers, Instant.ofEpochSecond(seconds), reason -> noCheckpointReason = reason);

@@ -31,8 +31,9 @@ final class CheckpointTrust {
   }
 
   /**
-   * Returns the first acceptable checkpoint among the peers' responses, and passes the reason for
-   * each earlier response's rejection to {@code onRefusal}.
+   * Returns the first of the checkpoints sent by peers that is validly certified by a trusted
+   * validator set, or empty if none is. Calls {@code onRefusal} with the reason for each checkpoint
+   * that it rejects.
    */
   Optional<Checkpoint> choose(
       List<CheckpointExchange.Offer> offers, Instant now, Consumer<String> onRefusal)
@@ -59,7 +60,8 @@ final class CheckpointTrust {
       throws IOException {
     Epoch epoch = offer.certificate().attestation().epoch();
     if (offer.header().sequence() > offer.header().firstIndex()) {
-      // Signing such a header is slashable ([EPOCH-7]).
+      // Every bundle has at least one entry, so its number cannot exceed its first entry's index.
+      // Signing a header that claims otherwise is slashable ([EPOCH-7]).
       return Optional.of("its header counts more bundles than entries");
     }
     if (epoch.compareTo(current) > 0) {
@@ -79,8 +81,9 @@ final class CheckpointTrust {
 
   /**
    * Returns whether the remote peers that sent this header hold enough stake to include a correct
-   * node. This is required because a replaced set can unbond before it expires, and could then
-   * renumber real entries at no cost.
+   * node. A checkpoint of a past epoch needs this confirmation: that epoch's validators may have
+   * withdrawn their bonds while still trusted, and could then certify real entries under a false
+   * bundle number without being slashed.
    */
   private boolean isCorroborated(BundleHeader header, List<CheckpointExchange.Offer> offers) {
     StakeTable remote = topology.remoteTable();

@@ -21,9 +21,9 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes peer messages to their stream, for all chains that this node serves. Checks that the
- * sender's side may send the message type, and that a remote peer refers only to its own chain's
- * streams; any other message counts as a fault of the peer.
+ * Routes peer messages to their stream, for all chains that this node serves. Each message type may
+ * come only from local peers, only from remote peers, or from both, and a remote peer may refer
+ * only to its own chain's streams. A peer that breaks these rules is reported for misbehaviour.
  */
 public final class PeerRouter implements PeerListener {
   private final RsmId local;
@@ -42,14 +42,18 @@ public final class PeerRouter implements PeerListener {
     this.served = Set.copyOf(served);
   }
 
-  /** Sets the transport to which faults are reported. Call once, before any message arrives. */
+  /**
+   * Sets the transport to which misbehaving peers are reported. Call once, before any message
+   * arrives.
+   */
   public void bind(PeerTransport transport) {
     peers = transport;
   }
 
   /**
-   * Connects the local chain's connector to the connectors of the local peers. Call before any
-   * message arrives.
+   * Lets this node's chain connector exchange messages with the connectors of local peers. {@code
+   * chain} is given the channel for sending, and returns the receiver of incoming messages, if any.
+   * Call before any message arrives.
    */
   public void attach(
       Function<PeerChannel, Optional<PeerChannel.Receiver>> chain, PeerTransport transport) {
@@ -58,7 +62,10 @@ public final class PeerRouter implements PeerListener {
             transport.send(new ReplicaId(local, peer), new PeerMessage.ConnectorMessage(message)));
   }
 
-  /** Registers the streams with one remote RSM. Call before they are started. */
+  /**
+   * Routes the messages of a replica's two streams to that replica from now on. Call before the
+   * replica is started.
+   */
   public void add(BridgeReplica replica) {
     replicas.put(replica.source().stream().destination(), replica);
   }

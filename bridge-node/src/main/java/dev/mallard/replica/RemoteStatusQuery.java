@@ -27,18 +27,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Exchanges the part of a message's status that only one of the two chains knows: requests it from
- * the remote chain's nodes when a client reads the message, and serves their requests. A response
- * is accepted once replicas with r + 1 stake agree, because one of them is correct; so a Byzantine
- * replica can only withhold. The result is for display only. Thread-safe.
+ * Asks the remote chain's nodes for the part of a message's status that only they know, when a
+ * client reads the message, and serves their requests in turn. A response is accepted once replicas
+ * with at least r + 1 stake agree on it. One of them must be correct, so Byzantine replicas cannot
+ * forge a status. The result is for display only. Thread-safe.
  */
 public final class RemoteStatusQuery {
   /** The maximum number of pending requests; the newest are kept ([G-4]). */
   static final int PENDING_MAX = 32;
 
   /**
-   * The maximum number of requests sent per second, however many clients read. Each goes to all
-   * remote replicas.
+   * The maximum number of message status requests that this replica sends per second, regardless of
+   * the load from API clients. Each request goes to all remote replicas.
    */
   static final int REQUESTS_PER_SECOND_MAX = 8;
 
@@ -54,14 +54,14 @@ public final class RemoteStatusQuery {
   static final int TIMEOUT_MILLIS_MAX = 30_000;
 
   /**
-   * The maximum number of answered requests whose next retry time is kept; the newest are kept
-   * ([G-4]).
+   * The maximum number of answered requests that are remembered so that they are not repeated too
+   * soon. The oldest are evicted first ([G-4]).
    */
   private static final int COMPLETED_MAX = 1_024;
 
   /**
-   * How long a request stays pending after a client last read its message. This is long enough for
-   * chains that take 15 minutes to finalize.
+   * How long an unanswered request for a message's status is retried after an API client last read
+   * that message. This is long enough for chains that take 15 minutes to finalize.
    */
   static final int EXPIRY_MILLIS = 30 * 60_000;
 
@@ -70,7 +70,10 @@ public final class RemoteStatusQuery {
   /** The end of the year 9999, in Unix seconds. */
   private static final long SECONDS_MAX = 253_402_300_799L;
 
-  /** The stages that the source's nodes report, in the order of a response's facts. */
+  /**
+   * The stages of a message that the source chain's nodes report, in the order in which a status
+   * response lists them.
+   */
   private static final List<MessageStage> AT_SOURCE =
       List.of(MessageStage.SENT, MessageStage.RECEIPT);
 
@@ -85,14 +88,15 @@ public final class RemoteStatusQuery {
   private final Map<MessageId, Request> pending = BoundedMap.fifo(PENDING_MAX);
 
   /**
-   * The requests that have been answered. They may be repeated, because the status can still
-   * change: tokens may be delayed, or a receipt outstanding.
+   * The status requests that have been answered, with their back-off state. A request may be
+   * repeated later, because a delayed payout or an outstanding receipt can still change the
+   * message's status.
    */
   private final Map<MessageId, Request> completed = BoundedMap.fifo(COMPLETED_MAX);
 
   /**
-   * The number of requests from each replica in the current second, including those that this
-   * replica sent.
+   * The number of status requests that each replica has made in the current second, for rate
+   * limiting. This replica's own entry counts its outgoing requests.
    */
   private final Map<ReplicaId, Integer> counts = new HashMap<>();
 
@@ -101,8 +105,9 @@ public final class RemoteStatusQuery {
   private long secondEndsAtMillis = Long.MIN_VALUE;
 
   /**
-   * A request and each replica's latest response to it. A lagging replica agrees with the others a
-   * little later, so a newer response replaces its earlier one.
+   * A request for a message's status, with each remote replica's latest response. A newer response
+   * replaces the replica's earlier one, so that a replica that lags behind its chain can agree with
+   * the others once it has caught up.
    */
   private static final class Request {
     private final Map<ReplicaId, List<EntryFact>> responses = new HashMap<>();
@@ -175,8 +180,8 @@ public final class RemoteStatusQuery {
   }
 
   /**
-   * Sends the requests. Must be called without this object's lock, because the transport has its
-   * own.
+   * Sends the requests. Must be called without holding this object's lock, because the transport
+   * takes its own lock and nesting the two could deadlock.
    */
   private void request(Map<MessageId, List<ReplicaId>> requests) {
     requests.forEach((message, replicas) -> {
@@ -210,8 +215,9 @@ public final class RemoteStatusQuery {
   }
 
   /**
-   * Returns all remote replicas and backs off the request if it is due and within the rate limit;
-   * otherwise returns none.
+   * Returns the replicas to which the request should be sent now. If it is due and the rate limit
+   * allows it, these are all remote replicas, and the next attempt is scheduled with a longer
+   * timeout. Otherwise the list is empty.
    */
   private List<ReplicaId> recipientsIfDue(Request request, long now) {
     if (now < request.retryAtMillis || !tryAcquire(topology.self(), REQUESTS_PER_SECOND_MAX, now)) {
@@ -223,8 +229,9 @@ public final class RemoteStatusQuery {
   }
 
   /**
-   * Records a response, and indexes its facts once enough stake agrees. Ignores a response that
-   * matches no pending request. Always returns false, because no processing remains.
+   * Records a remote replica's report of a message's status, and writes the status to the message
+   * index once enough stake agrees on it. Ignores a malformed or unrequested response. Always
+   * returns false, which tells the transport not to wait for a completion callback.
    */
   synchronized boolean onResponse(ReplicaId from, PeerMessage.FactMessage response) {
     MessageId message = new MessageId(response.stream(), response.index());
@@ -257,8 +264,8 @@ public final class RemoteStatusQuery {
   }
 
   /**
-   * Returns whether a fact's times are no later than the year 9999, since not every display can
-   * format later years.
+   * Returns whether the timestamps that a peer reported are no later than the year 9999, since not
+   * every client can format later years.
    */
   private static boolean hasValidTimes(EntryFact fact) {
     long seconds =
@@ -280,8 +287,9 @@ public final class RemoteStatusQuery {
   // --- Incoming requests ---
 
   /**
-   * Responds to a request if the index has finalized facts about the message, subject to the rate
-   * limit. Always returns false, because the connection need not wait for the response.
+   * Sends a peer the finalized status of the message that it asks about, unless the message index
+   * has none or the peer exceeds the rate limit. Always returns false, which tells the transport
+   * not to wait for a completion callback.
    */
   synchronized boolean onRequest(ReplicaId from, PeerMessage.AskMessage request) {
     if (tryAcquire(from, RESPONSES_PER_SECOND_MAX, clockMillis.getAsLong())) {
@@ -297,7 +305,8 @@ public final class RemoteStatusQuery {
         peers.send(from, new PeerMessage.FactMessage(request.stream(), request.index(), facts));
       }
     } catch (StoreException unreadable) {
-      // REST reports the failure to the operator, and other replicas respond to the peer.
+      // Safe to ignore: other replicas will respond to the peer, and the REST API reports disk
+      // errors when it reads the index.
     }
   }
 

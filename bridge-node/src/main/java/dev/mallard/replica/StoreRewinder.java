@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rewinds the store to the point from which a stream continues after a recovery ([EPOCH-9]). The
- * streams must be stopped during a rewind, and restarted from the store afterwards. Blocks on disk
- * and RPC calls.
+ * Rolls back a stream's stored state after an administrator has replaced a validator set or rewound
+ * an Inbox to recover from a forgery ([EPOCH-9]). The streams must be stopped during a rewind, and
+ * restarted from the store afterwards. Blocks on disk and RPC calls.
  */
 public final class StoreRewinder {
   private static final Logger LOG = LoggerFactory.getLogger(StoreRewinder.class);
@@ -47,8 +47,9 @@ public final class StoreRewinder {
   public record Replacement(StreamId incoming, InboxRecovery recovery, InboxState inbox) {}
 
   /**
-   * Returns the replacement of a remote validator set that has yet to be applied, if any. Also
-   * returns empty while the finalized state is unreadable ([CATCH-3]), so the caller must poll.
+   * Returns the administrator's replacement of the remote validator set in the local Inbox, if the
+   * store does not reflect it yet. Also returns empty while the chain's finalized state is
+   * unreadable ([CATCH-3]), so the caller must poll.
    */
   public Optional<Replacement> pending(RsmId remote) throws StoreException {
     StreamId incoming = new StreamId(remote, chain.rsm());
@@ -72,8 +73,10 @@ public final class StoreRewinder {
   }
 
   /**
-   * Drops the remote validator sets and, after an Inbox rewind, all held bundles, since any of them
-   * may be forged. The replacement is marked as applied last, so that a crash repeats this method.
+   * Updates the store after the administrator has replaced the remote validator set. Deletes the
+   * stored remote sets and, if the Inbox was rewound, the stored incoming bundles, since any of
+   * them may be forged. The replacement is marked as applied last, so that it is applied again
+   * after a crash.
    */
   public void apply(Replacement replacement) throws IOException {
     StreamId incoming = replacement.incoming();

@@ -23,9 +23,10 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The public description of a chain without contracts, which its owner gives to the other side. It
- * holds no secrets. Unlike a {@code ChainFile}, its contents must be trusted, because no outside
- * party can query that chain.
+ * The public description of a chain without contracts, which its operator gives to the operators of
+ * the chains that connect to it. It holds no secrets. Unlike a {@code ChainFile}, its contents
+ * cannot be verified and must come from a trusted source, because no outside party can query that
+ * chain.
  *
  * @param contacts the endpoints of the chain's bridge nodes
  */

@@ -256,8 +256,7 @@ public final class NodeFolder {
     if (Files.exists(config())) {
       return false;
     }
-    SecretFile.write(
-        config(), toml); // SecretFile keeps the file private, because its URLs may hold passwords.
+    SecretFile.write(config(), toml); // Owner-only, because URLs in the file may hold passwords.
     return true;
   }
 }

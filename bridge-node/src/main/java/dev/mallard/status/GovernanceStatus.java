@@ -25,7 +25,10 @@ public record GovernanceStatus(
     return governance.isPresent() && failure.isEmpty();
   }
 
-  /** Returns the chain's notices, most urgent first. */
+  /**
+   * Returns the warnings for operators about the chain's governance, most urgent first; empty until
+   * a poll has succeeded.
+   */
   public List<Governance.Notice> notices() {
     return governance.map(Governance::notices).orElse(List.of());
   }

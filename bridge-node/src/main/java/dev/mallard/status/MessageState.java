@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A message's progress, summarized in one word. {@link #HELD}, {@link #QUACKED} and {@link
- * #EXECUTED} are distinct states ([G-7]).
+ * A message's progress, summarized in one word. Storage and execution are kept apart ([G-7]):
+ * {@link #HELD} means that this destination node has stored the message, {@link #QUACKED} that a
+ * quorum of the destination has, and {@link #EXECUTED} that the Inbox has run it.
  */
 public enum MessageState {
   SENT,
@@ -36,10 +37,16 @@ public enum MessageState {
   EXPIRED,
   RECEIPT;
 
-  /** How long {@link #isFinal} waits for status that only the remote chain's nodes know. */
+  /**
+   * How long after a message's last recorded stage the node still expects status details from the
+   * remote chain's nodes. After that, {@link #isFinal} returns true without them.
+   */
   private static final long REMOTE_STATUS_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
-  /** How long {@link #isFinal} waits if only the hash of the delivery transaction is missing. */
+  /**
+   * How long after a message's receipt has arrived the node still expects to learn the hash of the
+   * delivery transaction. After that, {@link #isFinal} returns true without it.
+   */
   private static final long DETAILS_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
 
   /** Returns the state's name as it appears in JSON. */
@@ -53,8 +60,9 @@ public enum MessageState {
   }
 
   /**
-   * Returns whether a search for this state matches the message. A failed or expired message still
-   * matches after its receipt has arrived.
+   * Returns whether a message belongs in the results of a search for this state. A failed or
+   * expired message whose receipt has arrived matches {@link #FAILED} or {@link #EXPIRED} as well
+   * as {@link #RECEIPT}.
    */
   public boolean isOf(MessageRecord message) {
     MessageState state = of(message);

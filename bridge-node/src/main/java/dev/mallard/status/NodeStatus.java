@@ -41,8 +41,8 @@ public record NodeStatus(
   public record Identity(
       RsmId rsm, int index, BridgeAddress key, Stake stake, Stake total, Epoch epoch) {
     /**
-     * Returns the node's display name, such as {@code 31337/2}. The key replaces the index while
-     * the node has none.
+     * Returns the node's display name, such as {@code 31337/2}. It consists of the chain id and the
+     * validator index, or the bridge key's address while the node is not a validator.
      */
     public String name() {
       return rsm + "/" + (index < 0 ? key : index);
@@ -75,7 +75,7 @@ public record NodeStatus(
    * @param component the checked component, such as {@code chain}, {@code peers}, {@code store} or
    *     {@code stream 1-2}
    * @param detail the finding, with the relevant values
-   * @param remedy what an operator can do; empty for a passing check that is not a notice
+   * @param remedy what an operator can do; empty for a passing check unless {@code isNotice} is set
    * @param isNotice whether the check passes but still needs an operator's attention
    */
   public record Health(

@@ -45,13 +45,16 @@ public interface NodeView {
     return List.of();
   }
 
-  /** Returns the pending governance of each chain that the node can read, the local chain first. */
+  /**
+   * Returns the governance state, such as pending proposals, of each chain that the node can read,
+   * the local chain first.
+   */
   List<GovernanceStatus> governance();
 
   /** Returns the index of each message's progress. Its reads block. */
   MessageIndex messages();
 
-  /** Returns whether payloads are confidential, in which case no bundle is served. */
+  /** Returns whether payloads are confidential, in which case the API must not serve bundles. */
   default boolean hasPrivatePayloads() {
     return false;
   }

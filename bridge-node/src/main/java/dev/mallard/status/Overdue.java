@@ -19,7 +19,7 @@ public record Overdue(
   public enum Cause {
     /** The stream is halted on this node. */
     HALTED("the stream is halted on this node"),
-    /** This node cannot read its own chain. */
+    /** This node cannot read its own chain, or is still catching up with it. */
     RPC("this node cannot read chain %s"),
     /** This node has seen no new block of its own chain. */
     NO_BLOCKS("this node sees no new block of chain %s"),
@@ -49,7 +49,10 @@ public record Overdue(
     return cause.text.replace("%s", chain.toString());
   }
 
-  /** Returns the health check that shows this warning. It passes, and is marked as a notice. */
+  /**
+   * Returns the health check that shows this warning. The check passes, but is flagged for an
+   * operator's attention.
+   */
   public NodeStatus.Health notice() {
     String text = "a message has waited for " + waitedMillis / 1000 + " s: " + summary();
     return new NodeStatus.Health(

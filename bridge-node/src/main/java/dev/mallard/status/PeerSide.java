@@ -10,7 +10,8 @@ import java.util.TreeSet;
 /**
  * A summary of this node's connections to the validators of one chain.
  *
- * @param isLocal whether it is this node's own chain, in which case both stakes include this node's
+ * @param isLocal whether it is this node's own chain, in which case {@code stake} and {@code
+ *     connectedStake} include this node's own stake
  * @param peers the number of the chain's validators, excluding this node
  * @param quorum the stake that a certificate of this chain needs
  */

@@ -13,15 +13,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A view for a node whose API is public. It says which replicas a message waits for, but removes
- * their network addresses, RPC URLs and this node's own delivery errors.
+ * A view for a node whose API is public. Its {@link #waitsOn} text names the replicas that a
+ * message waits for, but omits network addresses, RPC URLs and this node's own delivery errors. All
+ * other methods delegate unchanged.
  */
 public record RedactedView(NodeView view) implements NodeView {
   private static final Pattern HOST_AND_PORT = Pattern.compile(" \\([^ ()]*:[0-9]{1,5}\\)");
   private static final Pattern URL = Pattern.compile("[a-z]+://[^ ,;()]+");
 
   /**
-   * Matches the chain node's error for this node's own deliveries, which may reveal its balance.
+   * Matches the end of a status text that quotes this node's last delivery error, which may reveal
+   * the balance of the node's account.
    */
   private static final Pattern LOCAL_ERROR =
       Pattern.compile(Pattern.quote(DestinationStatus.LOCAL_ERROR_MARKER) + ".*", Pattern.DOTALL);
@@ -42,8 +44,8 @@ public record RedactedView(NodeView view) implements NodeView {
   }
 
   /**
-   * Returns the overdue streams unredacted, because operators read them too. Public routes show
-   * only the summary.
+   * Returns the overdue streams unredacted, because operators need the details. Public API
+   * endpoints must show only {@link Overdue#summary}.
    */
   @Override
   public List<Overdue> overdue() {

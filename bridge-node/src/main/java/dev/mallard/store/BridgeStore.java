@@ -128,13 +128,20 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   /**
    * {@inheritDoc}
    *
-   * <p>Some commits are refused without marking the store as failed. The future then fails with
-   * {@link ConflictingWriteException} or {@link IllegalArgumentException} for writes that must not
-   * be stored (a {@link StoreWrite.HighWater} that violates [CERT-1], a stream that is not the
-   * store's, more than {@link StoreLimits#commitBytesMax}), and with {@code IllegalStateException}
-   * for a commit beyond {@link CommitQueue#COMMITS_MAX}. Writes of a quack, execution or pruning
-   * position below the stored one, and of bundles that are already pruned, are accepted and change
-   * nothing. Stages that depend on the future run on the journal's thread and must be short.
+   * <p>The following commits are refused without marking the store as failed:
+   *
+   * <ul>
+   *   <li>A write that conflicts with stored data, such as a {@link StoreWrite.HighWater} that
+   *       would double-sign ([CERT-1]), fails the future with {@link ConflictingWriteException}.
+   *   <li>A write for an unknown stream, or a commit larger than {@link
+   *       StoreLimits#commitBytesMax}, fails it with {@link IllegalArgumentException}.
+   *   <li>A commit made while {@link CommitQueue#COMMITS_MAX} commits are queued fails it with
+   *       {@link IllegalStateException}.
+   * </ul>
+   *
+   * <p>A write that would lower the stored quack, execution or pruning position, or store an
+   * already pruned bundle, succeeds and changes nothing. Callbacks on the future run on the
+   * journal's thread and must be short.
    */
   @Override
   public CompletableFuture<Void> commit(List<StoreWrite> writes) {
@@ -156,7 +163,10 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
     return contradiction;
   }
 
-  /** Starts treating payloads as confidential: see {@link #eraser}. Call only once. */
+  /**
+   * Starts the {@link #eraser}, which keeps payloads confidential by removing bundle bodies from
+   * disk once they are no longer needed. Call only once.
+   */
   public void startErasing() {
     startErasing(PayloadEraser.PURGE_INTERVAL);
   }
@@ -175,8 +185,8 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   }
 
   /**
-   * Returns the eraser that deletes bundle bodies early, or empty before {@link #startErasing()}.
-   * It is closed with this store.
+   * Returns the eraser that removes confidential bundle bodies from disk once they are no longer
+   * needed, or empty before {@link #startErasing()}. It is closed with this store.
    */
   public Optional<PayloadEraser> eraser() {
     return eraser;
@@ -227,8 +237,8 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
   }
 
   /**
-   * Commits the queued writes, then closes the store. Blocks, so it must not be called from a stage
-   * that depends on a commit.
+   * Commits the queued writes, then closes the store. Blocks, so it must not be called from a
+   * callback on a commit's future, which runs on the journal's thread.
    */
   @Override
   public void close() {

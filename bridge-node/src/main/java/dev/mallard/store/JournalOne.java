@@ -118,8 +118,9 @@ final class JournalOne {
   }
 
   /**
-   * Reads evidence and recovers its signer. Under a wrong signing domain the two signatures recover
-   * to different keys, and the migration is refused.
+   * Reads evidence of equivocation, and recovers the signer from its two signatures. If the
+   * configured Inbox is not the one for which they were signed, they recover to different keys, and
+   * the migration is refused.
    */
   private StoreWrite.Evidence evidence(StreamId stream, RecordReader in) throws StoreException {
     SignedAttestation one = JournalColumns.signedAttestation(stream, in);

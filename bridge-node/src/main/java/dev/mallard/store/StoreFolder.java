@@ -38,15 +38,16 @@ import org.rocksdb.RocksDBException;
  * Opens a store's folder: creates the store, or checks that the existing one belongs to this
  * replica. It never repairs or recreates a store.
  *
- * <p>{@code db} is the RocksDB database. {@code native} holds RocksDB's native library while the
- * node runs; in the system's temporary folder, each kill -9 would leave a copy behind.
+ * <p>The subfolder {@code db} is the RocksDB database. The subfolder {@code native} holds RocksDB's
+ * unpacked native library. It is used instead of the system's temporary folder, where each kill -9
+ * would leave another copy behind.
  */
 final class StoreFolder {
   /**
    * The combined format version of keys, column families and records. Raise it with any change that
-   * an older program cannot read; it is checked before the store is opened for writing. Journal
-   * versions 1 and 2 both have format 1, and differ in their families and in the version of the
-   * identity record.
+   * an older program cannot read; it is checked before the store is opened for writing. The journal
+   * has a separate version: stores of journal versions 1 and 2 both have format 1, and are told
+   * apart by their column families and by the version of the record that names the store's owner.
    */
   static final int FORMAT = 1;
 
@@ -55,7 +56,8 @@ final class StoreFolder {
   private static final String NATIVE = "native";
 
   /**
-   * The directory that a fresh file system has in its root, which does not make a folder non-empty.
+   * The directory that a fresh file system has in its root. A data folder that contains only this
+   * directory counts as empty.
    */
   private static final String LOST_AND_FOUND = "lost+found";
 
@@ -109,7 +111,7 @@ final class StoreFolder {
             folder, folder.resolve(DATABASE), limits, BridgeStore.FAMILIES, Mode.WRITE);
     try {
       checkIdentity(database);
-      FolderPrivacy.restrict(folder); // This comes last, so that a refused folder stays unchanged.
+      FolderPrivacy.restrict(folder); // After all checks, so a refused folder keeps its mode.
       return database;
     } catch (StoreException | RuntimeException e) {
       database.close();
@@ -251,8 +253,9 @@ final class StoreFolder {
               List.of(Family.DEFAULT, JournalColumns.META),
               Mode.READ);
     } catch (StoreException unreadable) {
-      // Without the lock, a running node's compaction looks like damage. The later open takes the
-      // lock and can tell them apart.
+      // A read-only open takes no lock, so it may fail merely because a running node is compacting
+      // the database. The later open for writing takes the lock, and reports whether the store is
+      // in use or damaged.
       return;
     }
     try (meta) {

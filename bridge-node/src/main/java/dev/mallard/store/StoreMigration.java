@@ -29,8 +29,9 @@ import org.slf4j.LoggerFactory;
  *       step.
  * </ol>
  *
- * <p>Between the renames no release treats the folder as empty, because every release refuses a
- * folder with unknown files and no {@code db} ([CERT-1]).
+ * <p>Between the renames there is no {@code db}. No release then creates an empty store, which
+ * could lead to double-signing ([CERT-1]), because every release refuses a folder that has unknown
+ * files and no {@code db}.
  */
 final class StoreMigration {
   static final String ORIGINAL = "db.journal-1";
@@ -56,7 +57,10 @@ final class StoreMigration {
     this.onStep = onStep;
   }
 
-  /** Completes a migration that stopped between its renames. */
+  /**
+   * Completes a migration that crashed after moving the original database aside and before moving
+   * the converted copy into its place. Does nothing otherwise.
+   */
   void resume() throws IOException {
     if (!has(StoreFolder.DATABASE) && has(ORIGINAL) && has(COPY)) {
       install();
@@ -102,8 +106,8 @@ final class StoreMigration {
             StoreDatabase.open(
                 folder, folder.resolve(COPY), limits, BridgeStore.FAMILIES, Mode.CREATE);
         RecordBatch batch = copy.newBatch()) {
-      // The identity is near the front of the list, so it is written last: a partial copy never
-      // opens.
+      // Copying in reverse order writes the record of the store's owner last. A store cannot be
+      // opened without that record, so a partial copy is never mistaken for a complete one.
       for (Family family : JournalOne.FAMILIES.reversed()) {
         original.scanAll(
             family,

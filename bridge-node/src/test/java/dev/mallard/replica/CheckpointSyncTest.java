@@ -50,9 +50,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that a replica whose chain has pruned bundles 1 and 2 signs the same statements as a
- * replica with full history. Block 300 holds bundle 3, which ends epoch 1, and bundle 4; block 400
- * holds bundle 5.
+ * Tests that a replica whose chain node has pruned the logs of bundles 1 and 2 resumes from a
+ * checkpoint, and then signs the same attestations as a replica with full history. Block 300 holds
+ * bundle 3, which ends epoch 1, and bundle 4; block 400 holds bundle 5.
  */
 @Tag("CATCH-2")
 class CheckpointSyncTest {
@@ -163,8 +163,8 @@ class CheckpointSyncTest {
   }
 
   /**
-   * Asserts that the node has signed exactly the given bundles of epoch 2. In that epoch its own
-   * signature is a certificate, which it stores.
+   * Asserts that the node has signed exactly the given bundles of epoch 2. The node is that epoch's
+   * only validator, so each of its signatures appears in the store as a certificate.
    */
   private void assertSigned(Integer... sequences) throws StoreException {
     for (int k = 1; k <= bundles.size(); k++) {

@@ -19,7 +19,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the router carries connector messages before any remote chain is connected. */
+/**
+ * Tests that the peer router passes messages between the chain connectors of local nodes, even
+ * before any stream has started.
+ */
 class PeerChannelTest {
   private static final BridgeAddress KEY = BridgeAddress.fromHex("0x" + "11".repeat(20));
   private static final ReplicaId LOCAL = new ReplicaId(new RsmId(1), KEY);

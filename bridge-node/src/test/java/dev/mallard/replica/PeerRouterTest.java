@@ -411,7 +411,10 @@ class PeerRouterTest {
     assertEquals(3, attestationsSent(), "to each local peer");
   }
 
-  /** Otherwise signing tasks would accumulate during a long outage of the signer. */
+  /**
+   * If quacked bundles still had to be signed, signing tasks would accumulate during a long outage
+   * of the remote signer.
+   */
   @Test
   @Tag("G-4")
   void aQuackedBundleIsNoLongerSigned() {
@@ -428,7 +431,10 @@ class PeerRouterTest {
     assertEquals(calls, signer.calls);
   }
 
-  /** Otherwise a reader that outpaced the loop would wait for its next poll. */
+  /**
+   * The follower pauses while the event loop's queue of Outbox reads is full. Without a wake-up, it
+   * would resume only at its next scheduled poll.
+   */
   @Test
   @Tag("SEND-2")
   void aReaderThatPausedBecauseTheLoopWasBehindIsWokenWhenItHasCaughtUp() {

@@ -64,7 +64,10 @@ class RemoteStatusQueryTest {
     }
   }
 
-  /** A message index that records the facts it is given, and serves the facts that a test sets. */
+  /**
+   * A fake message index that records the message statuses learned from remote nodes, and serves
+   * the statuses that a test has put into it.
+   */
   private static final class Index extends NoOpIndex {
     private final Map<String, EntryFact> learned = new HashMap<>();
     private final Map<Long, EntryFact> known = new HashMap<>();
@@ -88,7 +91,10 @@ class RemoteStatusQueryTest {
     return fact(transaction, Optional.of(outcome), Optional.empty());
   }
 
-  /** Returns a fact that the source reports: the message was sent, or its receipt arrived. */
+  /**
+   * Returns a status report as a source node gives it, for the transaction that sent a message or
+   * delivered its receipt. It has no execution outcome.
+   */
   private static EntryFact atSource(int transaction) {
     return fact(transaction, Optional.empty(), Optional.empty());
   }
@@ -195,7 +201,7 @@ class RemoteStatusQueryTest {
     }
     read(8);
     for (int replica = 0; replica < 4; replica++) {
-      respond(replica, 8, atSource(1)); // The destination must not report a fact of the source.
+      respond(replica, 8, atSource(1)); // Malformed: a destination's report needs an outcome.
       respond(replica, OUT, 8);
       respond(replica, OUT, 8, EXECUTED, EXECUTED);
       query.onResponse(
@@ -215,7 +221,10 @@ class RemoteStatusQueryTest {
     assertEquals(Map.of("2 SENT", atSource(4)), index.learned);
   }
 
-  /** The remote nodes are at different block heights. */
+  /**
+   * Remote nodes at different block heights report different statuses at first, and agree when the
+   * request is repeated.
+   */
   @Test
   void aLaggingReplicaAgreesOnARetry() {
     read(7);
@@ -231,7 +240,8 @@ class RemoteStatusQueryTest {
   }
 
   /**
-   * Otherwise a Byzantine replica could complete a quorum by repeating a correct replica's outdated
+   * Once a status is accepted, the collected responses are discarded. If they were kept, a
+   * Byzantine replica could get an outdated status accepted by echoing a lagging replica's
    * response.
    */
   @Test
@@ -327,8 +337,8 @@ class RemoteStatusQueryTest {
   }
 
   /**
-   * Without the back-off, each response would update the record, cause another read, and so trigger
-   * another request.
+   * Without a back-off, status requests would loop: each response would update the message's
+   * record, a watching client would read it again, and that read would trigger another request.
    */
   @Test
   @Tag("G-4")

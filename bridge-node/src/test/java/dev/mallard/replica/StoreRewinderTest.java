@@ -60,8 +60,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests recovery after a forgery, with one replica on each side, on real stores. Two genuine
- * entries are delivered before each forgery.
+ * Tests recovery after a forgery, with one source replica and one destination replica on real
+ * stores. Two genuine entries are delivered before each forgery.
  */
 @Tag("EPOCH-9")
 class StoreRewinderTest {
@@ -217,8 +217,8 @@ class StoreRewinderTest {
   }
 
   /**
-   * Asserts that every entry, including a later one, is executed exactly once, and that neither
-   * side is left waiting.
+   * Runs both replicas, and asserts that all entries sent so far and one new entry are each
+   * executed exactly once, and that neither replica is left waiting.
    */
   private void assertRecovers() throws IOException {
     run(30);
@@ -265,7 +265,8 @@ class StoreRewinderTest {
     run(3);
     send(3);
     run(3);
-    // This write prunes the store as 4096 further bundles would.
+    // Recording an attestation of bundle 4200 makes the store prune bundles that are over 4096
+    // behind it, without the test having to build them all.
     Attestation later =
         new Attestation(STREAM, Epoch.FIRST, 4_200, 4_200, Hash32.ZERO, Hash32.ZERO);
     sourceStore.commit(List.of(new StoreWrite.HighWater(later))).join();
@@ -311,7 +312,7 @@ class StoreRewinderTest {
     send(1);
     follower.poll(false);
     source.advance(STEP_MILLIS);
-    forge(9, 3); // The forgery precedes the node's own delivery.
+    forge(9, 3); // The forged bundle 3 reaches the Inbox before the genuine one.
     transferMessages(source, destination);
     run(5);
     assertEquals(

@@ -14,13 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Adds a chain with the settings that exist since 0.2.0 to {@link SetupSample}: a profile, a
- * listing, a gateway and a private RPC URL.
+ * Extends the TOML fixtures of {@link SetupSample} with a chain that uses the settings introduced
+ * in 0.2.0: a chain profile, public details such as its name and explorer, a gateway contract and a
+ * private RPC URL.
  */
 final class ChainSettingsSample {
   private ChainSettingsSample() {}
 
-  /** Writes both samples to the fixture folder given as the only argument. */
+  /**
+   * Writes the TOML fixtures of {@link SetupSample} and of this class to the folder given as the
+   * only argument.
+   */
   public static void main(String[] args) throws IOException {
     SetupSample.main(args);
     chain().write(Path.of(args[0], "chain-5.toml"));

@@ -20,8 +20,8 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * The contents of the TOML fixtures. When run on a release's classes, this program writes that
- * release's fixtures.
+ * Defines sample chain files and node configurations for compatibility tests. Run with a release's
+ * classes on the class path, this program writes them as TOML fixtures in that release's format.
  */
 final class SetupSample {
   private SetupSample() {}

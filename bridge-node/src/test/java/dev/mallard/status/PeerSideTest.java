@@ -27,7 +27,10 @@ final class PeerSideTest {
     assertTrue(canCertify(Tables.bft(1, 1), 1));
   }
 
-  /** Returns what validator 0 reports while the first {@code up} validators are running. */
+  /**
+   * Returns whether validator 0's status shows enough connected stake for a certificate while only
+   * the first {@code up} validators are running.
+   */
   private static boolean canCertify(StakeTable table, int up) {
     List<NodeView.Peer> peers = new ArrayList<>();
     for (int i = 1; i < table.size(); i++) {

@@ -242,7 +242,10 @@ class BridgeStoreTest {
         store.loadSource(OUT).outbound().stream().map(own -> own.header().sequence()).toList());
   }
 
-  /** A destination that has lost quacked bundles may still request them for a while. */
+  /**
+   * The source keeps recent bundles after they are quacked, because a destination that has lost
+   * them may request them again.
+   */
   @Test
   @Tag("EPOCH-4")
   void quackedBundlesCanBeReadForAWhile() throws Exception {

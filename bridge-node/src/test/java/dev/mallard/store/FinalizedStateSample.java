@@ -17,13 +17,19 @@ import dev.mallard.store.journal.FinalizedState;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Adds the finalized contract state, which nodes store since 0.2.0, to {@link StoreSample}. */
+/**
+ * Extends the sample store of {@link StoreSample}, a fixture for compatibility tests, with the
+ * finalized contract state that nodes store since 0.2.0.
+ */
 final class FinalizedStateSample {
   static final RsmId REMOTE = OUT.destination();
 
   private FinalizedStateSample() {}
 
-  /** Writes both samples. Takes the arguments of {@link StoreSample#main}. */
+  /**
+   * Writes a sample store with the finalized contract state and all records of {@link StoreSample}.
+   * Takes the arguments of {@link StoreSample#main}.
+   */
   public static void main(String[] args) throws Exception {
     try (BridgeStore store = ReleasedStores.open(Path.of(args[0]))) {
       FinalizedState state = store.finalizedState();

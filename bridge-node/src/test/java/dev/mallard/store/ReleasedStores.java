@@ -35,7 +35,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Unpacks and checks the stores that releases wrote from {@link StoreSample}. */
+/**
+ * Unpacks and checks the fixture stores that earlier releases wrote by running {@link StoreSample}.
+ */
 final class ReleasedStores {
   static final Path JOURNAL_1 = Path.of("src/test/fixtures/863a9a30");
   static final Path JOURNAL_2 = Path.of("src/test/fixtures/1b2c32ae");
@@ -73,8 +75,8 @@ final class ReleasedStores {
   }
 
   /**
-   * Asserts that the store holds the complete sample, and refuses attestations that conflict with
-   * it.
+   * Asserts that the store holds all records of {@link StoreSample}, and refuses attestations that
+   * conflict with them.
    */
   static void assertComplete(Path release, Path folder) throws Exception {
     try (BridgeStore store = open(folder)) {

@@ -96,8 +96,9 @@ final class StoreChild implements AutoCloseable {
   }
 
   /**
-   * Returns the step number that an output line acknowledges; empty for any other line, and for a
-   * line that the kill truncated.
+   * Parses a line of the child's output that reports a durable commit, and returns the commit's
+   * number. Returns empty for any other line, including one that was truncated when the child was
+   * killed.
    */
   static OptionalLong acknowledged(String line) {
     return line.matches("[0-9]+;")
@@ -110,7 +111,10 @@ final class StoreChild implements AutoCloseable {
     process.destroyForcibly();
   }
 
-  /** Returns the writes of one step, which the store must commit atomically. */
+  /**
+   * Returns the test writes of the child's commit with the given number, which the store must
+   * commit atomically.
+   */
   static List<StoreWrite> step(long number) {
     List<StoreWrite> step = new ArrayList<>();
     step.add(new StoreWrite.Cursor(OUT, StoreFixtures.cursor(number), number));
@@ -154,9 +158,10 @@ final class StoreChild implements AutoCloseable {
   }
 
   /**
-   * Resumes the script after the last durable step of the store in {@code FOLDER}, the only
-   * argument, and runs until a commit fails. Prints the number of each durable step, then {@code
-   * failed REASON}, then the results of a further commit and of a read.
+   * Opens the store in the folder given as the only argument, and commits numbered batches of test
+   * writes ("steps"), continuing after the last stored one, until a commit fails. Prints the number
+   * of each durable step, then {@code failed REASON}, then the results of a further commit and of a
+   * read.
    */
   public static void main(String[] arguments) throws Exception {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);

@@ -23,6 +23,9 @@ public interface NodeClock {
   /** Returns the monotonic time in milliseconds. */
   long nowMillis();
 
-  /** Returns milliseconds since 1970, for display and for comparing with a chain's time. */
+  /**
+   * Returns the wall-clock time in milliseconds since the Unix epoch, for display and for comparing
+   * with a chain's time.
+   */
   long wallMillis();
 }

@@ -6,9 +6,9 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Detects when the oldest message in one stage of a stream has waited a minute longer than is usual
- * for that stage. The usual wait is derived from the shortest of the recent waits, so that an
- * outage does not raise it. Thread-safe.
+ * Detects when a message has waited over a minute longer than usual for one processing stage of a
+ * stream, such as acknowledgement or delivery. The usual wait is taken as 1.5 times the shortest
+ * recent wait, so that the long waits of an outage do not raise it. Thread-safe.
  */
 final class OverdueClock {
 
@@ -17,24 +17,28 @@ final class OverdueClock {
   private static final int SAMPLES_MAX = 8;
 
   /**
-   * The number of samples needed to estimate the usual wait. Fewer samples might all stem from
-   * outages, so the usual wait is then taken as 0.
+   * The number of completed waits that must be measured before a message's usual waiting time is
+   * estimated. With fewer, all might have been prolonged by outages, so the estimate is 0.
    */
   private static final int SAMPLES_MIN = 3;
 
   private final WaitClock clock = new WaitClock(OVERDUE_MILLIS);
   private final Deque<Long> samples = new ArrayDeque<>();
 
-  /** The message whose wait is being measured, or 0 for none. Measurements never overlap. */
+  /**
+   * The number of the message whose waiting time is being sampled, or 0 for none. Only one message
+   * is sampled at a time.
+   */
   private long timed;
 
   private long timedSinceMillis;
 
   /**
-   * Records the stage's progress, and checks whether its oldest message is overdue.
+   * Records the progress of the processing stage that this clock times, such as delivery, and
+   * checks whether the oldest message waiting in that stage is overdue.
    *
-   * @param known the newest message that has entered the stage
-   * @param done the newest message that has left the stage
+   * @param known the number of the newest message that has entered the stage
+   * @param done the number of the newest message that has left the stage
    * @return how long the oldest message has waited in milliseconds if it is overdue, and otherwise
    *     empty
    */
@@ -49,8 +53,8 @@ final class OverdueClock {
       timed = known > done ? known : 0;
       timedSinceMillis = nowMillis;
     }
-    // Where finality advances in steps, as on Ethereum, the longest normal wait is 1.5 times the
-    // shortest.
+    // Ethereum finalizes a block after two to three consensus epochs, so a normal wait may be up to
+    // 1.5 times the shortest one.
     long usual = samples.size() < SAMPLES_MIN ? 0 : Collections.min(samples) * 3 / 2;
     long waited = clock.waited(known, done, nowMillis);
     return waited > usual + OVERDUE_MILLIS ? OptionalLong.of(waited) : OptionalLong.empty();

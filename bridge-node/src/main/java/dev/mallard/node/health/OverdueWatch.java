@@ -16,8 +16,8 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * Finds overdue messages in the pair of streams with one remote chain, and determines their causes.
- * Thread-safe.
+ * Finds messages that have waited unusually long in the streams to and from one remote chain, and
+ * determines the likely cause. Thread-safe.
  */
 final class OverdueWatch {
 
@@ -34,11 +34,11 @@ final class OverdueWatch {
   private volatile long sent;
 
   /**
-   * The results of the node's other health checks, which may explain an overdue message.
+   * The problems that the node's health checks have found, which may explain an overdue message.
    *
    * @param reading why the local chain cannot be read or does not advance
-   * @param clock present if the trusting period is ending by the wall clock but not by the chain's
-   *     time
+   * @param clock the failing check if the wall clock, unlike the chain's time, says that the remote
+   *     validator set's trusting period is ending
    * @param sending why this node's transactions are not mined
    */
   record Findings(
@@ -46,7 +46,10 @@ final class OverdueWatch {
       Optional<Health> clock,
       Optional<SendingProblem> sending) {}
 
-  /** An {@link Overdue} without its stream and age. */
+  /**
+   * The explanation of why a message is overdue. The components mean the same as in {@link
+   * Overdue}.
+   */
   private record Reason(Cause cause, RsmId chain, String detail, String remedy) {}
 
   OverdueWatch(ChainStatus chain, BridgeReplica replica, FreeMessages free) {
@@ -60,8 +63,8 @@ final class OverdueWatch {
   }
 
   /**
-   * Returns a warning for each of the two streams that has an overdue message. Also advances the
-   * wait timers, so it must be called every few seconds.
+   * Checks the outgoing and the incoming stream, and returns a warning for each one that has an
+   * overdue message. Also advances the wait timers, so it must be called every few seconds.
    */
   List<Overdue> find(Findings findings, long nowMillis) {
     SourceStatus source = replica.source().status();
@@ -106,8 +109,9 @@ final class OverdueWatch {
   }
 
   /**
-   * Returns a fault on this node's own side, if any. Such a fault takes precedence, because it
-   * hides whatever else may be wrong.
+   * Returns this node's own fault, if any: a halted stream, a problem in reading the local chain,
+   * or a wrong clock. It is reported as the cause of a delay in preference to any other, because a
+   * faulty node cannot observe other causes reliably.
    */
   private static Optional<Reason> local(RsmId local, String halted, Findings findings) {
     if (!halted.isEmpty()) {

@@ -6,12 +6,13 @@ import dev.mallard.status.NodeStatus.Health;
 import java.util.Optional;
 
 /**
- * The health check for pruned state and logs that the streams with one remote chain need and cannot
- * read. Thread-safe.
+ * A health check that fails when the local chain node has pruned contract state or logs that the
+ * streams to and from one remote chain need. Thread-safe.
  */
 public final class PruningHealth {
   public static final String STATE_REMEDY =
-      "wait for finality to catch up, or add an RPC that keeps the finalized block's state to chain.rpc-urls";
+      "wait for finality to catch up, or add an RPC that keeps the finalized block's state to"
+          + " chain.rpc-urls";
 
   private final StreamId outgoing;
   private final Optional<CheckpointSync> checkpoints;
@@ -32,13 +33,17 @@ public final class PruningHealth {
     missingState.onFailure(problem, nowMillis);
   }
 
-  /** Returns whether the last attempts to read state and logs succeeded. */
+  /**
+   * Returns whether the last attempts to read the local chain's finalized state and the Outbox's
+   * logs found neither to be missing.
+   */
   boolean isReading() {
     return missingState.last().isEmpty() && checkpoints.flatMap(CheckpointSync::problem).isEmpty();
   }
 
   /**
-   * Returns a failing check if state or logs have been missing for a while, and otherwise empty.
+   * Returns a failing check if the local chain's finalized state or the Outbox's logs have been
+   * unreadable for at least {@link LastingFault#MILLIS_MIN}, and otherwise empty.
    */
   Optional<Health> check(long nowMillis) {
     String state = missingState.lasting(nowMillis).orElse("");
@@ -46,7 +51,8 @@ public final class PruningHealth {
 
       return Optional.of(
           failing(
-              "the finalized block's state is unreadable, so this node delivers but signs no new bundle: "
+              "the finalized block's state is unreadable, so this node delivers but signs no new"
+                  + " bundle: "
                   + state,
               STATE_REMEDY));
     }
@@ -56,7 +62,8 @@ public final class PruningHealth {
         .map(problem ->
             failing(
                 problem,
-                "add an RPC that still has these logs to chain.rpc-urls, or have an up-to-date node of chain "
+                "add an RPC that still has these logs to chain.rpc-urls, or have an up-to-date node"
+                    + " of chain "
                     + outgoing.destination()
                     + " connect (see /v1/peers); keep the data folder"));
   }

@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 /**
  * Checks that this node is configured with the remote chain's real Inbox. The node cannot query
  * that chain, so it compares its setting with the Inbox that its peers sign for. A mismatch is
- * reported only if more than the Byzantine stake bound agrees on another Inbox.
+ * reported only if peers with more stake than can be Byzantine agree on a different address.
  */
 public final class RemoteInboxCheck {
   private RemoteInboxCheck() {}
 
   /**
-   * Returns a failing check if enough stake signs for another Inbox, and otherwise empty.
+   * Returns a failing check if peers with more stake than can be Byzantine all sign for one Inbox
+   * that differs from the configured one, and otherwise empty.
    *
    * @param configured the signing domain that {@code remote.inbox} configures
    * @param attesters the local or remote validator set by whose stakes the peers are weighted

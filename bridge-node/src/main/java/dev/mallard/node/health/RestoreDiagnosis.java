@@ -11,13 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the health checks that fail because a ledger has lost history. A ledger's members are not
- * Byzantine and its reads are linearizable, so the likely cause is a restore from a backup. A
- * finding is kept after its symptom disappears, which happens once the ledger has grown again.
+ * Holds the health checks that fail because a ledger has lost history. The servers that store a
+ * ledger are not Byzantine and their reads are linearizable, so the likely cause is a restore from
+ * a backup. New blocks soon hide the loss, so a check keeps failing until it is explicitly cleared.
  * Thread-safe.
  */
 public final class RestoreDiagnosis {
-  /** The instance for a node whose chain is not a ledger. It ignores local symptoms. */
+  /**
+   * The instance for a node whose chain is not a ledger. It never concludes that the local chain
+   * was restored from a backup.
+   */
   public static final RestoreDiagnosis NONE = new RestoreDiagnosis(Optional.empty());
 
   private static final String RESTORED = "restored from a backup";
@@ -29,7 +32,7 @@ public final class RestoreDiagnosis {
   private final Map<String, Health> findings = new LinkedHashMap<>();
 
   /**
-   * Creates a diagnosis without findings.
+   * Creates an instance in which no health check has failed yet.
    *
    * @param ledger the id of the local chain if it is a ledger, and otherwise empty
    */
@@ -37,14 +40,17 @@ public final class RestoreDiagnosis {
     this.ledger = ledger;
   }
 
-  /** Reports that the local chain contradicts data that this node read from it earlier. */
+  /**
+   * Records that the local chain contradicts data that this node read from it earlier. If the chain
+   * is a ledger, this fails the {@code chain} health check as a probable restore from a backup.
+   */
   void onLocalSymptom(String symptom) {
     ledger.ifPresent(own -> report("chain", own, symptom));
   }
 
   /**
-   * Reports a restore if the connector's error text says that it refused a ledger that has become
-   * shorter.
+   * Handles a failed read of the local chain. If the connector's error text says that the ledger
+   * may have been restored from a backup, fails the {@code chain} health check.
    */
   void onUnavailable(String reason) {
     if (reason.contains(RESTORED)) {
@@ -53,8 +59,8 @@ public final class RestoreDiagnosis {
   }
 
   /**
-   * Fails the named health check until {@link #clear} is called. Only the first symptom is kept and
-   * logged.
+   * Fails the named health check, until {@link #clear} is called, because the ledger of chain
+   * {@code restored} was probably restored from a backup. Does nothing if the check already fails.
    */
   synchronized void report(String check, RsmId restored, String symptom) {
     if (!findings.containsKey(check)) {
@@ -65,14 +71,15 @@ public final class RestoreDiagnosis {
     }
   }
 
-  /** Removes the finding of a health check whose stream has recovered. */
+  /** Stops failing the named health check, which {@link #report} had failed. */
   synchronized void clear(String check) {
     findings.remove(check);
   }
 
   /**
-   * Returns the given checks, with each finding replacing the check of the same name. Findings
-   * without such a check are appended.
+   * Returns the given health checks merged with those that fail because a ledger was probably
+   * restored from a backup. Each of the latter replaces the given check of the same name, or else
+   * is appended.
    */
   public synchronized List<Health> applyTo(List<Health> checks) {
     Map<String, Health> remaining = new LinkedHashMap<>(findings);

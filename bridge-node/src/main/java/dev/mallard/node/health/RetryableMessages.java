@@ -9,28 +9,35 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks the entries that failed on the local chain and may be retried: messages, and receipts
- * ("answers") that the original sender's contract failed to handle. They need tracking because a
- * retry can occur in a block without a delivery. Confined to the follower's thread.
+ * ("answers") that the original sender's contract failed to handle. While any is tracked, the
+ * follower reads the events of every block, because a retry can occur in a block without a
+ * delivery. Confined to the follower's thread.
  */
 final class RetryableMessages {
-  /** The maximum number of tracked entries; the newest are kept ([G-4]). */
+  /**
+   * The maximum number of failed entries that are watched for a retry; the newest are kept ([G-4]).
+   */
   private static final int OPEN_MAX = 1_024;
 
   /**
-   * How long an entry is tracked. A later retry, or a message's retry after a restart, may be
-   * missed, and the status then stays unchanged.
+   * How long the node watches for the retry of a failed entry. A restart ends the watch for
+   * messages, but not for receipts. A retry after the watch has ended may be missed, in which case
+   * the displayed status stays unchanged.
    */
   private static final long WATCHED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private final MessageIndex index;
   private final StreamId stream;
 
-  /** The time until which each entry is tracked, by entry index. */
+  /**
+   * Maps the index of each failed entry to the time, in milliseconds, until which the node watches
+   * for its retry.
+   */
   private final Map<Long, Long> open = BoundedMap.fifo(OPEN_MAX);
 
   /**
-   * Loads the receipts that their senders' contracts failed to handle from the message index.
-   * Blocks.
+   * Creates the tracker, and loads from the message index the receipts that the contract which sent
+   * the original message failed to handle. Blocks on disk reads.
    *
    * @param stream the incoming stream, which carries the messages and receipts
    */
@@ -54,7 +61,8 @@ final class RetryableMessages {
         open.put(message, nowMillis + WATCHED_MILLIS);
       }
     } catch (StoreException unreadable) {
-      // The message stays shown as failed, and the REST API reports the disk error.
+      // Ignoring the error only leaves the message displayed as failed. The REST API reports
+      // disk errors when it reads the index.
     }
   }
 
@@ -68,7 +76,10 @@ final class RetryableMessages {
     index.onAnswer(stream.reverse(), message, answer);
   }
 
-  /** Records that the sender of a message handled the message's receipt, possibly after a retry. */
+  /**
+   * Records that the sender of a message handled the message's receipt, whose entry index is {@code
+   * answer}. Has an effect only if an earlier failure to handle it is being tracked.
+   */
   void onAnswerHandled(long message, long answer) {
     if (open.containsKey(answer)) {
       index.onAnswer(stream.reverse(), message, 0);

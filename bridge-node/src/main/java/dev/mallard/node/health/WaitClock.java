@@ -3,9 +3,10 @@ package dev.mallard.node.health;
 import java.util.ArrayDeque;
 
 /**
- * Measures how long a stream's oldest pending message has waited for a stage. To bound memory it
- * keeps a few samples rather than a timestamp for each message ([G-4]), so it may underestimate the
- * wait by up to 1/30 of the limit, and never overestimates it. Thread-safe.
+ * Measures how long a stream's oldest pending message has waited for one processing stage, such as
+ * delivery. To bound memory it keeps a limited number of timestamps rather than one for each
+ * message ([G-4]), so it may underestimate the wait but never overestimates it. Until that number
+ * is reached, the error is about 1/30 of the maximum wait given to the constructor. Thread-safe.
  */
 final class WaitClock {
   private static final int MARKS_MAX = 64;
@@ -21,7 +22,7 @@ final class WaitClock {
    */
   private record Mark(long last, long atMillis) {}
 
-  /** Creates a clock for which waits longer than {@code waitMillisMax} are too long. */
+  /** Creates a clock whose {@link #isTooLong} reports waits that exceed {@code waitMillisMax}. */
   WaitClock(long waitMillisMax) {
     this.waitMillisMax = waitMillisMax;
   }
@@ -30,8 +31,9 @@ final class WaitClock {
    * Records the stream's progress and returns the current wait.
    *
    * @param known the number of the newest message
-   * @param done the number up to which all messages have passed the stage
-   * @return the milliseconds that the oldest pending message has waited, or 0 if none is pending
+   * @param done the number up to which all messages have completed the processing stage that this
+   *     clock times @return the milliseconds that the oldest pending message has waited, or 0 if
+   *     none is pending
    */
   synchronized long waited(long known, long done, long nowMillis) {
     while (!marks.isEmpty() && marks.getFirst().last() <= done) {

@@ -19,8 +19,8 @@ public final class ThreadLoop implements StreamLoop {
   private static final long NANOS_PER_MILLI = 1_000_000L;
 
   /**
-   * The queue's capacity. It is far above what the state machines' windows allow in flight, so
-   * reaching it indicates a bug.
+   * The queue's capacity. It is far above the number of tasks that the protocol's flow control
+   * allows in flight, so reaching it indicates a bug.
    */
   static final int QUEUE_MAX = 1 << 17;
 
@@ -106,7 +106,9 @@ public final class ThreadLoop implements StreamLoop {
     Handler activeHandler = Objects.requireNonNull(loopHandler);
     try {
       @Nullable Work first =
-          queue.poll(); // The stream's recovered state must precede its first tick.
+          queue
+              .poll(); // The first task may restore the stream's stored state, so it runs before
+                       // the first tick.
       if (first != null) {
         run(first);
       }
@@ -152,7 +154,7 @@ public final class ThreadLoop implements StreamLoop {
     }
   }
 
-  /** {@inheritDoc} {@code onHalt} runs on the loop's thread. */
+  /** {@inheritDoc} The handler's {@code onHalt} is then called on the loop's thread. */
   @Override
   public void halt(Throwable cause) {
     if (!closed && haltCause.compareAndSet(null, cause)) {

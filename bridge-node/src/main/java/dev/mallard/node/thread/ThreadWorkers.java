@@ -58,7 +58,9 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
   private static void run(Runnable work, Runnable failed) {
     try {
       work.run();
-    } catch (SignerUnavailableException unreachable) { // The signer's health check reports this.
+    } catch (
+        SignerUnavailableException
+            unreachable) { // Not logged, because a health check reports an unreachable signer.
       failed.run();
     } catch (RuntimeException | Error bug) {
       LOG.error(

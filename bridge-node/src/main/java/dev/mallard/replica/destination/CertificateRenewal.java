@@ -28,14 +28,15 @@ final class CertificateRenewal {
   private static final long TIMEOUT_MILLIS = 1_000;
 
   /**
-   * The maximum number of bundles with a pending request ([G-4]); a Byzantine peer can trigger a
-   * request to all replicas for each. The lowest bundles are kept, because they are needed first.
+   * The maximum number of bundles for which new attestations are requested at one time ([G-4]). The
+   * limit is needed because a Byzantine peer can trigger a request to all source replicas with each
+   * bundle that it sends. The lowest-numbered bundles are kept, because they are needed first.
    */
   private static final int PENDING_MAX = 32;
 
   /**
-   * The maximum number of renewed certificates that wait to be used; those of the lowest bundles
-   * are kept.
+   * The maximum number of renewed certificates that wait to be used; those of the lowest-numbered
+   * bundles are kept.
    */
   private static final int CERTIFICATES_MAX = 1_024;
 
@@ -80,7 +81,7 @@ final class CertificateRenewal {
 
   /**
    * Returns a bundle's certificate by the trusted validator set. Until there is one, returns empty
-   * and requests the missing attestations, at most once per timeout.
+   * and requests the missing attestations, at most once per {@link #TIMEOUT_MILLIS}.
    *
    * @param trusted the epoch of the validator set that the Inbox trusts
    */
@@ -89,7 +90,8 @@ final class CertificateRenewal {
     if (known != null && known.attestation().epoch().equals(trusted)) {
       return Optional.of(known);
     }
-    // A set that is not known yet will be known soon.
+    // Nothing is requested if that epoch's validator set is expired or not yet known to this node.
+    // The caller tries again later.
     sources
         .of(trusted)
         .filter(table -> sources.isBelieved(trusted))

@@ -43,7 +43,10 @@ final class DeliveryRunner {
    */
   private static final long CHECK_INTERVAL_MILLIS_MAX = 5_000;
 
-  /** The maximum number of bundles in a transaction, unless the chain has shown a lower limit. */
+  /**
+   * The maximum number of bundles in a transaction, which is lowered temporarily after a delivery
+   * proves too large or too expensive.
+   */
   private static final int BUNDLES_MAX = 64;
 
   private final StreamId stream;
@@ -88,7 +91,10 @@ final class DeliveryRunner {
     /** No bundle is left to deliver. */
     record Nothing() implements SubmitResult {}
 
-    /** The Inbox no longer trusts the validator set that certified the last bundle ([EPOCH-8]). */
+    /**
+     * Nothing was submitted, because the Inbox no longer trusts the validator set that certified
+     * the delivery's last bundle ([EPOCH-8]).
+     */
     record Untrusted(DeliveryAssembly assembly, CertifiedBundle last) implements SubmitResult {}
 
     /**
@@ -218,7 +224,8 @@ final class DeliveryRunner {
       return new SubmitResult.Nothing(); // The bundles were executed and pruned from the store.
     }
     CertifiedBundle last = assembly.last().get();
-    // The Inbox will trust that epoch once the earlier bundles arrive.
+    // A bundle of a later epoch than the Inbox's needs no new certificate: the Inbox will trust
+    // that epoch once the earlier bundles are delivered.
     boolean isTrusted =
         last.proof().attestation().epoch().equals(epoch)
             || last.header().epoch().compareTo(epoch) > 0;
@@ -332,8 +339,8 @@ final class DeliveryRunner {
   private void checkOldest() {
     PendingDelivery first = inFlight.peek();
     if (!isChecking && first != null) {
-      // If the workers are busy, the check waits: forgetting the transaction could send a
-      // duplicate.
+      // If the workers are busy, the transaction stays pending and is checked later. Treating it as
+      // failed could make this replica submit the same bundles twice.
       isChecking = tryRunOnWorker(() -> check(first), status -> onChecked(first, status));
     }
   }
@@ -355,7 +362,7 @@ final class DeliveryRunner {
     isChecking = false;
     checkedAtMillis = loop.nowMillis();
     if (!transaction.equals(inFlight.peek())) {
-      return; // The transaction was abandoned during the check.
+      return; // A delivery failure cleared the pending transactions while this check ran.
     }
     switch (status) {
       case SubmissionStatus.Pending pending -> {
@@ -415,8 +422,9 @@ final class DeliveryRunner {
   }
 
   /**
-   * Handles a delivery that could not be sent. Pending transactions are kept, since they may remove
-   * the cause; if there are none, the next attempt follows a back-off.
+   * Handles a delivery that could not be sent. If earlier transactions are pending, they are kept
+   * and the delivery is retried at the next block, since it may succeed once they are mined.
+   * Otherwise it is retried after a back-off.
    */
   private void failToSend(String reason) {
     if (inFlight.isEmpty()) {
@@ -430,7 +438,7 @@ final class DeliveryRunner {
 
   private void onChainUnavailable(String reason) {
     submissionFailures.onFailure(reason, loop.nowMillis());
-    // The chain node may have timed out while simulating so large a delivery.
+    // Halve the next delivery, in case the chain node timed out while simulating a large one.
     bundlesMax = Math.max(1, Math.min(bundlesMax, bundlesTried) / 2);
     failToSend("the transaction could not be submitted: " + reason);
   }

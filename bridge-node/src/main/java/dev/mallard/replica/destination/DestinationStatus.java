@@ -7,7 +7,7 @@ import dev.mallard.stake.StreamId;
  * chain.
  *
  * @param announced the highest bundle that source replicas have announced
- * @param held the bundle up to which all are held durably
+ * @param held the number up to which all bundles are stored durably on this node
  * @param executed the last bundle that the Inbox has accepted, at the newest block
  * @param executedFinal the last bundle that the Inbox has accepted, at the finalized block
  * @param executedCount the number of entries that the Inbox has accepted, at the newest block
@@ -29,8 +29,8 @@ public record DestinationStatus(
     String waitsOn,
     String halted) {
   /**
-   * The marker in {@code waitsOn} that precedes the chain node's error for this node's own
-   * deliveries. The text after it is for this node's operator only.
+   * The separator in {@code waitsOn} that precedes the error of this node's last delivery attempt.
+   * The error must not be shown to the public, only to this node's operator.
    */
   public static final String LOCAL_ERROR_MARKER = "; here: ";
 }

@@ -120,7 +120,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     this.memory = ports.memory().incoming().open();
     this.tables = new ValidatorSetMonitor(topology);
     this.failureDetector = new PeerFailureDetector(topology, peers);
-    // The last executed bundle is always kept, to serve as a checkpoint.
+    // At least one executed bundle is kept, because a source node may request it as a checkpoint.
     this.retentionBundles = Math.max(1, values.retentionBundles());
     this.server = new BundleServer(stream, loop, peers, journal::readInbound);
     this.status = snapshot();
@@ -152,14 +152,17 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
 
   /**
    * Handles a bundle from a peer. If memory or the journal lacks capacity, the bundle is dropped
-   * and later resent or fetched ([LOSS-1], [GC-2]). Journal capacity for one commit of Outbox reads
-   * stays free, so that a busy incoming stream cannot starve the outgoing streams.
+   * and later resent or fetched ([LOSS-1], [GC-2]). Incoming bundles must leave enough journal
+   * capacity for one commit of outgoing bundles, so that a busy incoming stream cannot starve the
+   * outgoing streams.
    */
   public boolean onBundle(ReplicaId from, PeerMessage.BundleMessage message, Runnable done) {
     return loop.offer(
         () -> {
           if (isFromSource(from)) {
-            // The announcement comes first, because it moves the window that the bundle must fit.
+            // The message also announces the sender's progress. That is applied first, because it
+            // may
+            // advance the range of bundle numbers that this replica accepts.
             announce(from, message.top(), message.quacked());
           } else {
             broadcasts.onReceivedFrom(from, message.bundle().header().sequence());
@@ -235,8 +238,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   }
 
   /**
-   * Verifies a bundle that contradicts the Inbox. The state machine rejects such a bundle
-   * unverified, but a valid certificate would prove a forgery.
+   * If a bundle contradicts the Inbox's state, verifies its certificate on a worker: a valid one
+   * proves that the source's validators have certified a forgery. This needs a separate check,
+   * because {@link StreamReceiver} rejects such a bundle without verifying it.
    */
   private void probe(OfferedBundle bundle) {
     if (!isProbing && inbox.divergence().isEmpty() && inbox.contradicts(bundle.header())) {
@@ -307,8 +311,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   }
 
   /**
-   * Reports a peer's fault, except for broken continuity after a forgery, when the genuine bundles
-   * are the ones that do not fit ([EPOCH-9]).
+   * Reports a peer's misbehaviour to the transport. Once the Inbox is known to contradict a
+   * certified bundle, a peer is not blamed for a bundle that fails to continue the stream, because
+   * after a forgery even genuine bundles fail to do so ([EPOCH-9]).
    */
   private void reportFault(Effect.PeerFaulted fault) {
     if (fault.fault() != PeerFault.BROKEN_CONTINUITY || inbox.divergence().isEmpty()) {
@@ -374,8 +379,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   }
 
   /**
-   * Frees a slot of the verification queue and applies the verdict, on the loop. Called exactly
-   * once for each bundle given to a worker.
+   * Finishes a bundle's verification on the event loop: lets the next queued verification start,
+   * and runs {@code action} to handle the result. Must be called exactly once for each bundle taken
+   * from the verification queue.
    */
   private void onVerdict(Runnable action) {
     loop.post(() -> {

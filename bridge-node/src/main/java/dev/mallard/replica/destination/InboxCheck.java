@@ -13,14 +13,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the finalized Inbox state with the certified bundles around it ([EPOCH-9]). They differ
- * only if the source's validators have certified something that their chain did not send. Confined
- * to the stream's event loop, except for {@link #divergence} and {@link #isRewound}.
+ * Compares the finalized Inbox state with the certified bundles that this replica receives, to
+ * detect forgeries ([EPOCH-9]). The two conflict only if the source's validators have certified
+ * something that their chain did not send. Confined to the stream's event loop, except for {@link
+ * #divergence} and {@link #isRewound}.
  */
 public final class InboxCheck {
   /**
-   * The headers of the bundles that are held or being written, starting at the Inbox's last bundle
-   * ([G-4]).
+   * The headers of the bundles that this replica has stored or is storing, by bundle number. Those
+   * before the Inbox's last finalized bundle are removed, to bound memory ([G-4]).
    */
   private final NavigableMap<Long, BundleHeader> headers = new TreeMap<>();
 
@@ -59,7 +60,10 @@ public final class InboxCheck {
     onCertified(header);
   }
 
-  /** Records a divergence if a bundle with a valid certificate contradicts the Inbox. */
+  /**
+   * Compares a validly certified bundle with the Inbox's finalized state, and records any
+   * contradiction for {@link #divergence} to report.
+   */
   void onCertified(BundleHeader header) {
     InboxState state = inbox;
     if (state != null && contradicts(header)) {
@@ -77,7 +81,7 @@ public final class InboxCheck {
   boolean contradicts(BundleHeader header) {
     InboxState state = inbox;
     if (state == null || state.acc().equals(Hash32.ZERO)) {
-      return false; // The Inbox is empty, or is a log without an accumulator.
+      return false; // The Inbox has not been read yet, is empty, or keeps no accumulator.
     }
     long ahead = header.sequence() - state.sequence();
     if (ahead == 0) {
@@ -89,7 +93,10 @@ public final class InboxCheck {
     return ahead > 0 ? header.firstIndex() <= state.count() : header.lastIndex() >= state.count();
   }
 
-  /** Describes how the Inbox differs from the stream; empty if no difference is known. */
+  /**
+   * Describes how the Inbox's finalized state contradicts a certified bundle, which indicates a
+   * forgery; empty if no contradiction is known.
+   */
   public String divergence() {
     return divergence;
   }

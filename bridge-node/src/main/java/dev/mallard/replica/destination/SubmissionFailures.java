@@ -3,12 +3,13 @@ package dev.mallard.replica.destination;
 /**
  * Counts consecutive submissions that no RPC accepted, and decides when to probe, that is, to test
  * whether the chain accepts transactions again. Probes are needed because this replica's next
- * delivery may be far off, and its health check must not wait for that. Only an accepted submission
- * or a successful probe clears the failures; time alone never does. Not thread-safe.
+ * delivery may be far off, and the node would otherwise be reported as unhealthy until then. Only
+ * an accepted submission or a successful probe clears the failures; time alone never does. Not
+ * thread-safe.
  */
 final class SubmissionFailures {
   /**
-   * The number of consecutive failures from which they count as persistent rather than transient.
+   * The number of consecutive failed submissions at which the problem is reported as persistent.
    */
   private static final int PERSISTENT_COUNT = 3;
 

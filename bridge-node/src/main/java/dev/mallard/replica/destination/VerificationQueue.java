@@ -7,13 +7,15 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Passes a stream's bundles to the workers a few at a time, lowest number first. A backlog is
- * therefore acknowledged in order, and other streams' work does not wait behind it. The receiver's
- * window bounds the queue ([G-4]). Confined to the stream's event loop.
+ * Passes a stream's received bundles to the workers for verification, a few at a time, lowest
+ * number first. A backlog is therefore acknowledged in order, and other streams' work does not wait
+ * behind it. The queue is bounded because the replica accepts only a limited range of bundle
+ * numbers ([G-4]). Confined to the stream's event loop.
  */
 final class VerificationQueue {
   /**
-   * The maximum number of concurrent verifications, high enough that no worker waits for the loop.
+   * The maximum number of bundles handed to the workers at once. It is high enough to keep them
+   * busy until the event loop hands over more.
    */
   static final int RUNNING_MAX = 16;
 

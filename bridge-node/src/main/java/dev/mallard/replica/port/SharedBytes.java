@@ -1,9 +1,9 @@
 package dev.mallard.replica.port;
 
 /**
- * A byte budget that several streams share ([G-4]). Each stream has an equal reserve, so a stalled
- * stream cannot stop the others. Beyond its reserve a stream borrows from a common pool, so a
- * single busy stream can fill its window. Thread-safe.
+ * A memory budget, in bytes, that several streams share ([G-4]). Each stream has an equal reserve,
+ * so a stalled stream cannot stop the others. Beyond its reserve a stream borrows from a common
+ * pool, so a single busy stream can use more than its equal share. Thread-safe.
  */
 public final class SharedBytes {
   private final long reserve;
@@ -19,7 +19,7 @@ public final class SharedBytes {
     this.poolBytes = poolBytes;
   }
 
-  /** Opens the account of one more stream. */
+  /** Creates the object through which one stream tracks its usage of this budget. */
   public Account open() {
     return new Account();
   }

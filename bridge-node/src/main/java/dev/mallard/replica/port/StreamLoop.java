@@ -1,18 +1,18 @@
 package dev.mallard.replica.port;
 
 /**
- * The event loop of one side of a stream. It drives that side's state machines one step at a time,
- * so that none of them needs a lock (docs/ARCHITECTURE.md). Nothing that blocks runs on it. A node
- * implements it with a thread, the simulator in virtual time.
+ * The event loop of a stream's source or destination end on one replica. It drives that end's state
+ * machines one step at a time, so that none of them needs a lock (docs/ARCHITECTURE.md). Nothing
+ * that blocks runs on it. A node implements it with a thread, the simulator in virtual time.
  *
- * <p>External work ({@link #offer}) is refused beyond a limit. Completions of work that the loop
- * itself has requested ({@link #post}) are always accepted; the windows of the state machines bound
+ * <p>Work from peers ({@link #offer}) is refused beyond a limit. Completions of work that the loop
+ * itself has requested ({@link #post}) are always accepted; the protocol's flow control bounds
  * their number.
  */
 public interface StreamLoop extends AutoCloseable {
   /**
-   * The interval between a stream's status snapshots, in milliseconds. A snapshot may be one tick
-   * older than this.
+   * The interval between a stream's status snapshots, in milliseconds. Snapshots are taken at timer
+   * ticks, so a snapshot's age may exceed this interval by one tick.
    */
   int STATUS_MILLIS = 100;
 
@@ -21,12 +21,14 @@ public interface StreamLoop extends AutoCloseable {
     /** Handles a timer tick. */
     void onTick(long nowMillis);
 
-    /** Returns whether nothing is outstanding, so that the loop may tick less often. */
+    /**
+     * Returns whether the handler has no work in progress, so that the loop may tick less often.
+     */
     boolean isIdle();
 
     /**
-     * Handles the loop's permanent halt, caused by a bug or by a contradiction that must not be
-     * acted upon.
+     * Handles the loop's permanent halt, caused by a bug, a failed journal write, or data that
+     * conflicts with the stored state.
      */
     void onHalt(Throwable cause);
   }
@@ -53,19 +55,23 @@ public interface StreamLoop extends AutoCloseable {
   long wallMillis();
 
   /**
-   * Queues external work, and returns false if the queue is full or the loop has ended.
+   * Queues work that originates from a peer, and returns false if the queue is full or the loop has
+   * ended.
    *
    * @param done runs once if the work was accepted: after the work, or instead of it if the loop
    *     ends first
    */
   boolean offer(Runnable work, Runnable done);
 
-  /** Queues the completion of work that this loop requested. Drops it if the loop has ended. */
+  /**
+   * Queues a task of the node's own, such as handling a worker's result. Unlike {@link #offer},
+   * this applies no backpressure. Drops the task if the loop has ended.
+   */
   void post(Runnable completion);
 
   /**
-   * Halts the stream permanently, because a contradiction was found and continuing could do harm.
-   * No step begins after this call. Thread-safe.
+   * Halts the stream permanently, because continuing could do harm, as after a failed journal
+   * write. No task starts after this call. Thread-safe.
    */
   void halt(Throwable cause);
 

@@ -7,14 +7,15 @@ package dev.mallard.replica.port;
 public interface Workers {
   /**
    * Queues work on behalf of a peer. Returns false if the queue is full; the caller then drops the
-   * work, and the protocol recovers.
+   * work, and the protocol's retransmissions make up for it.
    */
   default boolean offer(Runnable work) {
     return offer(work, () -> {});
   }
 
   /**
-   * Queues the node's own work. It is never refused, because the protocol's windows bound it.
+   * Queues the node's own work. It is not subject to the queue limit of {@code offer}, because the
+   * protocol's flow control already bounds the amount of such work.
    *
    * @param failed runs if the work throws
    */

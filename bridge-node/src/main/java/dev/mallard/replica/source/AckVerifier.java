@@ -13,9 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Verifies the signatures of acks ([ACK-1]). A replica that repeats its last ack is not verified
- * again, because the channel authenticates it. An ack's stake is determined later, from the newest
- * validator set, because its sender may be an epoch ahead of this node. Thread-safe.
+ * Verifies the signatures of acks ([ACK-1]). An ack that is identical to its sender's last verified
+ * ack is accepted without another check. This class does not check the sender's stake, because the
+ * sender may be an epoch ahead of this node; acks are weighted later, by the newest validator set.
+ * Thread-safe.
  */
 final class AckVerifier {
   private final SignerCheck signers;

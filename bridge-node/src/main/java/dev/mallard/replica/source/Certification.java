@@ -70,8 +70,8 @@ public final class Certification {
   }
 
   /**
-   * Creates the certification of a stream whose bundles up to {@code durablyQuacked} need no
-   * certificate.
+   * Creates the component that certifies the outgoing stream's bundles. It starts after bundle
+   * {@code durablyQuacked}, the quack frontier stored on disk.
    */
   Certification(
       ReplicaValues values,
@@ -119,8 +119,8 @@ public final class Certification {
   }
 
   /**
-   * Verifies conflicting statements that a peer relays. An invalid signature counts against the
-   * relaying peer ([CERT-5]).
+   * Verifies evidence of equivocation that a peer relays. If a signature in it is invalid, the
+   * relaying peer is reported for misbehaviour ([CERT-5]).
    */
   public boolean onConflict(
       ReplicaId replica, PeerMessage.ConflictMessage conflict, Runnable done) {
@@ -243,8 +243,8 @@ public final class Certification {
 
   /**
    * Signs an attestation, and retries until the signer is reachable; the signer backs off between
-   * failed calls. A bundle that is quacked meanwhile no longer needs a signature, so the send
-   * window bounds the pending tasks.
+   * failed calls. Gives up once the bundle is quacked, so signing tasks remain only for unquacked
+   * bundles, whose number is limited.
    */
   private void sign(Attestation attestation) {
     signing.post(

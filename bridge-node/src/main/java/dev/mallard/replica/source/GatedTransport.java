@@ -8,8 +8,8 @@ import dev.mallard.wire.PeerMessage;
 import java.util.List;
 
 /**
- * A transport whose sending can be switched off for one stream. The protocol sees that as a
- * partition, from which it recovers by itself. Thread-safe.
+ * Wraps one stream's peer transport so that sending can be suspended. To the protocol, a suspension
+ * looks like a network partition, from which it recovers by itself. Thread-safe.
  */
 final class GatedTransport implements PeerTransport {
 

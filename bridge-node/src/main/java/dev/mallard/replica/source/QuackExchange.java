@@ -40,8 +40,10 @@ final class QuackExchange {
   }
 
   /**
-   * Records that the destination has withdrawn acks ([EPOCH-9]). A peer could replay them in a
-   * shared quack, so only direct acks count for the rest of the destination's current epoch.
+   * Records that the destination has rolled back bundles that it had acknowledged ([EPOCH-9]). A
+   * local peer could replay the obsolete acks in a quack, so quacks from local peers are ignored
+   * for the rest of the destination's current epoch. Acks received directly from the destination
+   * still count.
    */
   void onAcksWithdrawn() {
     withdrawn = Optional.of(topology.remoteTable().epoch());

@@ -24,8 +24,8 @@ final class RenewalServer {
   private static final Logger LOG = LoggerFactory.getLogger(RenewalServer.class);
 
   /**
-   * The size of the signature cache, which is cleared when full. It helps because all destination
-   * replicas request the same bundles.
+   * The size of the signature cache, which is cleared when full. Caching saves work because all
+   * destination replicas request the same bundles.
    */
   private static final int CACHE_SIZE_MAX = 256;
 
@@ -42,8 +42,9 @@ final class RenewalServer {
   }
 
   /**
-   * Re-signs a bundle that the local chain has sent, unless the requested epoch precedes the
-   * bundle's own. The epoch may be later than any that the stream has announced so far.
+   * Signs a stored bundle's attestation for the requested epoch, and sends it to the requesting
+   * peer. Does nothing if the attestation is not stored or the epoch precedes the bundle's own. The
+   * epoch may be later than any that the stream has announced so far.
    */
   void serve(Effect.AttestAgain request, long nowMillis) {
     try {

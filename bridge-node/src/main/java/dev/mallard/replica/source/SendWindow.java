@@ -5,8 +5,8 @@ import dev.mallard.replica.port.SharedBytes;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the bytes that an outgoing stream keeps in memory until they are quacked, against the
- * stream's own window ([SEND-2]) and the memory shared by all streams ([G-4]). Thread-safe.
+ * Tracks the memory that an outgoing stream's unquacked bundles use, and checks it against two
+ * limits: the stream's own ([SEND-2]) and the budget shared by all streams ([G-4]). Thread-safe.
  */
 final class SendWindow {
   private final long bytesMax;
@@ -19,19 +19,26 @@ final class SendWindow {
   }
 
   /**
-   * Returns whether there is capacity for another Outbox read. That read may overshoot the limits.
+   * Returns whether the stream is below its memory limits and so may read the Outbox again. The
+   * size of that read is unknown in advance, so it may exceed the limits.
    */
   boolean isOpen() {
     return unquacked.get() < bytesMax && shared.hasCapacity(1);
   }
 
-  /** Adds the bytes of built bundles; a negative value releases the bytes of quacked bundles. */
+  /**
+   * Counts the bytes of newly built bundles against the memory limits; a negative value releases
+   * the bytes of quacked bundles.
+   */
   void add(long bytes) {
     unquacked.addAndGet(bytes);
     shared.add(bytes);
   }
 
-  /** Charges the shared memory for a read that is queued for the stream's event loop. */
+  /**
+   * Counts an Outbox read's payloads against the memory budget shared by all streams, while the
+   * read waits to be built into bundles.
+   */
   void onRead(OutboxRead.Progress read) {
     shared.add(payloadBytes(read));
   }

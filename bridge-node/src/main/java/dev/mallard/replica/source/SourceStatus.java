@@ -6,14 +6,15 @@ import dev.mallard.stake.StreamId;
  * The status of the source side of a stream, which runs from the local chain to the remote chain.
  *
  * @param readBlock the finalized block up to which the Outbox has been read
- * @param count the number of entries read up to that block
+ * @param count the number of entries that have been read and built into bundles
  * @param built the number of bundles built, of which {@code certified} have a certificate
  * @param quacked the number up to which all bundles are quacked: the destination holds these
  *     bundles, but may not have executed them ([G-7])
  * @param inFlight the number of bundles between {@code quacked} and {@code certified}
- * @param intakeOpen false while the window is full and reading is paused ([SEND-2])
+ * @param intakeOpen false while reading is paused because too many bundles are unquacked ([SEND-2])
  * @param crossings the number of first transmissions that this node has sent to the destination
- * @param resends the number of bundles that this node has sent in resend rounds ([LOSS-2])
+ * @param resends the number of bundles that this node has retransmitted after a suspected loss
+ *     ([LOSS-2])
  * @param halted why the stream has stopped; empty while it runs
  */
 public record SourceStatus(

@@ -72,8 +72,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private final BundleServer server;
 
   /**
-   * The bundles that have no cumulative quack yet, by sequence number. Their headers map a bundle
-   * to its entries.
+   * The built bundles beyond the quack frontier, by sequence number. Their headers tell which
+   * entries to mark as quacked in the message index.
    */
   private final NavigableMap<Long, Unquacked> unquacked = new TreeMap<>();
 
@@ -96,7 +96,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   /** A bundle that the destination may not hold yet. */
   private record Unquacked(BundleHeader header, int bytes) {}
 
-  /** Creates the stream after the last bundle that {@code recovered} records as quacked. */
+  /**
+   * Creates the stream from its stored state. Sending will resume after the last bundle that {@code
+   * recovered} records as quacked.
+   */
   public SourceStream(
       ReplicaValues values,
       ReplicaPorts shared,
@@ -165,8 +168,9 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   /**
-   * Returns whether reading is paused while bundles wait for certificates. The stream cannot reach
-   * the next validator set in that state, so {@link #onRegistry} must supply it ([EPOCH-8]).
+   * Returns whether some bundles lack a certificate and reading of the Outbox is paused. The stream
+   * then cannot learn of a newer validator set from the Outbox, so the caller must pass the current
+   * set to {@link #onRegistry}, which lets that set certify the bundles ([EPOCH-8]).
    */
   public boolean isUncertified() {
     SourceStatus now = status;
@@ -174,8 +178,9 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   /**
-   * Returns the bundle to which the destination has rolled back, if that precedes the last quacked
-   * bundle. The stream must then restart after that bundle ([EPOCH-9]).
+   * Returns the last bundle that the destination still acknowledges, if it has rolled back to
+   * before the quack frontier; otherwise empty. After such a rollback the caller must restart the
+   * stream, so that the later bundles are sent again ([EPOCH-9]).
    */
   public OptionalLong withdrawnTo() {
     return withdrawnTo;
@@ -195,8 +200,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   /**
-   * Queues an Outbox read for building. The follower calls this only after {@link #isReadWanted}
-   * has returned true.
+   * Queues the entries of an Outbox read to be built into bundles. The follower calls this only
+   * after {@link #isReadWanted} has returned true.
    */
   public void onOutbox(OutboxRead.Progress progress) {
     intake.onReadQueued();
@@ -244,8 +249,9 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   /**
-   * Stops accepting shared quacks of the destination's current epoch. Call before the restart that
-   * follows {@link #withdrawnTo}.
+   * Ignores quacks from local peers for the rest of the destination's current epoch, since they may
+   * contain obsolete acks. Call on the new stream that replaces one whose {@link #withdrawnTo}
+   * reported a rollback, before starting it.
    */
   public void onAcksWithdrawn() {
     quacks.onAcksWithdrawn();
@@ -310,7 +316,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
       if (header.sequence() > core.quacked()) {
         trackUnquacked(header, bundle.body());
       } else {
-        // Other replicas got the bundle quacked before this replica built it.
+        // This replica lags: the destination acknowledged the bundle before it was built here.
         recordStage(header, MessageStage.QUACKED, wall);
       }
     }
@@ -320,8 +326,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   /**
-   * Continues from a checkpoint. Its cursor and validator set go into one commit, ahead of any
-   * later bundle ([CATCH-2]).
+   * Skips the stream forward to a checkpoint. The new cursor and any new validator set are stored
+   * in one atomic commit, before any later bundle is stored ([CATCH-2]).
    */
   private void adopt(Checkpoint checkpoint, OutboxCursor cursor) {
     BundleHeader header = checkpoint.header();
@@ -500,12 +506,15 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     return loop.waiting();
   }
 
-  /** Returns the number of unquacked bundles ([G-4]). */
+  /** Returns the number of unquacked bundles, which must stay bounded ([G-4]). */
   public int bundlesWaiting() {
     return unquacked.size();
   }
 
-  /** Returns the number of bundles for which certification holds state ([G-4]). */
+  /**
+   * Returns the number of bundles for which the certifier keeps state in memory, which must stay
+   * bounded ([G-4]).
+   */
   public int attestedBundles() {
     return certification.trackedBundles();
   }

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Tracks whether a stream's acks go to collectors, and which remote replicas are too old to support
- * collectors ([ACK-3]). Confined to one event loop, which polls it at every tick.
+ * Tracks whether a stream's acks go to collectors, and which remote replicas use a wire protocol
+ * version that is too old to support collectors ([ACK-3]). Confined to one event loop, which polls
+ * it at every tick.
  */
 public final class AckRouteMonitor {
   private final Supplier<StakeTable> source;
@@ -32,7 +33,11 @@ public final class AckRouteMonitor {
     this.peers = peers;
   }
 
-  /** Returns the routes if they have changed since the last poll. */
+  /**
+   * Determines whether acks go to collectors or to all source replicas, and which peers do not
+   * support collectors. Returns the result if it has changed since the last poll, and otherwise
+   * empty.
+   */
   public Optional<Input.RoutesChanged> poll() {
     Input.RoutesChanged before = routes;
     routes =
@@ -52,7 +57,8 @@ public final class AckRouteMonitor {
         legacyPeers.add(peer);
       }
     }
-    // With no peer connected, no wire version is known, so the routes stay.
+    // With no remote peer connected, their protocol versions are unknown, so the previous routing
+    // of acks is kept.
     return isAnyCurrent || !legacyPeers.isEmpty()
         ? new Input.RoutesChanged(isAnyCurrent, legacyPeers)
         : routes;

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Broadcasts bundles received from the source to local peers ([RECV-2]). The source moves on as
- * soon as enough stake holds a bundle, so a replica with much stake may outpace all its peers. A
- * bundle that does not fit into a peer's send queue is therefore sent later, from disk. Confined to
- * the stream's event loop.
+ * Broadcasts bundles received from the source to local peers ([RECV-2]). The source sends more as
+ * soon as a bundle is quacked, so a replica with enough stake to form quacks alone may receive
+ * bundles faster than its peers can accept them. A bundle that does not fit into a peer's send
+ * queue is therefore read from disk and sent later. Confined to the stream's event loop.
  */
 public final class Broadcasts {
   /** The maximum back-off for a peer that accepts no bundles. Each attempt costs a disk read. */
@@ -96,10 +96,11 @@ public final class Broadcasts {
   }
 
   /**
-   * Retries the backlogs whose back-off has expired.
+   * Tries again to send each local peer the bundles that did not fit into its send queue, if that
+   * peer's back-off has expired.
    *
-   * @param executed the last bundle that the local chain has executed; bundles up to it are
-   *     dropped, so the receive window bounds each backlog
+   * @param executed the last bundle that the local chain has executed; bundles up to it are no
+   *     longer sent, which bounds each peer's backlog
    */
   public void onTick(long executed) {
     backlogs.values().forEach(backlog -> backlog.sequences.headSet(executed, true).clear());
@@ -124,7 +125,7 @@ public final class Broadcasts {
         sent++;
       }
     } catch (StoreException unreadable) {
-      sent = sequences.size(); // The peer will fetch these bundles, possibly from other replicas.
+      sent = sequences.size(); // Give up: the peer will fetch the bundles, possibly elsewhere.
     }
     postSent(peer, sequences.subList(0, sent));
   }
@@ -139,8 +140,8 @@ public final class Broadcasts {
   }
 
   /**
-   * Sends one stored bundle, and returns whether it can leave the backlog. That includes a bundle
-   * that is no longer stored.
+   * Sends one stored bundle to a peer. Returns true if it was sent or is no longer stored, and
+   * false if it must be tried again later.
    */
   private boolean trySend(ReplicaId peer, long sequence) throws StoreException {
     Optional<CertifiedBundle> bundle = journal.readInbound(stream, sequence);

@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Builds bundles from verified Outbox reads, together with the writes that must be durable before
- * the bundles are attested: cursor, bundle and double-signing protection record in one batch
- * ([CERT-1]). Confined to the stream's event loop, except for {@link #hasCapacity} and {@link
- * #onReadQueued}.
+ * the bundles are attested: each bundle, the record that prevents signing a conflicting one, and
+ * the cursor ([CERT-1]). Confined to the stream's event loop, except for {@link #hasCapacity} and
+ * {@link #onReadQueued}.
  */
 public final class BundleIntake {
   /**
@@ -36,7 +36,8 @@ public final class BundleIntake {
   public static final long COMMIT_BYTES_MAX = 8L << 20;
 
   /**
-   * The maximum number of Outbox reads that the follower has queued and the loop has not yet built.
+   * The maximum number of Outbox reads that the follower has queued and the event loop has not yet
+   * built into bundles.
    */
   private static final int QUEUED_READS_MAX = 4;
 
@@ -73,7 +74,7 @@ public final class BundleIntake {
   }
 
   /**
-   * The result of building one Outbox read.
+   * The bundles built from one Outbox read, and the journal commits that store them.
    *
    * @param commits the commits to make durable, in this order; empty if nothing needs to be written
    */
@@ -87,8 +88,8 @@ public final class BundleIntake {
   public record Commit(List<StoreWrite> writes, List<BuiltBundle> bundles) {}
 
   /**
-   * Returns whether the follower may read more: the unquacked bundles are within the window
-   * ([SEND-2]), and the queue of reads is not full.
+   * Returns whether the follower may read more: the number of unquacked bundles is below its limit
+   * ([SEND-2]), and the queue of Outbox reads that wait to be built into bundles is not full.
    */
   public boolean hasCapacity(long quacked) {
     return lastSequence - quacked < windowBundles && queuedReads.get() < QUEUED_READS_MAX;
@@ -99,7 +100,8 @@ public final class BundleIntake {
   }
 
   /**
-   * Returns whether the queue of reads is full, which pauses the follower regardless of the window.
+   * Returns whether the queue of Outbox reads that wait to be built into bundles is full, which
+   * pauses the follower.
    */
   public boolean isReadQueueFull() {
     return queuedReads.get() >= QUEUED_READS_MAX;
@@ -113,7 +115,8 @@ public final class BundleIntake {
   public Built build(OutboxRead.Progress progress) {
     queuedReads.decrementAndGet();
     if (progress.passedBundles() > 0) {
-      // The skipped bundles will count as quacked once acks arrive.
+      // The read skipped bundles that the destination has already executed. They are never built
+      // here, and will count as quacked once acks arrive.
       lastSequence = progress.passedBundles();
       acc = progress.next().acc();
       count = progress.next().count();
@@ -142,8 +145,9 @@ public final class BundleIntake {
   }
 
   /**
-   * Continues after a verified checkpoint ([CATCH-2]). The double-signing protection record stays
-   * as it is, so the store still refuses a second statement for any count signed before.
+   * Continues after a verified checkpoint ([CATCH-2]). The stored record of this node's
+   * attestations is kept, so the store still refuses an attestation that conflicts with one signed
+   * before.
    *
    * @return the write that makes the new position durable
    */

@@ -24,7 +24,8 @@ public final class EpochTransitions {
   private final ReplicaPorts ports;
 
   /**
-   * Creates the transitions for a stream; {@code tables} holds the validator sets of its source.
+   * Creates the handler of a stream's validator set changes; {@code tables} holds the validator
+   * sets of the stream's source chain.
    */
   public EpochTransitions(StreamId stream, EpochTables tables, ReplicaPorts ports) {
     this.stream = stream;

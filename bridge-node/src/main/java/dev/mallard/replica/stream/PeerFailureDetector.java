@@ -11,16 +11,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Detects which peers this replica suspects to be down ([DLV-5]): those that have been disconnected
- * for a short time, or were recently caught misbehaving. It uses only local observations, never
- * peers' claims, and draws no conclusions about a side from which this replica itself appears
- * partitioned. Confined to one event loop, which polls it at every tick.
+ * Detects which peers this replica suspects to be down ([DLV-5]): those that have been
+ * disconnected, or marked as misbehaving, for at least {@link #SUSPECT_AFTER_MILLIS}. It uses only
+ * its own observations, never peers' claims. If this replica itself appears to be partitioned from
+ * a chain's validators, it suspects none of them. Confined to one event loop, which polls it at
+ * every tick.
  */
 public final class PeerFailureDetector {
   /**
-   * How long a peer must be disconnected before it is suspected. A broken connection is redialled
-   * after 0.1 s and is up a few round trips later, so a flapping connection is not mistaken for a
-   * dead peer. The shortest loss timeout is longer than this ([LOSS-1]).
+   * How long a peer must be disconnected before it is suspected. This is long enough for a broken
+   * connection to be redialled, which starts after 0.1 s, so a flapping connection is not mistaken
+   * for a dead peer. It is shorter than any timeout after which a bundle counts as lost ([LOSS-1]).
    */
   static final int SUSPECT_AFTER_MILLIS = 500;
 
@@ -81,8 +82,8 @@ public final class PeerFailureDetector {
   }
 
   /**
-   * Returns whether this replica is connected to at least Δ − u of its own side's stake, the amount
-   * that is guaranteed to be alive.
+   * Returns whether this replica is connected to at least Δ − u of the local chain's stake,
+   * counting its own. That is the amount that is guaranteed to be alive.
    */
   private boolean isConnectedToLocalQuorum(StakeTable local) {
     if (disconnectedSince.isEmpty()) {

@@ -17,8 +17,8 @@ import java.util.Optional;
  * @param retentionBundles the number of executed bundles kept for lagging peers ([GC-1])
  * @param bundleLimits the outgoing stream's bundle limits, as its source chain records them
  *     ([OUT-3])
- * @param outboxes the Outboxes to which attestations are bound ([CERT-1]); empty for the version 1
- *     domain
+ * @param outboxes the Outboxes to which attestations are bound ([CERT-1]); empty if attestations
+ *     use version 1 of the signing domain, which names no Outbox
  * @param allToAllMax the size of the largest validator set that attests without collectors
  *     ([CERT-4])
  */

@@ -11,21 +11,25 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Detects that the remote replicas have rolled back a bundle number that they acknowledged or
- * announced earlier ([EPOCH-9]): replicas with at least Δ − u stake keep reporting a lower value.
- * Confined to the stream's event loop.
+ * Detects that the remote chain has rolled a stream back, as happens in the recovery from a forgery
+ * ([EPOCH-9]). The sign of a rollback is that remote replicas with at least Δ − u stake keep
+ * acknowledging or announcing a lower bundle number than before. Confined to the stream's event
+ * loop.
  */
 public final class RollbackDetector {
   /**
-   * How long the previously accepted bundle number must stay unchanged, and the lower reports
-   * persist, before a rollback is declared.
+   * How long remote replicas must keep reporting a lower bundle number than before, while the
+   * stream makes no progress, for this to count as a rollback.
    */
   static final long TIMEOUT_MILLIS = 10_000;
 
   private static final long POLL_MILLIS = 1_000;
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** The newest report of each validator. */
+  /**
+   * The bundle number that each remote validator last acknowledged or announced, with the time of
+   * its arrival.
+   */
   private final Map<ReplicaId, Report> reports = new HashMap<>();
 
   private long frontier;
@@ -34,17 +38,20 @@ public final class RollbackDetector {
 
   private record Report(long value, long atMillis) {}
 
-  /** Records a replica's report: the number of an ack, or the highest bundle of an announcement. */
+  /**
+   * Records the bundle number that a remote replica reports: the number up to which it acknowledges
+   * bundles or, for a source replica, the highest bundle that it announces.
+   */
   public void onReport(ReplicaId replica, long value, long nowMillis) {
     reports.put(replica, new Report(Math.max(0, value), nowMillis));
   }
 
   /**
-   * Returns the lower bundle number that the reports support once the rollback is certain, and
-   * empty until then.
+   * Returns the bundle number to which the remote replicas have rolled back, once enough stake has
+   * reported numbers below {@code accepted} for {@link #TIMEOUT_MILLIS}; otherwise empty.
    *
    * @param table the validator set of the reporting replicas
-   * @param accepted the bundle number that their earlier reports established
+   * @param accepted the bundle number that they acknowledged or announced earlier
    */
   public OptionalLong poll(StakeTable table, long accepted, long nowMillis) {
     if (nowMillis < nextPollMillis) {
@@ -59,7 +66,8 @@ public final class RollbackDetector {
       return OptionalLong.empty();
     }
     sinceMillis = Math.min(sinceMillis, nowMillis);
-    // Only recent reports count here, because an old report may have been overtaken in transit.
+    // Only reports received after the first half of the timeout confirm a rollback. An earlier low
+    // report may just be a stale message that was delayed in transit.
     return nowMillis - sinceMillis < TIMEOUT_MILLIS
         ? OptionalLong.empty()
         : lowerFrontier(table, sinceMillis + TIMEOUT_MILLIS / 2);

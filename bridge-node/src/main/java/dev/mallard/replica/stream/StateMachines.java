@@ -58,8 +58,8 @@ public interface StateMachines {
   }
 
   /**
-   * Creates the source side's state machine, with all bundles up to {@code quacked} already
-   * quacked.
+   * Creates the state machine that sends the outgoing stream's bundles, with all bundles up to
+   * {@code quacked} already quacked.
    */
   default StreamSender sender(ReplicaValues values, long quacked) {
     Topology topology = values.topology();
@@ -72,7 +72,9 @@ public interface StateMachines {
         quacked);
   }
 
-  /** Creates the destination side's state machine from the stored state. */
+  /**
+   * Creates the state machine that receives the incoming stream's bundles, from its stored state.
+   */
   default StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
     Topology topology = values.topology();
     return new StreamReceiver(
@@ -124,7 +126,7 @@ public interface StateMachines {
   /**
    * Creates the plan that decides which replica submits deliveries ([DLV-2]).
    *
-   * @param held the bundle up to which all are stored
+   * @param held the number up to which all bundles are stored
    * @param highest the highest stored bundle, which may follow a gap
    */
   default DeliveryPlan plan(ReplicaValues values, long held, long highest) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a health check fails, with the reason, when a message waits too long, and never for an
- * idle stream.
+ * Tests that a stream's health check fails and gives the reason when a message waits too long, and
+ * that it passes while the stream is merely idle.
  */
 class LinkHealthTest {
   private static final long SECOND = 1_000;

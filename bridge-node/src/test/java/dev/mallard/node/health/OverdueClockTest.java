@@ -12,8 +12,8 @@ final class OverdueClockTest {
   private long now;
 
   /**
-   * Lets one message wait for the given time, and returns the clock's result just before the
-   * message completes.
+   * Simulates one message that is pending for the given time and then completes. Returns its wait
+   * in milliseconds if it became overdue, and otherwise empty.
    */
   private OptionalLong waitFor(long seconds) {
     sent++;

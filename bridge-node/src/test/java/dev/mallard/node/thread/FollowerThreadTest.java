@@ -231,8 +231,8 @@ class FollowerThreadTest {
   }
 
   /**
-   * A release of delayed tokens emits events without any delivery, so the Inbox's state does not
-   * reveal it.
+   * The release of a delayed payout does not change the Inbox's state, so the follower can notice
+   * it only by reading the events of every block.
    */
   @Test
   void everyBlockIsReadWhileEventsAreAwaited() {

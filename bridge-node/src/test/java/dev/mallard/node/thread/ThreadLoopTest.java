@@ -90,7 +90,10 @@ class ThreadLoopTest {
     assertTrue(loop.isHalted());
   }
 
-  /** A disk that fails at once halts a stream while the stream restores its stored state. */
+  /**
+   * A halt in the loop's first task happens in practice when the disk fails while a stream restores
+   * its stored state.
+   */
   @Test
   void aHaltInTheVeryFirstStepIsFollowedByNoTick() {
     loop.post(() -> loop.halt(new IllegalStateException("sick at once, says the test")));

@@ -341,7 +341,10 @@ class DeliveryRunnerTest {
     assertEquals("", runner.lastError());
   }
 
-  /** Forgetting the transaction because no worker could check it would send a duplicate. */
+  /**
+   * A transaction must stay pending while no worker is free to check its status. Giving up on it
+   * would submit the same bundles twice.
+   */
   @Test
   @Tag("DLV-2")
   void workersThatAreBusyDuringACheckOnlyDelayIt() {
@@ -397,9 +400,9 @@ class DeliveryRunnerTest {
   void aReorgDuringACheckLeavesOneTransaction() {
     hold();
     block++;
-    reportInbox(BUNDLES); // The check is queued on a worker and has not started.
+    reportInbox(BUNDLES); // This queues a check of the transaction, which does not run yet.
     block++;
-    reportInbox(0); // A reorg removes the delivery meanwhile.
+    reportInbox(0); // A reorg removes the delivery before its transaction is checked.
     settle();
     block(0);
     assertEquals(List.of(3L), chain.submitted, "the first one is still pending");
@@ -424,7 +427,10 @@ class DeliveryRunnerTest {
     assertEquals(1, runner.failed());
   }
 
-  /** The Inbox's trusted validator set expired, and the council then named a new set. */
+  /**
+   * After the council has replaced an expired validator set in the Inbox, the old set's bundles are
+   * delivered only once the new set has certified them.
+   */
   @Test
   @Tag("EPOCH-8")
   void theTrustedSetRecertifiesBundlesOfAnExpiredSet() {

@@ -65,7 +65,7 @@ final class BroadcastsTest {
 
   private void tick(long executed) {
     broadcasts.onTick(executed);
-    // This tick must start no second task while the first is in flight.
+    // Ticks twice, to check that no second send task starts while the first is still queued.
     broadcasts.onTick(executed);
     workers.runPending();
     loop.runPending();

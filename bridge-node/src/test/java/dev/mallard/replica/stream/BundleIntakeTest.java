@@ -179,7 +179,10 @@ class BundleIntakeTest {
     return bundles;
   }
 
-  /** Returns the reads as seen by a reader that already has the first {@code count} entries. */
+  /**
+   * Returns the given Outbox reads without the stream's first {@code count} entries, as a follower
+   * that resumes after those entries would see them.
+   */
   private static List<OutboxRead.Progress> after(long count, List<OutboxRead.Progress> readings) {
     List<OutboxRead.Progress> rest = new ArrayList<>();
     for (OutboxRead.Progress reading : readings) {

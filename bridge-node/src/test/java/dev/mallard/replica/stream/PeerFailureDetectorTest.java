@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests failure detection by replica 0, with four replicas on each side and u = 1. */
+/** Tests failure detection by replica 0, with four local and four remote replicas, and u = 1. */
 @Tag("DLV-5")
 final class PeerFailureDetectorTest {
   private static final Topology TOPOLOGY =
