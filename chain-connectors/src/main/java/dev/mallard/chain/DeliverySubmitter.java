@@ -19,24 +19,26 @@ public interface DeliverySubmitter {
   Submission submit(Delivery delivery) throws ChainUnavailableException;
 
   /**
-   * Returns the status of a sent transaction. While the first transaction is pending, so are all
-   * later ones, so only the first needs to be checked. Checking also keeps all of them moving: a
-   * transaction that stays unmined for too long is resent with a higher fee.
+   * Returns the status of a sent transaction. Transactions are mined in the order in which they
+   * were sent, so the caller needs to check only the oldest pending one. This call also resends,
+   * with a higher fee, any transaction that has been pending for too long.
    *
    * @throws ChainUnavailableException if no RPC endpoint responded
    */
   SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException;
 
   /**
-   * Signals that a delivery is due, although another replica may be the one to submit it. Replicas
-   * take turns to submit, and a turn lasts a number of blocks, so a chain that produces blocks only
-   * on demand must produce them now. Called often, and must not block.
+   * Signals that a delivery is waiting to be submitted, by this replica or another. If the
+   * scheduled replica does not submit it, the next replica takes over after a number of blocks, so
+   * a chain that produces blocks only on demand must be made to produce them. This method is called
+   * often, and must not block.
    */
   default void onWaiting() {}
 
   /**
    * Checks, after failed submissions, whether the chain accepts deliveries again. It may resend the
-   * failed delivery. Returns false if only the next delivery can tell.
+   * failed delivery. Returns true if the fault has cleared, and false if this submitter cannot find
+   * out without submitting a new delivery.
    *
    * @throws ChainUnavailableException with the current reason, if the fault persists
    */

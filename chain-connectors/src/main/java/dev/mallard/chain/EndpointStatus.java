@@ -28,7 +28,8 @@ public record EndpointStatus(String url, State state, boolean isInUse, String de
     /** The endpoint is unreachable, or responds with errors. */
     FAILING,
     /**
-     * The endpoint's blocks, logs and contract state contradict each other, or those of a quorum.
+     * The endpoint's blocks, logs and contract state contradict each other, or differ from those
+     * that a quorum of endpoints reports.
      */
     INCONSISTENT,
     /** The endpoint has the right chain id, but lacks a finalized block that this node knows. */

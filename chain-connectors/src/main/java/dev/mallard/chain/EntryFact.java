@@ -5,14 +5,16 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A fact about an entry from a finalized block: that it was sent, its outcome on the destination,
- * or that its receipt reached the source. All correct replicas of the chain report identical bytes.
+ * One step in an entry's life, as a finalized block records it: the source sent the entry, the
+ * destination accepted it, or its receipt reached the source. All correct replicas of the block's
+ * chain report identical values.
  *
  * @param transaction the transaction that sent or delivered the entry, or delivered its receipt
  * @param seconds the block's timestamp, in seconds since 1970
- * @param outcome the entry's outcome; present only in the destination's facts
+ * @param outcome the entry's outcome; present only if the block is the destination's
  * @param reason the revert data of a failed entry, at most {@link #REASON_BYTES_MAX} bytes
- * @param delay the delay of the entry's token payout or refund on that chain, if there was one
+ * @param delay the delay of the entry's token payout or refund on the block's chain, if there was
+ *     one
  */
 public record EntryFact(
     Hash32 transaction,

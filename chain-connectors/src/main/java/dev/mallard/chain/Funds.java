@@ -12,19 +12,21 @@ import java.math.RoundingMode;
  *
  * @param chains the number of remote chains whose deliveries the account pays for
  * @param balance the account's balance, in wei
- * @param delivery the balance in wei that the chain requires for the largest delivery at the
- *     current gas price; the actual cost is at most half of that
+ * @param delivery the balance in wei that the account needs in order to submit a maximum-size
+ *     delivery at the current gas price; the fee actually paid is at most half of this amount
  */
 public record Funds(BridgeAddress account, int chains, BigInteger balance, BigInteger delivery) {
   /**
-   * The low-balance threshold, as a number of the largest deliveries for each chain. Below it the
-   * operator is warned, and one chain's deliveries may not spend the funds that other chains need.
+   * The balance counts as low if it cannot pay for this many maximum-size deliveries from each
+   * remote chain. The operator is then warned, and one chain's deliveries may not spend the funds
+   * that other chains need.
    */
   public static final int DELIVERIES_MIN = 2;
 
   /**
-   * The balance to which the operator is asked to top up, as a number of the largest deliveries for
-   * each chain. The margin keeps price changes from repeating the warning.
+   * The operator is asked to top up the balance until it pays for this many maximum-size deliveries
+   * from each remote chain. This is well above {@link #DELIVERIES_MIN}, so that a small rise in the
+   * gas price does not trigger the low-balance warning again.
    */
   public static final int DELIVERIES_ENOUGH = 8;
 
@@ -32,7 +34,8 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
   private static final int DIGITS = 3;
 
   /**
-   * Returns whether the balance covers the given number of the largest deliveries for each chain.
+   * Returns whether the balance can pay for the given number of maximum-size deliveries from each
+   * remote chain.
    */
   public boolean isEnoughFor(int deliveries) {
     return balance.compareTo(cost(deliveries)) >= 0;

@@ -6,8 +6,8 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * An event that the local chain's Inbox emitted. Events serve progress tracking and display; safety
- * never depends on them.
+ * An event that the local chain's Inbox or TokenBridge emitted. Nodes use events only to track and
+ * display progress; safety never depends on them.
  */
 public sealed interface InboxEvent {
   /** Returns the block that contains the event. */
@@ -37,7 +37,8 @@ public sealed interface InboxEvent {
   }
 
   /**
-   * An incoming entry failed. The {@link Delivered} event that covers it follows.
+   * An incoming entry failed. A {@link Delivered} event that includes the entry follows in the same
+   * transaction.
    *
    * @param reason the revert data, possibly truncated
    */
@@ -57,8 +58,9 @@ public sealed interface InboxEvent {
   }
 
   /**
-   * The Inbox notified an entry's sender of the outcome ([DLV-4]). For most entries, this happens
-   * only if they were not executed.
+   * The Inbox reported the outcome of an outgoing entry to the entry's sender ([DLV-4]). A sender
+   * that did not request the recipient's return data is notified only if the entry failed or
+   * expired.
    *
    * @param answer the recipient's return data, or the revert data of a failed entry, possibly
    *     truncated

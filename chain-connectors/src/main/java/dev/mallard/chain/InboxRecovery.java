@@ -4,16 +4,19 @@ package dev.mallard.chain;
  * The validator set replacements and rewinds that an Inbox's administrator has applied to an
  * incoming stream ([EPOCH-9]).
  *
- * @param replacements the number of completed replacements of the source's validator set; one whose
- *     rewind is still in progress does not count
+ * @param replacements the number of completed replacements of the source's validator set; a
+ *     replacement does not count while its rewind is in progress
  * @param anchorCount the number of entries that the last rewind kept
- * @param voidUntil the Inbox's highest entry count before any rewind; 0 if there was no rewind
+ * @param voidUntil the highest entry index that any rewind has undone; 0 if there was no rewind
  */
 public record InboxRecovery(long replacements, long anchorCount, long voidUntil) {
-  /** The state of an Inbox that has had no replacement, or does not count replacements. */
+  /**
+   * The state of an Inbox that has had no replacement, or whose version does not record
+   * replacements.
+   */
   public static final InboxRecovery NONE = new InboxRecovery(0, 0, 0);
 
-  /** Returns whether any replacement has rewound the Inbox. */
+  /** Returns whether the Inbox was ever rewound as part of a validator set replacement. */
   public boolean hasRewound() {
     return voidUntil > 0;
   }

@@ -15,13 +15,13 @@ public interface LieReport {
     /** The validator has no bond to slash: its unbonding period has ended, or it never had one. */
     NO_BOND("has no bond left to slash"),
     /**
-     * The evidence shows no misbehaviour, because the chain sent all that was signed. Renumbering
-     * bundles is not slashable.
+     * The evidence shows no misbehaviour, because the chain sent all the entries that the validator
+     * attested to. Attesting to genuine entries under a wrong bundle number is not slashable.
      */
     NO_LIE("is not slashed: the chain sent the entries that it attested to"),
     /**
-     * So many entries were sent since the statement that the proof would take too many
-     * transactions.
+     * The validator is not slashed: the chain has sent so many entries since the reported
+     * attestation that proving the misbehaviour on chain would take too many transactions.
      */
     TOO_LATE(
         "is not slashed: too many entries have been sent since its attestation to prove the"
@@ -44,7 +44,7 @@ public interface LieReport {
    * stage. Blocks. Call it every few seconds until the stage is no longer {@code OPEN}.
    *
    * @param before the number of nodes ahead of this one in the order of reporters; this node waits
-   *     a few minutes for each, so that only one pays for the report
+   *     a few minutes for each, so that only one node pays for the report
    * @throws ChainUnavailableException if no RPC endpoint responded, or the chain rejects a step
    *     that should be valid
    */

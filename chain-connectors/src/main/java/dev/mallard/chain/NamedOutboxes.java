@@ -3,10 +3,10 @@ package dev.mallard.chain;
 import dev.mallard.stake.BridgeAddress;
 
 /**
- * The two Outbox addresses of a connection whose EIP-712 signing domains include the source's
- * Outbox ([CERT-1]).
+ * The Outbox addresses of two connected chains, for contract versions in which an attestation's
+ * EIP-712 signing domain includes the address of the source's Outbox ([CERT-1]).
  *
- * @param local the Outbox that attestations of the outgoing stream name
- * @param remote the Outbox that attestations of the incoming stream name
+ * @param local the local chain's Outbox, which is in the signing domain of the outgoing stream
+ * @param remote the remote chain's Outbox, which is in the signing domain of the incoming stream
  */
 public record NamedOutboxes(BridgeAddress local, BridgeAddress remote) {}

@@ -4,7 +4,8 @@ import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * One cross-chain message, as a dapp sent it ([OUT-1]). The entry hash covers all fields.
+ * One entry of a stream: a dapp's message, a receipt or a validator set update ([OUT-1]). The entry
+ * hash covers all fields.
  *
  * @param index the entry's position in its stream, starting at 1
  * @param sender the sending account on the source, 20 bytes on EVM chains

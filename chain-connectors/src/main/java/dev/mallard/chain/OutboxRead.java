@@ -5,14 +5,16 @@ import java.util.List;
 /** The result of one read of the Outbox ([OUT-2]). Only {@link Progress} moves the cursor. */
 public sealed interface OutboxRead {
   /**
-   * A successful read, whose entries extend the cursor's accumulator exactly.
+   * A successful read. Its entries directly follow the previous cursor, and were verified against
+   * the accumulator.
    *
    * @param blocks the blocks that contain entries, in order
-   * @param next the cursor after these entries. Its block may be later than the last of {@code
-   *     blocks}, or directly before it if that block has more entries to come ({@link #isLastOpen})
-   * @param passedBundles normally 0. If the chain has pruned entries before {@code next} that the
-   *     destination has executed, {@code blocks} is empty and this is the number of the last bundle
-   *     of those entries
+   * @param next the cursor after these entries. Its block is normally the last of {@code blocks} or
+   *     a later block. If the last of {@code blocks} was read only in part ({@link #isLastOpen}),
+   *     the cursor's block is that block's parent
+   * @param passedBundles the number of the last bundle that this read skipped, or 0 if it skipped
+   *     none. A read skips bundles that the destination has executed and the source has pruned;
+   *     {@code blocks} is then empty
    */
   record Progress(List<BlockEntries> blocks, OutboxCursor next, long passedBundles)
       implements OutboxRead {

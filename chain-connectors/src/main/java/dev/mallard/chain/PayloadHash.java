@@ -11,9 +11,10 @@ import java.util.zip.Checksum;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The algorithm by which an entry's hash covers its payload; a flag of the entry selects it.
- * Contracts support only {@link #KECCAK}. With the other algorithms, a <i>reference</i> that
- * contains the payload's digest hashes like the payload itself ([OUT-4]).
+ * The algorithm that hashes an entry's payload; a flag of the entry selects it. Contracts support
+ * only {@link #KECCAK}. With the other algorithms, the payload may be replaced by a
+ * <i>reference</i>, a short value that contains the payload's digest, without changing the entry's
+ * hash ([OUT-4]).
  */
 public enum PayloadHash {
   /** Keccak-256, as the EVM computes it. */
@@ -47,13 +48,17 @@ public enum PayloadHash {
     return entry.has(SHA_256.flag) ? SHA_256 : entry.has(CHECKSUM.flag) ? CHECKSUM : KECCAK;
   }
 
-  /** Returns the digest of an entry's payload, or of the payload that the entry refers to. */
+  /**
+   * Returns the digest of an entry's payload. If the payload was replaced by a {@link #reference},
+   * returns the digest of the original payload.
+   */
   public static Hash32 digestOf(OutboxEntry entry) {
     return referenceIn(entry).orElseGet(() -> of(entry).digest(entry.payload()));
   }
 
   /**
-   * Returns the digest in an entry's payload if that payload is a reference, and empty otherwise.
+   * Returns the original payload's digest if the entry holds a {@link #reference} in place of its
+   * payload, and empty otherwise.
    */
   public static Optional<Hash32> referenceIn(OutboxEntry entry) {
     Bytes payload = entry.payload();
@@ -65,7 +70,10 @@ public enum PayloadHash {
         : Optional.empty();
   }
 
-  /** Returns the reference that stands in for the payload with the given digest. */
+  /**
+   * Returns a reference: a fixed prefix followed by a payload's digest, which an entry can hold in
+   * place of that payload.
+   */
   public static Bytes reference(Hash32 digest) {
     return Bytes.concatenate(REFERENCE_PREFIX, Bytes.wrap(digest.toBytes()));
   }

@@ -11,8 +11,8 @@ public sealed interface Submission {
   record AlreadyDelivered() implements Submission {}
 
   /**
-   * Pending transactions must be mined first. They remain pending, and the caller may submit this
-   * delivery again at the next block.
+   * The delivery was not sent, because transactions that are already pending must be mined first.
+   * The caller may submit the delivery again at the next block.
    */
   record NotYet(String reason) implements Submission {}
 
@@ -25,13 +25,15 @@ public sealed interface Submission {
    */
   record TooLarge(long gasNeeded, long gasMax) implements Submission {}
 
-  /** The Inbox would reject the delivery. The reason is the name of the contract's error. */
+  /**
+   * The Inbox would reject the delivery. The reason is the name of the contract's error or, on a
+   * chain without contracts, the application's error message.
+   */
   record Refused(String reason) implements Submission {}
 
   /**
-   * The account cannot pay for the delivery: its balance is too low, or the rest is reserved for
-   * other chains' messages. A delivery with fewer bundles costs less. The reason includes the
-   * remedy.
+   * The account cannot pay for the delivery: its balance is too low, or is reserved for deliveries
+   * from other chains. A delivery with fewer bundles costs less. The reason includes the remedy.
    */
   record CannotPay(String reason) implements Submission {}
 }

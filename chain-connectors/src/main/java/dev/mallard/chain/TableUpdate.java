@@ -29,7 +29,10 @@ public final class TableUpdate {
   /** The maximum bit length of a validator set's total stake. */
   public static final int STAKE_BITS_MAX = 96;
 
-  /** The maximum size of a validator set, which must fit into the code of one contract. */
+  /**
+   * The maximum number of validators in a set. On an EVM chain a set is stored as the code of one
+   * contract, whose size is limited.
+   */
   public static final int VALIDATORS_MAX = 700;
 
   private static final byte KIND = 3;
@@ -41,8 +44,8 @@ public final class TableUpdate {
   private TableUpdate() {}
 
   /**
-   * Returns whether the entry is a validator set update, valid or not. Bundles and deliveries end
-   * after such an entry.
+   * Returns whether the entry is a validator set update, valid or not. An update is always the last
+   * entry of its bundle and of its delivery.
    */
   public static boolean isIn(OutboxEntry entry) {
     return (entry.flags() & OutboxEntry.SYSTEM) != 0
@@ -59,8 +62,9 @@ public final class TableUpdate {
   }
 
   /**
-   * Returns the payload's length in rows, without validating the update. The header is counted too,
-   * so this is one more than the number of validators.
+   * Returns the payload's length divided by the size of one validator's row, without validating the
+   * update. Because the payload also has a header, the result is one more than the number of
+   * validators.
    */
   static int rows(OutboxEntry update) {
     return update.payload().size() / ROW_BYTES;

@@ -46,8 +46,8 @@ public final class TimedWait {
   }
 
   /**
-   * Returns whether to keep waiting, which is false after the timeout or an interrupt. Also reports
-   * the status if a report is due.
+   * Returns whether to keep waiting, which is false after the timeout or an interrupt. While the
+   * wait continues, passes {@code status} to the progress callback at most once every ten seconds.
    */
   public boolean goesOn(String status) {
     Duration elapsed = elapsed();
@@ -62,8 +62,8 @@ public final class TimedWait {
   }
 
   /**
-   * Calls {@link #goesOn} and, if the wait continues, sleeps until the next poll. Returns whether
-   * to keep waiting.
+   * Reports progress as {@link #goesOn} does, sleeps until the next poll and returns true. After
+   * the timeout or an interrupt, returns false without sleeping.
    */
   public boolean pause(String status) {
     boolean isWaiting = goesOn(status);

@@ -13,7 +13,10 @@ public record TransferDelay(long id, State state, long untilMillis) {
   public enum State {
     /** The payout exceeded the rate limit, and waits for its release time. */
     LIMIT(1),
-    /** The payout waits for a pause to end, or for the recipient to accept the tokens. */
+    /**
+     * The payout is delayed because the contract is paused, or because the transfer to the
+     * recipient failed.
+     */
     PAUSE(2),
     /** The tokens were paid out. */
     RELEASED(3),

@@ -11,7 +11,10 @@ final class DeliveryCostTest {
 
   private static final long MEASURED_WITH_RECEIPT = 379_800;
 
-  /** The gas that the Inbox withholds from a call: its constant {@code RESERVE_GAS}. */
+  /**
+   * The gas that the Inbox keeps for its own work when it calls a recipient ({@code RESERVE_GAS} in
+   * the contract).
+   */
   private static final long RESERVE = 40_000;
 
   /**

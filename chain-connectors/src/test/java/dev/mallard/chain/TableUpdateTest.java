@@ -67,8 +67,9 @@ final class TableUpdateTest {
             valid.slice(0, 41),
             valid.slice(0, valid.size() - 1),
             Bytes.concatenate(valid, valid.slice(41, 32)), // A key is listed twice.
-            // The next payload has epoch 0, and the last has a fault bound u that is too large.
+            // The epoch is 0.
             Bytes.concatenate(valid.slice(0, 1), Bytes.wrap(new byte[8]), valid.slice(9)),
+            // The fault bound u is too large.
             Bytes.concatenate(valid.slice(0, 17), valid.slice(41, 12), valid.slice(29)));
     for (Bytes payload : invalid) {
       OutboxEntry entry = entry(OutboxEntry.SYSTEM, payload);

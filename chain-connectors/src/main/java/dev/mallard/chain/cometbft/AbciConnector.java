@@ -52,8 +52,9 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
   private static final int READ_ENTRIES_MAX = 256;
 
   /**
-   * The cap on the end of a trusting period, which a remote chain may set to any value. The capped
-   * value still fits a long in milliseconds.
+   * The latest end of a trusting period that this connector reports, in seconds since 1970. A
+   * remote chain may announce any value; the cap prevents an overflow when it is converted to
+   * milliseconds.
    */
   private static final long END_SECONDS_MAX = Long.MAX_VALUE / 2_000;
 
@@ -199,8 +200,8 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
   // --- validators ---
 
   /**
-   * Returns the current validators. A validator's stake is its voting power in {@code /validators};
-   * its bridge key and endpoint come from the application's state.
+   * Returns the current validators. A validator's stake is its voting power, as CometBFT's {@code
+   * /validators} RPC reports it; its bridge key and endpoint come from the application's state.
    */
   @Override
   public Registry read() throws ChainUnavailableException {
@@ -240,8 +241,9 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
   }
 
   /**
-   * Returns whether the key has ever been a validator. This chain has no bonds, so any former
-   * validator may keep serving ([EPOCH-4]).
+   * Returns whether the key has ever been a validator. This chain has no bonds, so every former
+   * validator counts as bonded, and its node may keep serving the bundles of its epochs
+   * ([EPOCH-4]).
    */
   @Override
   public boolean isBonded(BridgeAddress key) throws ChainUnavailableException {

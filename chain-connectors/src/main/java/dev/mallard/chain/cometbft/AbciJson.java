@@ -106,8 +106,8 @@ final class AbciJson {
   }
 
   /**
-   * Reads all 64 bits of an unsigned number, because a sender may use the maximum deadline to mean
-   * "never".
+   * Reads an unsigned 64-bit number; values of 2^63 or more become negative. Such values occur
+   * because a sender may use the maximum deadline to mean "never".
    */
   static long number(JsonNode object, String field) {
     return object.required(field).bigIntegerValue().longValue();

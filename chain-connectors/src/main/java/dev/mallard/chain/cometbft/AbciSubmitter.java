@@ -37,7 +37,10 @@ final class AbciSubmitter implements DeliverySubmitter {
   private final AbciAccount account;
   private final AtomicLong submissions = new AtomicLong();
 
-  /** The recent attempts, keyed by submission number. */
+  /**
+   * The recently submitted deliveries, keyed by the sequential number that {@code Submission.Sent}
+   * reports as its nonce.
+   */
   private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
 
   private record Attempt(long lastIndex, long untilBlock) {}

@@ -57,9 +57,9 @@ record BlockVerifier(Duration trustingPeriod) {
   }
 
   /**
-   * Verifies that more than 2/3 of the block's own voting power signed it, and more than 1/3 of the
-   * trusted set's. The trusted validators' signatures are checked first, because an attacker could
-   * list thousands of other validators to waste CPU time.
+   * Verifies that the block's signers hold more than 2/3 of the voting power in the block's own
+   * validator set, and more than 1/3 in the trusted set. The trusted validators' signatures are
+   * checked first, because an attacker could list thousands of other validators to waste CPU time.
    *
    * @param trusted the trusted validator set, or empty if the block's own set is already known to
    *     be correct

@@ -21,8 +21,8 @@ final class CometNodes {
   private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(1);
 
   /**
-   * A slow endpoint is skipped for this multiple of its response time, as long as another endpoint
-   * responds.
+   * After a slow response, an endpoint is skipped for this many times the duration of that request,
+   * unless no other endpoint responds.
    */
   private static final int BACKOFF_FACTOR = 10;
 
@@ -56,8 +56,9 @@ final class CometNodes {
   }
 
   /**
-   * Returns the valid responses of all endpoints that are not backed off, and at least one. Use it
-   * where a Byzantine endpoint could withhold data.
+   * Sends the request to every endpoint and returns the valid responses, or throws if there is
+   * none. Endpoints that were recently slow are queried only if no other endpoint responds. Use
+   * this method where a Byzantine endpoint could withhold data.
    */
   <T> List<T> all(Request<T> request) throws ChainUnavailableException {
     return query(request, nodes.size());

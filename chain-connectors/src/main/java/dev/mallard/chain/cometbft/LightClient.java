@@ -32,9 +32,9 @@ public final class LightClient implements FinalityProof {
   private static final int KEPT_MAX = 64;
 
   /**
-   * The maximum number of blocks fetched for one proof ([G-4]). That is enough to bisect any
-   * distance until a block is verified. The verified block is kept, so the next call continues from
-   * it.
+   * The maximum number of blocks fetched for one proof ([G-4]). Bisection halves the distance with
+   * each fetch, so this is enough to verify at least one new block. If the limit is reached, the
+   * next call continues from the last verified block.
    */
   private static final int STEPS_MAX = 64;
 

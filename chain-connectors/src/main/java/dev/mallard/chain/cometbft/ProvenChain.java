@@ -24,7 +24,7 @@ final class ProvenChain {
   /**
    * The newest block whose state is proven.
    *
-   * @param validators the validator set of the next block, from {@code /validators}
+   * @param validators the validator set that signed the next block
    */
   record Tip(BlockHead head, ProvenState state, ValidatorSet validators) {
     long height() {
@@ -64,9 +64,10 @@ final class ProvenChain {
   }
 
   /**
-   * Proves an endpoint's newest block, or else the block before it. For its newest block a node
-   * serves barely enough votes, so one validator could break every such proof with a signature that
-   * only CometBFT accepts. The previous block's commit also includes the votes that arrived later.
+   * Proves an endpoint's newest block or, if that fails, the block before it. The newest block's
+   * commit holds barely enough votes, so the proof fails if one validator uses a signature encoding
+   * that CometBFT accepts and this client rejects. The previous block's commit has votes to spare,
+   * because it includes those that arrived late.
    */
   private VerifiedBlock proveNewest(CometRpc rpc, long heightMin) throws IOException {
     long height = Math.max(heightMin, rpc.height());
@@ -80,7 +81,7 @@ final class ProvenChain {
     }
   }
 
-  /** Returns the proven reference of the block at the given height. */
+  /** Returns the number and hash of the block at the given height, read from the proven state. */
   BlockRef block(long height) throws ChainUnavailableException {
     Tip known = tipFor(height);
     return (known.height() == height

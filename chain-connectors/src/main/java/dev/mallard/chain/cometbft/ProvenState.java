@@ -12,7 +12,10 @@ import org.apache.tuweni.bytes.Bytes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The application's state after one block. Every value is proven against its app hash. */
+/**
+ * The ABCI application's state after one block. Each value is fetched on demand, with a Merkle
+ * proof that is verified against {@code appHash}.
+ */
 record ProvenState(CometNodes nodes, Bytes appHash) {
   /** Returns the key's proven value, or empty if the key is proven to be absent. */
   Optional<JsonNode> find(String key) throws ChainUnavailableException {

@@ -9,7 +9,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A valid CometBFT validator set: its keys are distinct, every voting power is positive, and the
- * total is too small for arithmetic to overflow.
+ * total is small enough that arithmetic on it cannot overflow.
  */
 final class ValidatorSet {
   /** The maximum total voting power. CometBFT has the same limit. */

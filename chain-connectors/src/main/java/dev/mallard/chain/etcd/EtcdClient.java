@@ -87,7 +87,7 @@ public final class EtcdClient implements AutoCloseable {
    * The result of a read: keys as they were at one revision.
    *
    * @param revision the cluster's latest revision at the time of the read
-   * @param count the total number of matching keys, of which {@code found} holds the first
+   * @param count the total number of matching keys; {@code found} may hold only the lowest of them
    */
   public record Reading(long revision, NavigableMap<Key, KeyValue> found, long count) {
     /** Returns the given key's entry, if the read found it. */

@@ -39,7 +39,7 @@ public final class EtcdMembers {
 
   /**
    * Registers this node for its etcd member. This replaces the member's previous node, and removes
-   * this key's registrations for other members.
+   * any registration of the same bridge key for another member.
    */
   public void register(BridgeAddress key, Endpoint endpoint) throws IOException {
     ledgerClient.hasEpoch(); // This call throws if the cluster has another chain id.
@@ -72,8 +72,8 @@ public final class EtcdMembers {
 
   /**
    * Returns whether at least one node is registered, and all registered nodes can read block format
-   * 2. Such a node writes its format key in the same revision as its registration; an older node
-   * that replaces it writes only the registration.
+   * 2. A node announces that support by writing a key under {@code formats/} in the same revision
+   * as its registration. An older node writes only the registration, so the two revisions differ.
    */
   public boolean isUpgraded() throws IOException {
     EtcdClient.Reading nodes = nodes();
@@ -88,7 +88,7 @@ public final class EtcdMembers {
   /**
    * Starts a new epoch if the members or their nodes have changed, and deletes the registrations of
    * removed members. The first epoch needs a registered node for every voting member; later epochs
-   * need a majority.
+   * need nodes for a majority of the voting members.
    */
   public void follow() throws IOException {
     Map<Key, KeyValue> nodes = new HashMap<>(nodes().found());

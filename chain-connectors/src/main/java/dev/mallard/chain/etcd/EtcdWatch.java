@@ -77,8 +77,8 @@ public final class EtcdWatch implements AutoCloseable {
   }
 
   /**
-   * Reads one field of a response. A cancellation is recorded instead of thrown, because its reason
-   * follows the flag.
+   * Reads one field of a response. If the field says that the watch was cancelled, the exception is
+   * stored and thrown later, because a later field may give the reason.
    */
   private void readField() throws IOException {
     int tag = in.readTag();

@@ -47,7 +47,7 @@ final class GrpcConnection {
 
   /**
    * The keepalive interval. etcd disconnects a client that pings more often than every five
-   * seconds, or without making any calls.
+   * seconds, or that keeps pinging while it makes no calls.
    */
   private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
 
@@ -85,7 +85,8 @@ final class GrpcConnection {
     this.agent = agent;
     this.http = http;
     this.grpc = new SizeLimitedClient(http);
-    // Vert.x applies the client's option for this window only to pooled connections.
+    // The flow control window is set directly, because Vert.x applies the corresponding client
+    // option only to pooled connections.
     http.setWindowSize(CONNECTION_WINDOW_BYTES);
     http.exceptionHandler(_ -> retire()).shutdownHandler(_ -> retire()).closeHandler(_ -> close());
     scheduleKeepAlive();
@@ -105,7 +106,10 @@ final class GrpcConnection {
     }
   }
 
-  /** Opens a connection with one call already reserved, as if by {@link #tryAcquire}. */
+  /**
+   * Opens a connection. It already counts one active call, as after {@link #tryAcquire}, so the
+   * caller must make exactly one call.
+   */
   static GrpcConnection open(String host, InetSocketAddress address, Optional<EtcdAccess.Tls> tls)
       throws IOException {
     HttpConnectOptions server =
@@ -150,7 +154,8 @@ final class GrpcConnection {
   }
 
   /**
-   * Reserves a call, which the caller must then make. Returns false if the connection is retired.
+   * Counts one more active call, which keeps the connection open; the caller must then make that
+   * call. Returns false if the connection no longer accepts calls.
    */
   synchronized boolean tryAcquire() {
     if (!isRetired) {
@@ -251,7 +256,10 @@ final class GrpcConnection {
         });
   }
 
-  /** Starts a streaming call, which stays reserved until the returned stream is closed. */
+  /**
+   * Starts a streaming call. It counts as an active call of this connection until the returned
+   * stream is closed.
+   */
   GrpcStream stream(String method, byte[] request, String token, Duration timeout)
       throws IOException {
     GrpcStream responses = new GrpcStream(this::release);

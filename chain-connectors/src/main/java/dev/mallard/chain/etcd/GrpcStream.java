@@ -116,7 +116,7 @@ final class GrpcStream extends InputStream {
     return length;
   }
 
-  // The sentinel is compared by identity, because a real frame may also be empty.
+  // endOfStream is compared by identity, because a real frame may also be empty.
   @SuppressWarnings("ReferenceEquality")
   private void awaitBytes() throws IOException {
     while (position == frame.length()) {

@@ -45,8 +45,8 @@ public record Key(String chars) implements Comparable<Key> {
   }
 
   /**
-   * Returns this key with a suffix appended. Appending {@link #END} gives the first key after all
-   * keys that start with this key.
+   * Returns this key with a suffix appended. If the suffix is {@link #END}, returns the exclusive
+   * upper bound of all keys that start with this key.
    */
   public Key plus(Key suffix) {
     if (!suffix.equals(END)) {

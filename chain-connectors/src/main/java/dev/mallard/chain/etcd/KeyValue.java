@@ -15,14 +15,14 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public record KeyValue(
     Key key, Bytes value, long revision, long version, long lease, long createRevision) {
-  /** Creates an entry whose creation revision is unknown. */
+  /** Creates a key-value pair whose creation revision is unknown. */
   public KeyValue(Key key, Bytes value, long revision, long version, long lease) {
     this(key, value, revision, version, lease, 0);
   }
 
   /**
-   * Converts a protobuf entry. The value is copied, so that it does not retain the whole response
-   * in memory.
+   * Converts a key-value pair from its protobuf form. The value is copied, so that it does not
+   * retain the whole response in memory.
    */
   static KeyValue read(StoredKey pair) {
     return new KeyValue(

@@ -6,28 +6,34 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Reads a large range page by page in linear time. etcd visits every key of a requested range to
- * count them, regardless of the request's limit. So each request covers only a window of the key
- * space, sized from the span of the last page and widened while few keys are found. Not
- * thread-safe.
+ * count them, regardless of the request's limit. So each request covers only a window: a sub-range
+ * whose width is estimated from the distance between the previous page's first and last keys. The
+ * window is widened while it holds few keys. Not thread-safe.
  */
 public final class RangePager {
   /**
-   * The number of leading bytes of a key that are interpreted as a number, to compute window
-   * widths.
+   * The number of leading bytes of a key that are interpreted as a number, in order to compute the
+   * distance between two keys.
    */
   private static final int PRECISION_BYTES = 512;
 
-  /** Requests use no window if the remaining keys fill at most this many pages. */
+  /**
+   * If the remaining keys fill at most this many pages, a request covers the whole rest of the
+   * range instead of a narrow sub-range.
+   */
   private static final int UNBOUNDED_PAGES = 8;
 
-  /** The number of empty responses after which the window grows by a factor of 256 instead of 4. */
+  /**
+   * After this many empty responses in a row, the requested key range is widened by a factor of 256
+   * per request instead of 4.
+   */
   private static final int SMALL_STEPS = 8;
 
   private final Source source;
   private KeyRange lastRange = KeyRange.below(Key.EMPTY);
   private BigInteger width = BigInteger.ONE;
 
-  /** An estimate of the number of keys after the last page. */
+  /** The estimated number of keys in the range that have not been read yet. */
   private long remaining;
 
   /** Reads a range as {@link EtcdClient#range} does. */
@@ -44,9 +50,9 @@ public final class RangePager {
   }
 
   /**
-   * Returns the first keys of a range, and at least one unless the range has none. The result's
-   * count only indicates whether more keys may follow. The read is fast if the range continues the
-   * previous call's range.
+   * Returns up to {@code keysMax} keys from the start of a range, and at least one unless the range
+   * has none. The result's count is not exact: it exceeds the number of returned keys if more may
+   * follow. The read is fast if {@code rest} is the unread remainder of the previous call's range.
    */
   public EtcdClient.Reading read(KeyRange rest, int keysMax, long revision) throws IOException {
     if (!rest.to().equals(lastRange.to()) || rest.from().isBefore(lastRange.from())) {
@@ -81,7 +87,10 @@ public final class RangePager {
     }
   }
 
-  /** Returns the exclusive end of the window that starts at the given key. */
+  /**
+   * Returns the exclusive end of the next sub-range to request: {@code from} plus the current
+   * width, with keys treated as numbers.
+   */
   private Key windowEnd(Key from) {
     byte[] sum = toNumber(from).add(width).toByteArray();
     Bytes digits = Bytes.wrap(sum).trimLeadingZeros();

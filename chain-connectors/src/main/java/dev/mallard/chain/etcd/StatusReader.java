@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  */
 final class StatusReader {
   /**
-   * Matches an alarm among the errors of a status response. Listing the alarms instead would write
-   * to the cluster's Raft log.
+   * Extracts an alarm's name from an error string in etcd's status response. This avoids etcd's
+   * call for listing alarms, which writes to the cluster's Raft log.
    */
   private static final Pattern ALARM = Pattern.compile("alarm:(\\w+)");
 

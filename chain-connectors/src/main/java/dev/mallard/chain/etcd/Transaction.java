@@ -12,9 +12,10 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Builds an etcd transaction: writes that are applied in order and in one revision, if all
- * conditions hold. No two writes may touch the same key. By default etcd allows 128 operations,
- * summed along each path of nested transactions. This class nests large transactions automatically,
- * so tens of thousands of operations fit.
+ * conditions hold. No two writes may touch the same key. By default etcd limits a transaction to
+ * 128 operations, but a nested transaction counts as one operation of its parent, and may use
+ * whatever part of the limit the parent leaves. This class splits a large transaction into nested
+ * ones automatically, so tens of thousands of operations fit.
  */
 public final class Transaction {
 

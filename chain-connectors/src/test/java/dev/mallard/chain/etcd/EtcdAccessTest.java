@@ -50,7 +50,10 @@ final class EtcdAccessTest {
     }
   }
 
-  /** The files are reached through a symbolic link, which is swapped as in a Kubernetes volume. */
+  /**
+   * The test renews the certificate files by swapping a symbolic link, as Kubernetes does in a
+   * mounted volume.
+   */
   @Test
   void renewedCertificatesAreUsedWithoutARestart() throws Exception {
     Path old = issue("RSA");

@@ -86,7 +86,10 @@ final class EtcdClientTest {
     }
   }
 
-  /** etcd sends the whole backlog in one response. */
+  /**
+   * etcd sends a watch's whole backlog in one response, so the client must parse the response
+   * without holding all of it in memory.
+   */
   @Test
   void aBacklogLargerThanTheHeapIsReadAndTheProcessEnds(@TempDir Path folder) throws Exception {
     long first = put(etcd, "backlog", MIB / 4);

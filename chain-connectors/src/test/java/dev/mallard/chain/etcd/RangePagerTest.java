@@ -39,7 +39,10 @@ final class RangePagerTest {
     };
   }
 
-  /** Without the pager's windows, etcd would visit each key 500 times on average. */
+  /**
+   * If every request covered the whole rest of the range, etcd would visit each key 500 times on
+   * average.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"decimal", "hex", "binary", "kubernetes"})
   void everyKeyIsReadOnceAndEtcdVisitsEachOnlyAFewTimes(String layout) throws IOException {

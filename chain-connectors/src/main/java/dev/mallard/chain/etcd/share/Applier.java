@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes the entries that are delivered to an etcd cluster. It applies changes of shared keys as
- * far as the local {@link Rules} allow. On a chain with contracts any account can send messages, so
- * only the contract that the rules name is accepted as a sender. All other messages fail.
- * Thread-safe.
+ * Executes the entries that are delivered to an etcd cluster. It applies the changes of shared keys
+ * that the local {@link Rules} allow. If the source chain has contracts, any account can send
+ * messages, so only the contract that the rules name is accepted as a sender. Messages from other
+ * senders fail. Thread-safe.
  */
 public final class Applier implements Recipient {
   private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
@@ -63,8 +63,8 @@ public final class Applier implements Recipient {
               spaceManager,
               (state, writer) ->
                   state.applied().first() > entries.getFirst().index()
-                      // The ledger has already accepted this delivery, so it ignores these
-                      // outcomes.
+                      // The ledger has already recorded this delivery's outcomes, and will
+                      // ignore the placeholder outcomes returned here.
                       ? Optional.of(nothingToDo)
                       : new DeliveryAttempt(sharing, state.rules(), writer).execute(entries));
     }
@@ -72,8 +72,9 @@ public final class Applier implements Recipient {
   }
 
   /**
-   * Returns whether the stream to the given chain has switched to digests, which implies that all
-   * local nodes support {@link Staging}.
+   * Returns whether the ledger stores digests instead of payloads for the stream to the given
+   * chain. That switch happens only after all local nodes are upgraded, so it also shows that they
+   * all support {@link Staging}.
    */
   private boolean hasSwitchedToDigests(RsmId source) throws IOException {
     if (!switchedToDigests.contains(source) && ledgerClient.digestsFrom(source).isPresent()) {
@@ -113,9 +114,10 @@ public final class Applier implements Recipient {
     }
 
     /**
-     * Handles an entry whose payload was lost, by declaring the {@link Rules} again with a new term
-     * id. That triggers a snapshot and rejects the changes in flight, which must not be applied
-     * over the gap ([OUT-4]).
+     * Recovers from an entry whose payload the source's nodes have lost ([OUT-4]), by declaring the
+     * same {@link Rules} under a new id. The source then sends a full snapshot. Changes still in
+     * flight carry the old id and are rejected, because applying them without the lost changes
+     * would make the copy inconsistent.
      */
     private void resynchronize(OutboxEntry lost) throws IOException {
       writer.commit();

@@ -15,7 +15,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param first the index of the entry with which {@code outcomes} begins; the ledger has accepted
  *     all earlier entries
  * @param outcomes the outcomes of the completed entries
- * @param changes the number of changes of the next entry that are already applied
+ * @param changes the number of changes already applied from the first entry that is not completed
  * @param total the number of changes ever received; a heartbeat adds none
  */
 record ApplyProgress(
@@ -26,8 +26,8 @@ record ApplyProgress(
     Staging staging,
     long total) {
   /**
-   * Returns this progress rebased to a delivery that starts at the given entry index, which must
-   * not be below {@link #first}.
+   * Returns this progress without the outcomes of the entries before {@code index}, for a delivery
+   * that starts at that entry. The index must not be below {@link #first}.
    */
   ApplyProgress startingAt(long index) {
     return index - first > outcomes.size()

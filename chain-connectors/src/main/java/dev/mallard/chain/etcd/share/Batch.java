@@ -9,19 +9,23 @@ import java.util.Optional;
  * An ordered list of changes that is sent in one message.
  *
  * @param isSnapshot whether the changes are a page of a snapshot, in key order
- * @param snapshotAt the snapshot's revision; 0 if there is no snapshot or the sender uses format 1
+ * @param snapshotAt the snapshot's revision; 0 if the batch is not part of a snapshot, or comes
+ *     from an older node that does not send this field
  * @param reached the receiver's recovery point after it has applied all the changes
  */
 record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, RecoveryPoint reached) {
   /**
-   * The maximum number of changes in a batch. A transaction that exceeds this or {@code BYTES_MAX}
-   * is sent in parts.
+   * The maximum number of changes in a batch. An etcd transaction with more changes, or larger than
+   * {@code BYTES_MAX}, is split across several batches.
    */
   static final int CHANGES_MAX = 10_000;
 
   static final int BYTES_MAX = LedgerMessage.PAYLOAD_BYTES_MAX - 100;
 
-  /** The size in bytes at which no further transaction is added to a batch. */
+  /**
+   * The size in bytes at which a batch counts as full, so that the changes of further etcd
+   * transactions go into the next batch.
+   */
   static final int BYTES_FULL = 1 << 20;
 
   /** Creates a batch of incremental changes, in the order in which clients made them. */
@@ -70,8 +74,8 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
   }
 
   /**
-   * Decodes a batch, or returns empty if it was sent for another {@link Rules#term} than that of
-   * the given rules.
+   * Decodes a batch. Returns empty if it was sent for a different declaration of the sharing rules,
+   * that is, if its {@link Rules#term} differs from that of {@code rules}.
    *
    * @throws IllegalArgumentException if the batch has too many changes, or {@link Change#read}
    *     rejects one

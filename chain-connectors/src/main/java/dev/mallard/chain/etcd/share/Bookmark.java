@@ -8,8 +8,9 @@ import org.apache.tuweni.bytes.Bytes;
  * The position up to which a cluster's changes have been sent. It is stored in the ledger block
  * that sends them, so the two are updated atomically.
  *
- * @param term the term of the local rules for which this position is valid
- * @param remoteTerm the term of the remote rules for which this position is valid
+ * @param term the id ({@link Rules#term}) of the local sharing rules for which this position is
+ *     valid
+ * @param remoteTerm the id of the other cluster's sharing rules for which this position is valid
  * @param revision the last revision that was sent completely; 0 until the first snapshot is
  *     complete
  * @param partSent the number of changes already sent of the next revision, if that is sent in parts

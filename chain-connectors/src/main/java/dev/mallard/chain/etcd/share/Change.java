@@ -20,9 +20,10 @@ import org.apache.tuweni.bytes.Bytes;
  * @param leaseSeconds the TTL with which that lease was granted; 0 for none
  * @param createRevision the creation revision of a leased key, which orders the contenders for a
  *     lock; otherwise 0
- * @param version the version that {@link ConflictResolver} assigned, for keys that both sides write
- * @param seenRevision for such keys, the receiver's revision of its last change to the key that the
- *     sender had applied
+ * @param version the version that {@link ConflictResolver} assigned, if both clusters may write the
+ *     key
+ * @param seenRevision if both clusters may write the key: the newest of the receiver's own changes
+ *     to the key that the sender had applied, as a revision of the receiver
  */
 record Change(
     Kind kind,
@@ -35,7 +36,7 @@ record Change(
     long createRevision,
     long version,
     long seenRevision) {
-  /** The maximum length of a key, without its share's prefix. */
+  /** The maximum length of a key in bytes, not counting the shared prefix. */
   static final int KEY_BYTES_MAX = 4_096;
 
   /**
@@ -54,12 +55,16 @@ record Change(
     PUT,
     /** The keys were deleted. */
     DELETE,
-    /** The key changed, but it or its value is too long to be sent. */
+    /**
+     * The key was changed, but the change cannot be replicated because the key or its value is too
+     * long.
+     */
     REFUSED
   }
 
   /**
-   * Returns the change for an etcd entry or watch event. The key must belong to one of the shares.
+   * Returns the change for an etcd entry or watch event. The key must lie under one of the shared
+   * prefixes in {@code rules}.
    */
   static Change of(Rules rules, KeyValue pair) {
     int share = rules.shareIndexOf(pair.key());
@@ -143,7 +148,7 @@ record Change(
   }
 
   /**
-   * Decodes and validates an untrusted change from the other side.
+   * Decodes and validates an untrusted change from the other cluster.
    *
    * @throws IllegalArgumentException if the local rules do not allow the change
    */

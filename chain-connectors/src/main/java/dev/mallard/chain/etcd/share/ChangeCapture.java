@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Sends a cluster's changes to one other chain. Normally only the leader does this. Even if two
- * nodes do, each change is sent once, because the ledger block that sends it also advances the
- * {@link Bookmark} atomically. Not thread-safe.
+ * Sends a cluster's changes to one other chain. Normally only the leader among the cluster's bridge
+ * nodes ({@link Clerk}) does this. Even if two nodes do, each change is sent once, because the
+ * ledger block that sends it also advances the {@link Bookmark} atomically. Not thread-safe.
  */
 final class ChangeCapture implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeCapture.class);
@@ -30,20 +30,22 @@ final class ChangeCapture implements AutoCloseable {
   private static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * The batching interval grows by its base value for each this many messages without a receipt, so
-   * that the send window fills slowly.
+   * The interval between batches grows by one {@code BATCH_INTERVAL} for every this many messages
+   * that await a receipt. A slow receiver thus gets fewer, larger batches, and the limit on
+   * unconfirmed messages is reached later.
    */
   private static final int MESSAGES_PER_BATCH_INTERVAL = 64;
 
   /**
    * The interval at which the stored send position ({@link Bookmark}) advances when there are no
-   * changes, so that compaction does not overtake it.
+   * changes, so that etcd does not compact the revision from which sending would resume.
    */
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
 
   /**
-   * The maximum back-off between snapshots in reconcile mode. Each declaration of sharing rules by
-   * the other cluster's operator triggers a snapshot, and the delay doubles up to this limit.
+   * The maximum delay between two snapshots in {@link Rules.Kind#RECONCILE} mode. A snapshot is
+   * sent whenever the other cluster declares its sharing rules again. To limit that load, the
+   * minimum delay doubles after each such snapshot, up to this value.
    */
   private static final Duration SNAPSHOT_BACKOFF_MAX = Duration.ofHours(1);
 
@@ -61,23 +63,28 @@ final class ChangeCapture implements AutoCloseable {
   private long snapshotMillis;
   private long snapshotBackoffMillis;
 
-  // Once awaitedRevision has been sent, so have all writes made before awaitedMillis.
+  // The cluster's revision at an earlier time, and that time. Once that revision has been sent,
+  // the receiver can be told that it has every write made before that time.
   private long awaitedRevision;
   private long awaitedMillis;
 
-  /** The result of one step. */
+  /**
+   * The result of one call of {@link ChangeCapture#step()}, which tells the caller when to call it
+   * again.
+   */
   enum StepResult {
     /** More changes are ready to be sent. */
     MORE,
     /** All changes have been sent. {@link #awaitChange} waits for the next change. */
     ALL_SENT,
     /**
-     * Sending is paused by backpressure until the other side catches up or the local quota allows
-     * more.
+     * Sending is paused because too much sent data awaits the other chain's receipt, or the local
+     * etcd member is close to its storage quota.
      */
     HELD_UP,
     /**
-     * No keys are shared, the other side's rules do not match, or the next snapshot is backed off.
+     * Nothing can be sent at present: no keys are shared, the two clusters' sharing rules do not
+     * match, or the minimum delay before the next snapshot has not passed.
      */
     NOT_AGREED
   }
@@ -90,8 +97,8 @@ final class ChangeCapture implements AutoCloseable {
   }
 
   /**
-   * Sends the next declaration of rules, snapshot page, batch or heartbeat, in at most one ledger
-   * block.
+   * Sends whatever is due next: newly declared sharing rules, a snapshot page, a batch of changes,
+   * or a heartbeat (an empty batch).
    */
   StepResult step() throws IOException {
     try {
@@ -189,7 +196,7 @@ final class ChangeCapture implements AutoCloseable {
     Batch batch =
         new Batch(changes, /* isSnapshot= */ true, bookmark.snapshotAt(), page.next().toPoint(0));
     closeFeedUnless(sender.send(page.next(), rules, batch));
-    isHeartbeatDue = true; // The heartbeat tells the receiver how recent the snapshot is.
+    isHeartbeatDue = true; // An empty batch will tell the receiver how recent its data is.
     return StepResult.MORE;
   }
 
@@ -221,8 +228,8 @@ final class ChangeCapture implements AutoCloseable {
 
   /**
    * Returns the changes that may be sent, with their lease TTLs and versions added. Reports to the
-   * operator ({@link Findings}) each change that is oversized, or is to a key that the other side
-   * owns.
+   * operator ({@link Findings}) each change that is oversized, or that affects a key which only the
+   * other chain may write. Changes of the second kind are dropped.
    */
   private List<Change> prepareOutgoing(Rules rules, List<Change> changes, boolean isSnapshot)
       throws IOException {
@@ -262,8 +269,8 @@ final class ChangeCapture implements AutoCloseable {
   }
 
   /**
-   * Closes the change feed if another node has moved the stored send position ({@link Bookmark}),
-   * because the feed's position is then stale.
+   * Closes the change feed if {@code isBookmarkOwn} is false, which means that another node has
+   * moved the stored send position ({@link Bookmark}) and the feed's position is stale.
    */
   private void closeFeedUnless(boolean isBookmarkOwn) {
     if (!isBookmarkOwn) {
@@ -272,16 +279,17 @@ final class ChangeCapture implements AutoCloseable {
   }
 
   /**
-   * Returns the batching interval: the minimum time from the start of a step that sent all changes
-   * to the start of the next step.
+   * Returns the minimum time between the starts of two calls of {@link #step()}, if the first call
+   * left nothing to send. It grows with the number of messages that await a receipt.
    */
   Duration batchInterval() {
     return BATCH_INTERVAL.multipliedBy(Math.max(1, unconfirmed / MESSAGES_PER_BATCH_INTERVAL));
   }
 
   /**
-   * Blocks until any key in the cluster changes. Also returns if the watch fails, and leaves it to
-   * the next step to report a lasting failure.
+   * Blocks until the change feed has a new revision to read, or returns at once if no feed is open.
+   * If the etcd watch fails, closes the feed and returns normally; the next {@link #step()} reopens
+   * the feed, and throws if the failure persists.
    */
   void awaitChange() {
     try {

@@ -11,21 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads clients' changes of shared keys, starting at a {@link Bookmark}. It watches the whole
- * cluster: every revision contains at least one change, so the feed knows its exact position and
- * can tell that it has missed nothing. Not thread-safe.
+ * Reads clients' changes of shared keys, starting at a {@link Bookmark}. It normally watches all
+ * keys, not just the shared ones. Every etcd revision changes at least one key, so the feed sees
+ * consecutive revisions, and a gap reveals that it has missed changes. Not thread-safe.
  */
 final class ChangeFeed implements AutoCloseable {
   /**
-   * A mirror's copy counts as busy if at least this many changes arrived between two calls of
-   * {@link #readLimit}.
+   * If a mirror's copy receives at least this many changes between two calls of {@link #readLimit},
+   * the feed temporarily watches only the bridge's own keys, to reduce the load.
    */
   private static final int BUSY_CHANGES = 200;
 
   private static final long NARROW_WATCH_MILLIS = 10_000;
 
   /**
-   * The time for which a mirror's copy keeps watching all keys after a client has written to it.
+   * How long the feed of a mirror's copy watches all keys, rather than only the bridge's own, after
+   * it has detected a client's write to the copy.
    */
   private static final long WIDE_WATCH_MILLIS = 60_000;
 
@@ -45,21 +46,22 @@ final class ChangeFeed implements AutoCloseable {
   private long narrowUntilMillis;
   private long wideUntilMillis;
 
-  // These fields track the revision being read, which is the first after the bookmark.
+  // These fields track the revision being read, which is the one after position.revision().
   private final List<Change> buffered = new ArrayList<>();
   private int bufferedBytes;
   private long changesSeen;
   private boolean isRevisionRead;
 
   /**
-   * Whether the bridge itself wrote the revision being read, in which case its changes must not be
-   * sent back.
+   * Whether the revision being read was written by the bridge to apply the other chain's changes.
+   * Such changes must not be sent back.
    */
   private boolean isEcho;
 
   /**
-   * Opens a feed. The watch starts at the last revision that was already sent, because older etcd
-   * versions omit the deletions of the revision at which they compacted.
+   * Opens a feed. The watch starts at the last revision that was already sent, one earlier than
+   * needed. If the first unsent revision were the compaction point, older etcd versions would
+   * silently omit its deletions; starting earlier makes the watch fail instead.
    */
   ChangeFeed(Sharing sharing, Rules rules, Bookmark start) throws IOException {
     this.etcd = sharing.etcd();
@@ -73,9 +75,11 @@ final class ChangeFeed implements AutoCloseable {
   }
 
   /**
-   * Returns the revision up to which the caller should read, and narrows or widens the watch. A
-   * busy copy would receive every value that it writes, so it watches only the bridge's own keys,
-   * up to their last change. A client's write then shows as a gap in the revisions.
+   * Returns the revision up to which the caller should read, and chooses which keys to watch. While
+   * a mirror's copy applies many changes, watching all keys would stream every applied value back
+   * to this node. The feed then watches only the bridge's own keys, and the result is the revision
+   * in which changes were last applied. A client's write is still detected, as a gap in the watched
+   * revisions.
    */
   long readLimit(Sharing.State state, long now) throws IOException {
     nowMillis = now;

@@ -55,8 +55,9 @@ final class ChangeWriter {
   }
 
   /**
-   * Runs the operation, and retries it after each conflict with another writer. An interrupted
-   * replay of staged changes is completed first.
+   * Runs the operation, and retries it after each conflict with another writer. If an earlier
+   * writer was interrupted while applying a complete set of staged changes ({@link Staging}), the
+   * rest of them are applied first.
    */
   static <T> T retrying(Sharing sharing, CopySpaceReclaimer space, Attempt<T> attempt)
       throws IOException {
@@ -83,20 +84,24 @@ final class ChangeWriter {
     return findings;
   }
 
-  /** Starts a delivery at the entry with the given index. */
+  /**
+   * Prepares to apply a delivery whose first entry has the given index, by dropping the recorded
+   * outcomes of earlier entries.
+   */
   void begin(long index) {
     progress = progress.startingAt(index);
     committed = progress;
   }
 
-  /** Marks the next entry as completed, without any changes. */
+  /** Records the outcome of the delivery's next entry, for an entry that changes no shared keys. */
   void completeEntry(Outcome outcome) {
     progress = progress.withEntryCompleted(outcome, 0);
   }
 
   /**
-   * Applies or stages the next entry's changes. Some writes may stay buffered until the next
-   * commit.
+   * Applies the batch in the delivery's next entry, or sets it aside ({@link Staging}) if applying
+   * it now would leave a mirror's copy in a state that the primary never had. Some writes may stay
+   * buffered until the next commit.
    *
    * @param mayStage whether this cluster is a copy whose nodes all support {@link Staging}
    */
@@ -111,8 +116,9 @@ final class ChangeWriter {
   }
 
   /**
-   * Returns whether the batch can be applied so that every local transaction ends at a consistent
-   * revision of the source.
+   * Returns whether the batch can be applied without exposing a state that the source never had. It
+   * must not be a snapshot page, and each of its source transactions must be complete and fit into
+   * one local transaction.
    */
   private boolean isAtomic(Batch batch) {
     for (int index = 0, end; index < batch.changes().size(); index = end) {
@@ -125,8 +131,8 @@ final class ChangeWriter {
   }
 
   /**
-   * Applies a batch directly. Each source transaction stays atomic, unless it alone is too large
-   * for one local transaction.
+   * Writes a batch's changes to the shared keys, without {@link Staging}. Each source transaction
+   * stays atomic, unless it alone is too large for one local transaction.
    */
   private void apply(Batch batch) throws IOException {
     Predicate<Change> isNeeded = effectiveChangeFilter(batch);
@@ -161,7 +167,7 @@ final class ChangeWriter {
     commit();
     if (batch.snapshotAt() != 0
         && batch.snapshotAt() != progress.staging().snapshotAt()
-        && progress.staging().isOpen()) { // A new snapshot supersedes all staged changes.
+        && progress.staging().isOpen()) { // A new snapshot supersedes all unapplied changes.
       progress = progress.withStaging(Staging.NONE, progress.point());
       commit(0, writes -> writes.delete(Staging.keys(sharing)));
     }
@@ -209,13 +215,15 @@ final class ChangeWriter {
   }
 
   /**
-   * Replaces the rules and discards the staged changes. This writer must not be used afterwards. A
-   * copy whose prefixes are unchanged keeps its recovery point until the new snapshot is complete.
+   * Stores new sharing rules, and discards any changes that were set aside for later ({@link
+   * Staging}). This writer must not be used afterwards. New rules trigger a snapshot; a consistent
+   * copy whose prefixes are unchanged keeps its {@link RecoveryPoint} until that snapshot is
+   * complete, so it can still be promoted.
    */
   void declare(Rules next, Consumer<Transaction> extraWrites) throws IOException {
     RecoveryPoint point = progress.point();
     if (point.term() != rules.term()) {
-      // The old point refers to other prefixes.
+      // The recovery point belongs to earlier rules, which may have shared other prefixes.
       point = new RecoveryPoint(0, 0, /* isWhole= */ false, 0);
     } else if (next.isCopy() && next.shares().equals(rules.shares()) && point.isWhole()) {
       point = point.withTerm(next.term());
@@ -236,9 +244,9 @@ final class ChangeWriter {
   }
 
   /**
-   * Commits the buffered changes together with extra writes of {@code extraBytes} bytes. The
-   * progress key is written first, which is how a {@link ChangeFeed} recognizes the revision as the
-   * bridge's own.
+   * Commits the buffered changes together with extra writes of {@code extraBytes} bytes. The {@link
+   * ApplyProgress} is the transaction's first write, so that a {@link ChangeFeed} can tell that the
+   * bridge wrote the revision, and does not send its changes back.
    */
   void commit(int extraBytes, Consumer<Transaction> extraWrites) throws IOException {
     if (rules.isCopy() && pending.bytes() + extraBytes > 0) {

@@ -24,17 +24,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The etcd sync leader. Performs the tasks that contracts perform on other chains and etcd cannot:
- * it sends changes, starts epochs and prunes the ledger. Every node beside etcd runs an instance.
- * The instance that holds an etcd lease is the leader and does the work, while the others wait for
- * the lease to expire. The election only avoids duplicate work: two simultaneous leaders are safe.
+ * Runs the bridge's background tasks for an etcd cluster, which has no contracts to perform them:
+ * sending the changes of shared keys, starting epochs and pruning the ledger. Every node beside
+ * etcd runs an instance. The instance that holds an etcd lease is the leader and does the work,
+ * while the others wait for the lease to expire. The election only avoids duplicate work: two
+ * simultaneous leaders are safe.
  */
 public final class Clerk implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Clerk.class);
   private static final long LEASE_SECONDS = 3;
   private static final Duration ROUND_INTERVAL = Duration.ofMillis(500);
 
-  /** Membership and status are polled once in this many rounds. */
+  /**
+   * The cluster's membership and the sharing status are polled once in this many iterations of the
+   * background loop.
+   */
   private static final int POLL_EVERY_ROUNDS = 4;
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
@@ -78,14 +82,17 @@ public final class Clerk implements AutoCloseable {
   }
 
   /**
-   * Returns the status of each chain for which rules were ever declared. The result may be a few
-   * seconds old.
+   * Returns the key-sharing status for each connected chain for which sharing rules were ever
+   * declared. The result may be a few seconds old.
    */
   public List<SharingStatus> statuses() {
     return statuses;
   }
 
-  /** Returns an error that currently blocks this instance's work, if there is one. */
+  /**
+   * Returns the error message of a background task whose last attempt failed, or empty if no task
+   * is failing.
+   */
   public Optional<String> failure() {
     return failures.values().stream().sorted().findFirst();
   }
@@ -97,7 +104,7 @@ public final class Clerk implements AutoCloseable {
 
   private Duration round() throws IOException {
     boolean isPollRound = rounds % POLL_EVERY_ROUNDS == 0;
-    if (isPollRound) { // This comes first, because a full cluster rejects the writes below.
+    if (isPollRound) { // Space is reclaimed first, because a full cluster rejects all writes.
       statuses = readStatuses();
       if (statuses.stream().anyMatch(status -> status.rules().isCopy())) {
         space.reclaim(0);
@@ -129,13 +136,17 @@ public final class Clerk implements AutoCloseable {
     return all.stream().filter(status -> !status.rules().equals(Rules.NONE)).toList();
   }
 
-  /** Returns the key that the current leader holds with its lease. */
+  /**
+   * Returns the etcd key that the bridge nodes use to elect a leader. It is attached to the
+   * leader's lease.
+   */
   static Key leaderKey(EtcdLedger ledger) {
     return ledger.prefix().plus("clerk");
   }
 
   /**
-   * Renews the lease, or acquires it if no node holds it. Returns whether this node is the leader.
+   * Renews this node's leadership lease, or tries to become the leader if there is none. Returns
+   * whether this node is the leader.
    */
   private boolean holdLease() throws IOException {
     EtcdClient etcd = ledger.member();

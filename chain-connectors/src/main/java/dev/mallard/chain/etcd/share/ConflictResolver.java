@@ -29,8 +29,9 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class ConflictResolver {
   /**
-   * The maximum number of versioned keys in one transaction. Each key needs one condition when
-   * written, and two operations when read.
+   * The maximum number of keys whose conflicts are resolved in one etcd transaction, which is
+   * limited to 128 operations. Each key needs two reads (the key and its version record), and one
+   * condition when it is written.
    */
   static final int KEYS_MAX = 64;
 
@@ -44,7 +45,8 @@ final class ConflictResolver {
    *
    * @param isLocal whether this version was written in the local cluster
    * @param localRevision the local revision up to which local writes are counted in the version
-   * @param remoteRevision the other cluster's revision of its last change that was applied
+   * @param remoteRevision the other cluster's revision for the latest of its changes to this key
+   *     that was applied locally
    * @param appliedAt the local revision in which that change was applied
    */
   private record Stamp(
@@ -57,8 +59,8 @@ final class ConflictResolver {
     static final Stamp NONE = new Stamp(0, false, true, 0, 0, 0);
 
     /**
-     * Returns the stamp after a local client's write. A write that is already counted changes
-     * nothing.
+     * Returns this stamp with its version incremented for a local client's write in the given
+     * revision. Returns it unchanged if it already reflects that revision or a later one.
      */
     Stamp afterLocalWrite(long revision, boolean isDeletion) {
       return revision <= Math.max(localRevision, appliedAt)
@@ -78,8 +80,9 @@ final class ConflictResolver {
     }
 
     /**
-     * Decodes a stamp. A remote change's stamp is written together with its key, before that
-     * revision is known, so {@code appliedAt} is taken from the stamp's own revision.
+     * Decodes a key's version metadata. For a remote change, {@code appliedAt} cannot be stored,
+     * because the metadata is written in the very transaction that applies the change. It is taken
+     * from the revision of {@code stored} instead.
      */
     static Stamp read(KeyValue stored) {
       SharingProto.Stamp in = Protos.parse(SharingProto.Stamp.parser(), stored.value());
@@ -107,8 +110,8 @@ final class ConflictResolver {
   }
 
   /**
-   * Assigns versions to outgoing changes, and drops those that a remote change has overwritten in
-   * the meantime.
+   * Assigns a version to each outgoing change of a key that both clusters may write, and drops such
+   * a change if a remote change has since overwritten it. Other changes are returned as they are.
    */
   List<Change> stamp(Rules rules, List<Change> changes, boolean isSnapshot) throws IOException {
     List<Change> stamped = new ArrayList<>();
@@ -151,8 +154,8 @@ final class ConflictResolver {
         renewed.put(key, next);
         stamped.add(change.withVersion(next.version(), next.remoteRevision()));
       } else if (!isSnapshot && change.revision() > stamp.localRevision()) {
-        // The key was overwritten before resolve could see this write, so the conflict is
-        // reported here.
+        // A remote change overwrote this local write without resolve() detecting the conflict,
+        // so the conflict is reported now.
         findings.addConflict(key, sharing.desk().rsm(), change.revision(), valueOf(change));
       }
     }
@@ -164,8 +167,9 @@ final class ConflictResolver {
   }
 
   /**
-   * Returns a deletion for each key with a version stamp that clients had deleted by the snapshot's
-   * revision, and whose deletion may not have been sent.
+   * Returns the deletions that a snapshot must include. Of the keys whose version records are in
+   * {@code stamps}, it selects those that do not exist at the snapshot's revision and whose local
+   * deletion may not have been sent yet.
    */
   List<KeyValue> deletedSince(Bookmark bookmark, Collection<KeyValue> stamps) throws IOException {
     EtcdClient.Reading alive =
@@ -195,8 +199,8 @@ final class ConflictResolver {
   }
 
   /**
-   * Resolves incoming changes against the local versions, and adds their stamps to the transaction
-   * that will apply them.
+   * Resolves incoming changes against the local versions, and adds the updated version records to
+   * the transaction that will apply the changes.
    *
    * @param incoming at most {@link #KEYS_MAX} changes, by their local keys
    * @return the keys of the changes that must not be applied
@@ -264,7 +268,8 @@ final class ConflictResolver {
   }
 
   /**
-   * Returns the key's stamp, with all local writes since it was last stamped counted as one write.
+   * Returns the key's current version metadata. If local clients have changed the key since the
+   * metadata was stored, the version is incremented once, however many writes they made.
    */
   private Stamp currentStamp(Key key, EtcdClient.Reading read) {
     Stamp stamp = stampOf(key, read);

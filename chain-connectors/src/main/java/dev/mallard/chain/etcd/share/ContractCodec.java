@@ -8,7 +8,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Encodes and decodes the changes that are exchanged with a contract: {@code abi.encode(bytes key,
- * bytes value, bool isDeleted)}. The key excludes its share's prefix.
+ * bytes value, bool isDeleted)}. The key is encoded without its shared prefix.
  */
 final class ContractCodec {
   /** The maximum combined length of key and value. With their ABI padding they fit one message. */

@@ -7,35 +7,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one member of a mirror's copy within its quota. A copy may have no client that compacts it,
- * as Kubernetes does for the primary. Thread-safe.
+ * Keeps one etcd member of a mirror's copy within its storage quota, by compacting and
+ * defragmenting it. A primary is compacted by its clients, such as Kubernetes, but a copy may have
+ * no such client. Thread-safe.
  */
 final class CopySpaceReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(CopySpaceReclaimer.class);
 
   /**
-   * The member's status is checked again each time the quota divided by this number has been
-   * written.
+   * The etcd member's storage usage is checked again after every {@code quota / CHECKS_PER_QUOTA}
+   * bytes written.
    */
   private static final int CHECKS_PER_QUOTA = 64;
 
   /**
-   * Compaction is due when history has grown to the quota divided by this number, and half of the
-   * quota is in use.
+   * A routine compaction is due when at least half of the storage quota is in use, and old
+   * revisions take up at least {@code quota / HISTORY_DIVISOR} bytes.
    */
   private static final int HISTORY_DIVISOR = 16;
 
   private static final int FILE_PERCENT_MAX = 95;
   private static final int DEFRAGMENTED_PERCENT_MAX = 90;
 
-  /** The factor by which a write may grow etcd's file, whose pages are only partly filled. */
+  /**
+   * A write is assumed to grow etcd's database file by this multiple of its size, because the
+   * file's pages are only partly filled.
+   */
   private static final int OVERHEAD_FACTOR = 2;
 
   private final EtcdClient etcd;
   private long uncheckedBytes;
 
   /**
-   * The smallest size in use since the last compaction, which estimates the data without history.
+   * An estimate of the database's size without old revisions: the lowest usage seen since the last
+   * compaction.
    */
   private long liveBytes;
 
@@ -92,7 +97,7 @@ final class CopySpaceReclaimer {
         etcd.disarmNoSpace();
       }
     } catch (EtcdException refused) {
-      // The health check reports a lack of space.
+      // Debug level is enough: if space runs short, the health check tells the operator.
       LOG.debug("no space was reclaimed: {}", refused.getMessage());
       liveBytes = current.inUse();
     }

@@ -21,10 +21,13 @@ final class Findings {
   private static final int KEY_BYTES_MAX = 512;
   private static final int VALUE_BYTES_SHOWN = 200;
 
-  /** The size to reserve in a transaction for one finding, including its key. */
+  /**
+   * The number of bytes to reserve in an etcd transaction for one problem report, including the key
+   * under which it is stored.
+   */
   static final int BYTES_MAX = 2_048;
 
-  /** The maximum number of findings in each transaction of {@code commit}. */
+  /** The maximum number of problem reports that {@link #commit} writes in one etcd transaction. */
   private static final int PER_TRANSACTION_MAX = 500;
 
   private final Sharing sharing;

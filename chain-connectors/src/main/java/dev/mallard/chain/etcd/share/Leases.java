@@ -16,9 +16,9 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Defers leases on a mirror's copy. Keys never expire on the copy: when a lease expires on the
- * primary, the deletions are replicated. The copy stores a note for each leased key, and grants the
- * leases when it is promoted. The leases keep their ids, so that clients can keep renewing them
- * after a failover.
+ * primary, the deletions are replicated. For each leased key, the copy stores a note with the
+ * lease's id and TTL, and it grants the leases when it is promoted. The leases keep their ids, so
+ * that clients can keep renewing them after a failover.
  */
 final class Leases {
   private static final int PAGE_KEYS = 64;
@@ -33,8 +33,9 @@ final class Leases {
   }
 
   /**
-   * Encodes the lease note for a change. The note is written in the same revision as its key, and
-   * is valid until the key changes again.
+   * Encodes the note that a copy stores in place of a key's lease: the lease's id and TTL, and the
+   * key's creation revision. The note is written in the same revision as its key, and is valid
+   * until the key changes again.
    */
   static Bytes note(Change change) {
     return Protos.bytes(
@@ -49,8 +50,8 @@ final class Leases {
   }
 
   /**
-   * Grants each noted lease with its full TTL, and attaches its keys. After a crash, another call
-   * resumes the work.
+   * Grants, each with its full TTL, the leases that the cluster only recorded while it was a copy,
+   * and attaches their keys. After a crash, another call resumes the work.
    */
   static void grant(Sharing sharing) throws IOException {
     Key prefix = prefix(sharing);

@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
 final class LedgerSender {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerSender.class);
 
-  /** The number of the format in which the ledger holds digests instead of payloads. */
+  /** The version of the block format in which the ledger holds digests instead of payloads. */
   private static final long DIGEST_FORMAT = 2;
 
-  // These limits bound the messages without a receipt. At a limit, further changes wait in etcd's
-  // history ([G-4]).
+  // The maximum numbers of sent messages that may await a receipt ([G-4]). At the limit, sending
+  // pauses, and the unsent changes are later read from etcd's revision history.
   private static final int DIGESTS_UNCONFIRMED_MAX = 2_048;
   private static final int BATCHES_UNCONFIRMED_MAX = 96;
   private static final int CALLS_UNCONFIRMED_MAX = 2_048;
@@ -35,8 +35,8 @@ final class LedgerSender {
   private final EtcdMembers members;
 
   /**
-   * The encoded {@link Bookmark} (send position) in the ledger. The change feed is ahead of it if
-   * there was nothing to send.
+   * The encoded {@link Bookmark} (send position) in the ledger. It lags behind the position of the
+   * {@link ChangeFeed} while the revisions read contain nothing to send.
    */
   private Bytes savedBookmark = Bytes.EMPTY;
 
@@ -56,8 +56,8 @@ final class LedgerSender {
   }
 
   /**
-   * Returns the state of the link to the other chain. Right after sending a digest, it uses the
-   * state from the block that this node wrote, which saves a read.
+   * Returns the state of the streams to and from the other chain. Right after this node has sent a
+   * payload's digest, returns the state cached from that write, which saves reading the ledger.
    */
   LinkState link() throws IOException {
     boolean isRecent = isLastSendDigest;
@@ -65,7 +65,10 @@ final class LedgerSender {
     return isRecent ? ledgerClient.recentLink(sharing.other()) : ledgerClient.link(sharing.other());
   }
 
-  /** Adopts the {@link Bookmark} in the ledger. Returns false if another node has moved it. */
+  /**
+   * Continues from the send position ({@link Bookmark}) stored in {@code link}. Returns false if it
+   * differs from the position that this node last saw, which means that another node has moved it.
+   */
   boolean resume(LinkState link) {
     boolean isOwn = link.bookmark().equals(savedBookmark);
     savedBookmark = link.bookmark();
@@ -82,11 +85,11 @@ final class LedgerSender {
   }
 
   /**
-   * Negotiates storing digests instead of payloads in the ledger. Sends a hello (a format
-   * announcement) to the other cluster once all local nodes support digests, and switches to
-   * digests once that cluster has announced the same. The switch is announced with another hello,
-   * because an older remote node may have ignored the first. A liveness check before a promotion
-   * ({@link QuietCheck}) also causes a hello.
+   * Negotiates storing digests instead of payloads in the ledger. Once all local nodes support
+   * digests, this method announces that to the other cluster in a {@code hello} message. When the
+   * other cluster has announced the same, it switches to digests and repeats the announcement,
+   * because an older remote node may have ignored the first. It also sends a {@code hello} when
+   * {@link QuietCheck} wants to test whether the other cluster responds.
    */
   void negotiate(Sharing.State state, long now) throws IOException {
     boolean isProbed = state.probeRevision() != probeRevision;
@@ -116,8 +119,9 @@ final class LedgerSender {
   }
 
   /**
-   * Returns whether the send window has capacity for more changes. If payloads are stored in the
-   * ledger, they must also not exhaust etcd's quota.
+   * Returns whether more changes may be sent. The number of messages that await a receipt must be
+   * below its limit, and there must be space for more payloads: in the nodes' payload store if the
+   * ledger holds only digests, and otherwise within etcd's quota.
    */
   boolean hasCapacity(LinkState link) throws IOException {
     if (isSwitched) {
@@ -144,8 +148,8 @@ final class LedgerSender {
 
   /**
    * Sends a batch and moves the {@link Bookmark}, or returns false if another node has moved it.
-   * The first heartbeat after changes requests a receipt, so that nodes can soon delete the
-   * payloads.
+   * The first empty batch after a batch with changes requests a receipt, so that the nodes can soon
+   * delete the payloads that they store.
    */
   boolean send(Bookmark next, Rules rules, Batch batch) throws IOException {
     if (rules.kind() == Rules.Kind.CONTRACT) {

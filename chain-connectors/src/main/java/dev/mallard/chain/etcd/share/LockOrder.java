@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 
 /**
  * Restores the order of lock contenders when a copy is promoted. An etcd lock or election is held
- * by the contender whose key was created first. A copy loses that order, because it merges
- * revisions and writes snapshots in key order. So before the leases are granted, the keys of
- * contenders that are out of order are deleted and recreated. After a crash, another call resumes
- * the work.
+ * by the contender whose key was created first. A copy loses that order, because it applies several
+ * of the primary's revisions in one transaction, and writes snapshots in key order. So before the
+ * leases are granted, the keys of contenders that are out of order are deleted and recreated. After
+ * a crash, another call resumes the work.
  */
 final class LockOrder {
   private LockOrder() {}
@@ -68,7 +68,8 @@ final class LockOrder {
 
   /**
    * Recreates a contender's key unless it was created after revision {@code lastCreateRevision}.
-   * Returns the highest creation revision in the lock's queue so far.
+   * Returns the key's resulting creation revision, or {@code lastCreateRevision} if the key no
+   * longer contends for the lock.
    */
   private static long createAfter(EtcdClient etcd, Key key, Key prefix, long lastCreateRevision)
       throws IOException {
@@ -82,7 +83,7 @@ final class LockOrder {
     long noteRevision = read.revisionOf(noteKey);
     if (!note.hasMovedValue()) {
       if (pair.isEmpty() || pair.get().revision() != noteRevision) {
-        return lastCreateRevision; // The key has changed since, so the note is stale.
+        return lastCreateRevision; // The key changed after its lease was recorded.
       }
       if (pair.get().createRevision() > lastCreateRevision) {
         return pair.get().createRevision();

@@ -15,8 +15,8 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public final class Mirror {
   /**
-   * The default time for which {@link #promote} waits for further changes from a primary that still
-   * responds.
+   * The default number of seconds for which a primary that still responds must send no changes
+   * before {@link #promote} proceeds.
    */
   public static final int QUIET_SECONDS = 20;
 
@@ -29,8 +29,9 @@ public final class Mirror {
    *
    * @param shares the mirrored prefixes, as the primary declares them
    * @param mayOverwrite whether existing keys under the copy's prefixes may be replaced or deleted
-   * @param mayBeUnfenced whether to accept a copy that cannot reject writes
-   * @return the roles that lost write access to the copy, or empty if the copy cannot be fenced
+   * @param mayBeUnfenced whether to proceed even if clients' writes to the copy cannot be blocked,
+   *     because etcd's authentication is off
+   * @return the etcd roles that lost write access to the copy, or empty if writes cannot be blocked
    * @throws IllegalArgumentException if {@link Rules#of} rejects the shares
    */
   public static Optional<List<String>> start(
@@ -121,8 +122,9 @@ public final class Mirror {
   }
 
   /**
-   * Reverses the direction of a copy's shared prefixes, and records the revision bump that it
-   * needs. Returns false if the cluster is not a copy.
+   * Makes a copy the primary by reversing the direction of replication for its prefixes, and stores
+   * the {@link RevisionBump} that the operator should then apply. Returns false if the cluster is
+   * not a copy.
    */
   private static boolean makePrimary(
       Sharing copy, Sharing.State state, ChangeWriter writer, boolean isForced) throws IOException {

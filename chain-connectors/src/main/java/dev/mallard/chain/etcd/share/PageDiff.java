@@ -16,15 +16,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Compares a snapshot page with the copy's current keys. Most changes in a page delete gaps that
- * are already empty, or set values that the copy already has. Skipping them saves time and quota.
+ * Compares a snapshot page with the copy's current keys. Most changes in a page delete key ranges
+ * that are already empty on the copy, or set values that the copy already has. Skipping them saves
+ * time and quota.
  */
 final class PageDiff {
   private PageDiff() {}
 
   /**
    * Returns a predicate that selects the changes that would alter the copy. The page must be in
-   * ascending key order, and belong to one share.
+   * ascending key order, and all its keys must lie under one shared prefix.
    */
   static Predicate<Change> of(Sharing sharing, Rules rules, List<Change> page) throws IOException {
     NavigableMap<Key, Change> byKey = new TreeMap<>();
@@ -54,7 +55,8 @@ final class PageDiff {
             same.isEmpty() ? List.of() : List.of(covered.within(leases)),
             EtcdClient.NOW);
     while (notes.hasNext()) {
-      // A key with a lease note must be rewritten, because only a write invalidates the note.
+      // The copy has recorded a lease for this key, but the snapshot's key has none. The key must
+      // be rewritten despite its equal value, because only a write invalidates that record.
       same.remove(byKey.get(notes.take().key().after(leases)));
     }
     return change ->

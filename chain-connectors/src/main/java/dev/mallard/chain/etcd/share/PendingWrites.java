@@ -21,8 +21,9 @@ final class PendingWrites {
   private static final int BYTES_MAX = 1_560_000;
 
   /**
-   * The maximum number of changes if any is versioned. Version checks are conditions, which count
-   * as operations and so leave less depth for nesting.
+   * The maximum number of changes in a transaction that includes keys which both clusters may
+   * write. Each such key adds a condition, and conditions count against etcd's operation limit,
+   * which leaves capacity for fewer levels of nested transactions.
    */
   private static final int CHANGES_WITH_CONDITIONS_MAX = 800;
 
@@ -41,8 +42,8 @@ final class PendingWrites {
   }
 
   /**
-   * Returns whether the changes can be added to this transaction. An empty transaction accepts any
-   * single change.
+   * Returns whether the changes can be added to this transaction. An empty transaction always
+   * accepts them, whatever their size.
    */
   boolean hasCapacityFor(List<Change> more) {
     long moreBytes = 0;
@@ -65,8 +66,8 @@ final class PendingWrites {
   }
 
   /**
-   * Returns whether an empty transaction could hold all the given changes, assuming that none is
-   * versioned.
+   * Returns whether an empty transaction could hold all the given changes, judging by their size in
+   * bytes alone.
    */
   boolean fits(List<Change> group) {
     return group.stream().mapToLong(change -> bytes(change, rules.keysOf(change))).sum()
@@ -89,8 +90,9 @@ final class PendingWrites {
   }
 
   /**
-   * Returns an upper bound on a change's size in the request, including the lease note, version
-   * stamp and finding that it may cause.
+   * Returns an upper bound on a change's size in the request, including the extra keys that may be
+   * written with it: a record of its lease, its version metadata and a problem report for the
+   * operator.
    */
   private int bytes(Change change, KeyRange keys) {
     int keyBytes =
@@ -114,8 +116,9 @@ final class PendingWrites {
   }
 
   /**
-   * Adds the collected changes to a transaction, except those that are rejected or lose a conflict,
-   * and records those for the operator in {@code findings}.
+   * Adds the collected changes to a transaction, skipping those that are too long, have a forbidden
+   * key or lose a write conflict. Reports the rejected changes and the conflicts to the operator
+   * through {@code findings}.
    */
   void addTo(Transaction writes, Findings findings) throws IOException {
     Set<Key> losers = new ConflictResolver(sharing).resolve(versioned, writes, findings);

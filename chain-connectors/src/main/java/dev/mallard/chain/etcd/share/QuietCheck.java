@@ -13,8 +13,8 @@ import java.util.function.Predicate;
  */
 record QuietCheck(Sharing copy) {
   /**
-   * The idle time after which the copy's nodes count as drained. While deliveries are pending, they
-   * write blocks more often than this.
+   * How long the copy's nodes must write nothing before they are assumed to have applied all the
+   * bundles they hold. While deliveries are pending, they write ledger blocks more often than this.
    */
   private static final Duration DRAINED_IDLE_TIME = Duration.ofMillis(1_200);
 
@@ -24,8 +24,8 @@ record QuietCheck(Sharing copy) {
 
   /**
    * Waits until replication is idle, and throws if changes keep arriving. A short pause does not
-   * rule out a slow writer, so the primary is asked for a heartbeat. If it responds, it must then
-   * send no change for the {@code quiet} period.
+   * rule out a slow writer, so this method also tests whether the primary still responds. If it
+   * does, it must then send no change for the {@code quiet} period.
    */
   void await(Duration quiet) throws IOException {
     awaitDrained();
@@ -52,8 +52,9 @@ record QuietCheck(Sharing copy) {
   }
 
   /**
-   * Waits until the copy's nodes are running and have stopped applying entries. New ledger blocks
-   * count as activity only if no third chain is connected, since its traffic writes blocks too.
+   * Waits until the copy's nodes are running and have stopped applying entries. If the primary is
+   * the only connected chain, the ledger must also have stopped growing. Otherwise new ledger
+   * blocks are ignored, because they may stem from another chain's traffic.
    */
   private void awaitDrained() throws IOException {
     boolean isOnlyLink = copy.desk().links().size() == 1;

@@ -5,18 +5,19 @@ import dev.mallard.chain.generated.sharing.SharingProto;
 /**
  * The point up to which a cluster has applied the other cluster's changes.
  *
- * @param term the term of the receiver's {@link Rules} for which the changes were sent
+ * @param term the id ({@link Rules#term}) of the receiver's sharing rules for which the changes
+ *     were sent
  * @param revision the other cluster's revision up to which all changes have arrived
- * @param isWhole whether the keys are at a consistent revision. It is false in the middle of a
- *     snapshot or of a transaction that is sent in parts, when the keys are in a state that the
- *     other cluster never had
+ * @param isWhole whether the keys are in a state that the other cluster once had; false in the
+ *     middle of a snapshot, or of a transaction that is sent in parts
  * @param asOfMillis the time before which all the other cluster's writes have arrived, by the clock
  *     of one of its nodes; 0 if unknown
  */
 public record RecoveryPoint(long term, long revision, boolean isWhole, long asOfMillis) {
   /**
-   * Returns this point, with the time of the earlier point if this one has no time and both belong
-   * to the same {@link Rules#term}.
+   * Returns a copy with the {@code asOfMillis} of {@code before}, if this point's own time is
+   * unknown and both points belong to the same declaration of the rules ({@link Rules#term}).
+   * Otherwise returns this point.
    */
   RecoveryPoint inheritingTimeFrom(RecoveryPoint before) {
     return asOfMillis == 0 && before.term == term
@@ -25,14 +26,17 @@ public record RecoveryPoint(long term, long revision, boolean isWhole, long asOf
   }
 
   /**
-   * Returns this point under a new {@link Rules#term}, so that it stays valid after the rules are
-   * declared again.
+   * Returns this point with the id of newly declared sharing rules ({@link Rules#term}), so that it
+   * stays valid under those rules.
    */
   RecoveryPoint withTerm(long nextTerm) {
     return new RecoveryPoint(nextTerm, revision, isWhole, asOfMillis);
   }
 
-  /** Returns this point marked as inconsistent, for when later changes are partly applied. */
+  /**
+   * Returns a copy with {@code isWhole} set to false, for use while the changes after this point
+   * are only partly applied.
+   */
   RecoveryPoint asInconsistent() {
     return new RecoveryPoint(term, revision, /* isWhole= */ false, asOfMillis);
   }

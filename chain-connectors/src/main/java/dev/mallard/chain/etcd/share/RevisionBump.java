@@ -11,9 +11,10 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The etcd revision bump that a promoted copy needs. The copy numbers its revisions independently
- * of the primary. A watcher that resumes from a revision of the primary silently misses changes,
- * unless the bump has marked all those revisions as compacted.
+ * The etcd revision bump that a promoted copy needs. A bump raises a cluster's revision number and
+ * marks all earlier revisions as compacted. The copy numbers its revisions independently of the
+ * primary, so without a bump, a watcher that resumes from a revision of the primary silently misses
+ * changes.
  *
  * @param floor the revision at or above which the cluster counts as bumped
  * @param amount the value for {@code --bump-revision}
@@ -22,18 +23,19 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public record RevisionBump(long floor, long amount, boolean isKubernetes) {
   /**
-   * The recommended margin above the recovery point: more revisions than a primary creates in a
-   * week at 1,500 writes a second.
+   * The recommended bump exceeds the primary's last replicated revision by this many revisions,
+   * which is more than a primary creates in a week at 1,500 writes a second.
    */
   private static final long MARGIN = 1_000_000_000;
 
   /**
-   * The smallest margin that counts as a bump, since an operator may choose less than the
-   * recommended amount.
+   * A promoted cluster counts as bumped once its revision is this far above both clusters'
+   * revisions at the time of promotion. This is less than {@link #MARGIN}, because an operator may
+   * choose a smaller bump than recommended.
    */
   private static final long MARGIN_MIN = 1_000_000;
 
-  /** Computes the bump for a copy that is promoted in the given state. */
+  /** Computes the etcd revision bump for a copy that is promoted in the given state. */
   static RevisionBump of(Sharing copy, Sharing.State state) throws IOException {
     long primary = state.applied().point().revision();
     boolean isKubernetes =
@@ -45,7 +47,9 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
         Math.max(primary, state.revision()) + MARGIN_MIN, primary + MARGIN, isKubernetes);
   }
 
-  /** Returns the bump that a promoted cluster still needs, or empty if it needs none. */
+  /**
+   * Returns the etcd revision bump that a promoted cluster still needs, or empty if it needs none.
+   */
   public static Optional<RevisionBump> pending(Sharing sharing) throws IOException {
     EtcdClient.Reading read = sharing.etcd().read(key(sharing));
     return read.get(key(sharing))
@@ -71,7 +75,10 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
     return "--bump-revision " + amount + " --mark-compacted";
   }
 
-  /** Returns the warning about the missing bump, with its remedy. */
+  /**
+   * Returns the warning for operators that this revision bump has not been applied, with its
+   * remedy.
+   */
   public SharingStatus.Trouble trouble() {
     return new SharingStatus.Trouble(
         "no revision bump followed the promotion: a watch that resumes from a revision of the"

@@ -32,7 +32,10 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     NOTHING,
     /** One cluster is the copy of the other. */
     MIRROR,
-    /** Each cluster owns some of the shared keys, and both may write others. */
+    /**
+     * Changes are replicated in both directions. Each shared prefix is written either by one of the
+     * two clusters, or by both.
+     */
     RECONCILE,
     /**
      * Local changes are sent as messages to a contract, and the contract's messages are applied as
@@ -69,7 +72,7 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   }
 
   /**
-   * Creates rules for sharing between two clusters, with a new random {@link #term}.
+   * Creates rules for sharing between two clusters, with a new random id ({@link #term}).
    *
    * @throws IllegalArgumentException if the prefixes overlap, or are too many or too long
    */
@@ -101,12 +104,12 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return kind == Kind.NOTHING && term != 0;
   }
 
-  /** Returns whether this cluster sends changes for any share. */
+  /** Returns whether this cluster sends the changes under at least one shared prefix. */
   public boolean isSending() {
     return shares.stream().anyMatch(share -> share.way() != Share.Way.IN);
   }
 
-  /** Returns whether this cluster receives changes for any share. */
+  /** Returns whether this cluster receives the changes under at least one shared prefix. */
   public boolean isReceiving() {
     return shares.stream().anyMatch(share -> share.way() != Share.Way.OUT);
   }
@@ -122,9 +125,9 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   }
 
   /**
-   * Returns the rules to store when these replace {@code before}. If both share the same keys with
-   * the same contract, the old {@link #term} is kept, because a new term would send the contract a
-   * snapshot of all shared keys again.
+   * Returns the rules to store when these replace {@code before}. If the old and new rules share
+   * the same prefixes with the same contract, the result keeps the old id ({@link #term}), because
+   * a new id would cause all shared keys to be sent to the contract again.
    */
   Rules replacing(Rules before) {
     boolean isSame =
@@ -133,19 +136,25 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   }
 
   /**
-   * Returns whether the other side's rules match these. A contract declares no rules, so it always
-   * matches.
+   * Returns whether the other cluster's rules have the same mode and prefixes as these, with
+   * opposite directions. A contract declares no rules, so it always matches.
    */
   boolean isCompatibleWith(Rules remote) {
     return kind == Kind.CONTRACT || (kind == remote.kind && mirrored().equals(remote.shares));
   }
 
-  /** Returns the shares as the other side must declare them. */
+  /**
+   * Returns the shared prefixes as the other cluster must declare them: with the local and remote
+   * prefix swapped, and the direction reversed.
+   */
   List<Share> mirrored() {
     return shares.stream().map(Share::mirrored).toList();
   }
 
-  /** Returns the index of the share that contains the key, or -1 if there is none. */
+  /**
+   * Returns the index of the {@link Share} whose local prefix the key starts with, or -1 if there
+   * is none.
+   */
   int shareIndexOf(Key key) {
     for (int index = 0; index < shares.size(); index++) {
       if (key.startsWith(shares.get(index).here())) {
@@ -159,7 +168,10 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return shares.get(change.share()).way();
   }
 
-  /** Returns the local keys that a change affects, with the share's prefix added. */
+  /**
+   * Returns the full local keys that a change affects. The change itself holds them without the
+   * shared prefix.
+   */
   KeyRange keysOf(Change change) {
     return change.keys().within(shares.get(change.share()).here());
   }

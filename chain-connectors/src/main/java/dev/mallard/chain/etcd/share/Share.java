@@ -14,13 +14,18 @@ public record Share(Key here, Key there, Way way) {
   public enum Way {
     /** This cluster writes the keys, and sends its changes. */
     OUT,
-    /** The other side writes the keys, and this cluster receives the changes. */
+    /** The other chain writes the keys, and this cluster receives the changes. */
     IN,
-    /** Both sides write the keys, and the higher version wins a conflict. */
+    /**
+     * Both clusters write the keys, and {@link ConflictResolver} decides between concurrent writes.
+     */
     BOTH
   }
 
-  /** Returns this share as the other side declares it. */
+  /**
+   * Returns this share as the other cluster declares it: with the two prefixes swapped and the
+   * direction reversed.
+   */
   Share mirrored() {
     return new Share(there, here, reversed().way);
   }

@@ -21,11 +21,11 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   /**
    * The sharing state, read at one revision.
    *
-   * @param remoteRules the other side's rules, as last received
-   * @param remoteFormat the format in the other side's last hello (format announcement); 0 if none
-   *     has arrived
-   * @param helloRevision the revision in which that hello was stored
-   * @param probeRevision the revision in which an operator last tested whether the other side
+   * @param remoteRules the other cluster's rules, as last received
+   * @param remoteFormat the block format version that the other cluster last announced in a {@code
+   *     hello} message; 0 if none has arrived
+   * @param helloRevision the revision in which that announcement was stored
+   * @param probeRevision the revision in which an operator last tested whether the other cluster
    *     responds
    */
   record State(
@@ -39,8 +39,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
       long helloRevision,
       long probeRevision) {
     /**
-     * Returns whether the received keys match a consistent revision of the other side, under the
-     * current rules.
+     * Returns whether the replicated keys were received under the current sharing rules, and are
+     * exactly as the other cluster had them at one of its revisions.
      */
     boolean isConsistent() {
       return applied.point().isWhole() && applied.point().term() == rules.term();
@@ -61,8 +61,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   }
 
   /**
-   * Declares new sharing rules. The nodes then send the rules to the other side, and start with a
-   * snapshot. A cluster that stops being a copy accepts writes again.
+   * Declares new sharing rules. The nodes then send the rules to the other cluster, and start
+   * replication with a snapshot. A cluster that stops being a copy accepts writes again.
    *
    * @throws IOException if the rules do not suit the other chain's kind, or conflict with keys
    *     shared with a third chain
@@ -96,7 +96,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
 
   /**
    * Makes a former copy usable by clients: restores the order of locks, grants the leases, and
-   * lifts the write fence except where another mirror needs it.
+   * gives clients their write permissions back, except under prefixes that are still mirrored from
+   * a third cluster.
    */
   void releaseCopy() throws IOException {
     LockOrder.restore(this);
@@ -112,8 +113,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   }
 
   /**
-   * Throws if keys exist under a prefix that these rules newly assign to the other side, since they
-   * would be replaced or deleted.
+   * Throws if local keys exist under a prefix that the given rules newly reserve for the other
+   * chain's writes, since replication would replace or delete those keys.
    */
   public void checkNothingLost(Rules rules) throws IOException {
     List<Share> before = rules().shares();
@@ -136,9 +137,10 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   }
 
   /**
-   * Throws if a prefix lies within the bridge's own keys, or if a third chain already writes under
-   * a prefix that these rules receive. Keys that two other chains write would circulate
-   * indefinitely, or be deleted by each chain's snapshots.
+   * Throws if a prefix in the rules lies within the bridge's own keys, or if the rules receive
+   * changes under a prefix that already receives changes from a third chain. With two sources for
+   * one prefix, changes would circulate between the chains indefinitely, or each source's snapshot
+   * would delete the other's keys.
    */
   void checkPrefixes(Rules rules) throws IOException {
     for (Share share : rules.shares()) {
