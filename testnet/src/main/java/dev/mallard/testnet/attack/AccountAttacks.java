@@ -28,14 +28,17 @@ import org.web3j.tx.gas.DefaultGasProvider;
  */
 final class AccountAttacks {
   /**
-   * The index of the spammer's test account. The first accounts belong to the administrator and to
-   * honest users.
+   * The index of the funded test account that sends the message floods. The lowest indexes belong
+   * to the administrator and to honest users.
    */
   private static final int SPAMMER = 7;
 
   private static final int COPIER = 8;
 
-  /** A block gas limit that lets the logs of one block exceed the largest RPC response. */
+  /**
+   * A block gas limit so high that the logs of one full block exceed the size limit of an RPC
+   * response.
+   */
   private static final long LARGE_BLOCK_GAS = 120_000_000;
 
   private static final long DEFAULT_BLOCK_GAS = 30_000_000;

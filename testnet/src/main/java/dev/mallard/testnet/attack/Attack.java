@@ -7,17 +7,18 @@ import java.util.stream.Stream;
 /**
  * A named attack on the nodes of a local network.
  *
- * @param description a description of the attack, worded to follow the attacker in a sentence
+ * @param description what the attacker does, as a verb phrase such as "sends forged bundles"
  */
 public record Attack(String name, Attacker attacker, String description, Action action) {
   /** The kind of actor that can mount an attack. */
   public enum Attacker {
     /** A third party that can reach the peer port but holds no validator key. */
     STRANGER("a third party"),
-    /** A client that can reach the REST port but has no token. */
+    /** A client that can reach the REST port but has no API access token. */
     CLIENT("a REST client"),
     /**
-     * One validator of each chain, with its real keys. Its own node is stopped during the attack.
+     * A Byzantine validator on each chain. The attacker uses the real keys of a validator whose
+     * node is stopped during the attack.
      */
     VALIDATOR("a validator"),
     /** The holder of a funded account on a chain. */

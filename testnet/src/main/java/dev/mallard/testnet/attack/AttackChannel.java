@@ -13,15 +13,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The channel from one Byzantine validator to one honest node. Two validators share a single
- * connection, so concurrent attacks take turns: each has exclusive use of it for one second.
+ * The channel from one Byzantine validator to one honest node. The protocol allows only one
+ * connection between two nodes, so concurrent attacks share it: each in turn has exclusive use of
+ * it for one second.
  */
 final class AttackChannel {
   private static final long TURN_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * The longest time that one attack may hold the connection while blocked on a node that does not
-   * read, before the connection is closed.
+   * The longest time that one attack may have exclusive use of the connection. An attack that takes
+   * longer is blocked writing to a node that does not read, so the connection is then closed.
    */
   private static final long TURN_NANOS_MAX = 3 * TURN_NANOS;
 
@@ -49,7 +50,10 @@ final class AttackChannel {
     this.forger = new MessageForger(31L * attacker.id().hashCode() + victim.hashCode());
   }
 
-  /** One step of an attack, which is repeated for as long as the attack holds the connection. */
+  /**
+   * One step of an attack, which is repeated for as long as the attack has exclusive use of the
+   * connection.
+   */
   @FunctionalInterface
   interface Step {
     void send(AttackChannel channel, ByzantineConnection connection) throws IOException;
@@ -78,7 +82,10 @@ final class AttackChannel {
     return forger;
   }
 
-  /** Increments this channel's counter and returns it modulo the given bound. */
+  /**
+   * Returns the next value of a counter, modulo {@code bound}. Attacks use it to vary their
+   * messages.
+   */
   int next(int bound) {
     counter++;
     return counter % bound;
@@ -90,13 +97,17 @@ final class AttackChannel {
   }
 
   /**
-   * Adopts a connection that the victim dialed. Of two peers, the one with the smaller id dials.
+   * Makes this channel use a connection that the victim opened. The victim is the dialing peer
+   * whenever its id is smaller than the attacker's.
    */
   void onAccepted(ByzantineConnection accepted) {
     connection = accepted;
   }
 
-  /** Waits for a turn on the connection, then repeats the step for one second. */
+  /**
+   * Waits for exclusive use of the connection, then repeats the step for one second, with the given
+   * pause after each repetition.
+   */
   void takeTurn(Step step, Duration pause) throws IOException {
     turns.lock();
     try {
@@ -134,8 +145,8 @@ final class AttackChannel {
   }
 
   /**
-   * Closes the connection if one attack has held it for over three seconds, which ends a blocked
-   * write.
+   * Closes the connection if one attack has had exclusive use of it for over three seconds. Closing
+   * aborts the write in which that attack is blocked.
    */
   void closeIfBlocked() throws IOException {
     ByzantineConnection current = connection;

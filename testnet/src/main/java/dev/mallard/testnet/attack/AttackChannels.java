@@ -57,7 +57,7 @@ final class AttackChannels {
       try {
         onAccepted(attacker, ByzantineConnection.accept(context, attacker, accepted));
       } catch (IOException gone) {
-        // The node will dial again.
+        // The handshake failed. The honest node reconnects by itself.
       }
     });
   }

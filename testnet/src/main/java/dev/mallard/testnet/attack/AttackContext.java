@@ -48,12 +48,15 @@ final class AttackContext implements AutoCloseable {
     this.channels = new AttackChannels(this);
   }
 
-  /** An action that an attack repeats until it ends. */
+  /** An action that is run repeatedly until the attack ends. */
   @FunctionalInterface
   interface Attempt {
     /**
-     * Makes one attempt on the thread with the given number, and returns when its connection ends.
-     * An {@code IOException} means that the node refused it.
+     * Makes one attempt, such as opening a connection and using it until it closes.
+     *
+     * @param number the index of the calling thread among those that repeat this attempt
+     * @throws IOException if the attempt fails, for example because the node refuses the
+     *     connection; the caller ignores this and retries
      */
     void run(int number) throws IOException;
   }
@@ -76,7 +79,10 @@ final class AttackContext implements AutoCloseable {
     return channels;
   }
 
-  /** Returns the nodes that are attacked at full strength: the first honest node of each chain. */
+  /**
+   * Returns the first honest node of each chain. The attacks by REST clients and unauthenticated
+   * third parties target only these nodes.
+   */
   List<NetworkState.Node> targets() {
     List<NetworkState.Node> targets = new ArrayList<>();
     for (NetworkState.Side side : network.state().sides()) {
@@ -134,15 +140,15 @@ final class AttackContext implements AutoCloseable {
     try {
       threads.execute(work);
     } catch (RejectedExecutionException over) {
-      // The context is closing, and closes the caller's connections too.
+      // The task is dropped: this context is closing, which ends all attacks.
     }
   }
 
   /**
    * Runs an attempt in a loop on each of {@code attempts} threads until this context is closed.
    *
-   * @param pause the delay after each attempt, so that attackers cannot win just by exhausting this
-   *     machine
+   * @param pause the delay after each attempt, so that the attack does not starve the nodes of CPU
+   *     time on the machine that they share with it
    */
   void repeat(int attempts, Duration pause, Attempt attempt) {
     for (int i = 0; i < attempts; i++) {
@@ -156,7 +162,7 @@ final class AttackContext implements AutoCloseable {
       try {
         attempt.run(number);
       } catch (IOException refused) {
-        // The loop retries after the pause.
+        // Nodes are expected to refuse attempts. The loop retries after the pause.
       }
       pause(pause);
     }

@@ -13,8 +13,9 @@ import java.util.List;
  * @param usual the latencies of transfers before any attack
  * @param during the latencies of transfers sent during the attack
  * @param recoveredMillis the time from the end of the attack until all honest nodes were ready and
- *     all earlier transfers had settled; −1 if that wait timed out
- * @param paid whether the attackers sent paid messages, which legitimately delay later ones
+ *     all transfers sent before that end had arrived; −1 if that wait timed out
+ * @param paid whether an attack used a funded account; transactions that an attacker pays for may
+ *     legitimately delay honest transfers
  * @param attackersCpuPercent the CPU usage of the attacking process in percent of one core,
  *     including the honest transfers that it sends
  */
@@ -26,15 +27,18 @@ public record AttackResult(
     long recoveredMillis,
     boolean paid,
     double attackersCpuPercent) {
-  /** The bound on a node's resident memory that operators are promised, in MiB. */
+  /** The documented limit that a node's resident memory must stay below, in MiB. */
   public static final long RSS_MIB_MAX = 300;
 
-  /** The maximum log growth. It allows an occasional line for each peer and kind of fault. */
+  /**
+   * The most that a node's log may grow during an attack. This is enough for a node that logs each
+   * kind of fault only occasionally for each peer.
+   */
   public static final long LOG_BYTES_MAX = 1 << 20;
 
   /**
-   * The maximum growth of the data folder. It allows several store files in each state between
-   * write and compaction.
+   * The most that a node's data folder may grow during an attack. This leaves space for database
+   * files that have been written but not yet compacted.
    */
   public static final long DISK_BYTES_MAX = 256 << 20;
 
@@ -68,8 +72,9 @@ public record AttackResult(
   }
 
   /**
-   * Returns a description of the slowdown if the median transfer latency more than doubled, unless
-   * the attackers paid for it; otherwise an empty list.
+   * Returns a description of the slowdown if the attack more than doubled the median transfer
+   * latency, and otherwise an empty list. Always empty if {@link #paid} is true, because
+   * transactions that an attacker pays for may legitimately delay others.
    */
   public List<String> delays() {
     return paid || during.p50() <= SLOWDOWN_FACTOR_MAX * usual.p50()
@@ -77,14 +82,20 @@ public record AttackResult(
         : List.of("transfers took " + during.p50() + " ms; the baseline is " + usual.p50() + " ms");
   }
 
-  /** Returns the findings of both {@link #nodeFailures} and {@link #delays}. */
+  /**
+   * Returns a description of each problem that the attack caused: the {@link #nodeFailures},
+   * followed by the {@link #delays}.
+   */
   public List<String> findings() {
     List<String> all = new ArrayList<>(nodeFailures());
     all.addAll(delays());
     return all;
   }
 
-  /** Returns whether the network withstood the attack without any finding. */
+  /**
+   * Returns whether the network withstood the attack: no node crashed or exceeded a resource limit,
+   * the network recovered, and {@link #delays} reports no slowdown.
+   */
   public boolean isHeld() {
     return findings().isEmpty();
   }

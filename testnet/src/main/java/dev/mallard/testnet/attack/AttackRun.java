@@ -32,7 +32,10 @@ public final class AttackRun implements AutoCloseable {
   private static final Duration BASELINE_TIME = Duration.ofSeconds(20);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** The time allowed for delivering the largest backlog that attackers pay for. */
+  /**
+   * The time that the network has to recover after an attack from a funded account, which can leave
+   * a large backlog of messages to deliver.
+   */
   private static final Duration BACKLOG_TIMEOUT = Duration.ofMinutes(5);
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -156,7 +159,10 @@ public final class AttackRun implements AutoCloseable {
         .toList();
   }
 
-  /** Returns the node's current state, whose process may differ after a restart. */
+  /**
+   * Returns the node's up-to-date entry in the network state. The entry in {@code watched} may name
+   * a process that a restart has since replaced.
+   */
   private NetworkState.Node current(NodeMonitor.MonitoredNode watched) {
     return network.state().side(watched.chainId()).nodes().get(watched.node().index());
   }
@@ -238,7 +244,8 @@ public final class AttackRun implements AutoCloseable {
       boolean isRecovered = repair();
       for (NodeMonitor.MonitoredNode watched : monitor.nodes()) {
         if (!honest().contains(watched)) {
-          // Commands need every process of the network, even a slashed validator's.
+          // Restart the slashed validator's node as well, because other mallard commands expect
+          // all of the test network's processes to be running.
           restart(watched);
         }
       }

@@ -26,8 +26,8 @@ public final class AttackText {
   }
 
   /**
-   * Returns a table with a row for each attack, or for each node if there is only one result. The
-   * findings follow the table.
+   * Returns a table with a row for each attack, or for each node if there is only one result. After
+   * the table comes one line for each problem that an attack caused.
    */
   public static List<String> of(List<AttackResult> results) {
     List<String> lines =

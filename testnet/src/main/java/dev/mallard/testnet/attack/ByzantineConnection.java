@@ -118,8 +118,8 @@ final class ByzantineConnection implements Closeable {
   }
 
   /**
-   * Reads and discards the node's messages, so that its send queue drains. Pauses while reading is
-   * switched off.
+   * Reads and discards the node's messages, so that the node's send queue drains. Pauses while
+   * {@link #setReading} has disabled reading.
    */
   private void drain() {
     byte[] unread = new byte[8192];

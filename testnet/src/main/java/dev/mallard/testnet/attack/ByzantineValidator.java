@@ -44,7 +44,8 @@ import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
  * A Byzantine validator. It holds the real bridge key of a validator whose honest node is stopped,
- * and misbehaves on the streams between its chain and the first of the other chains.
+ * and misbehaves on the streams between its own chain and the first remote chain of the test
+ * network.
  */
 final class ByzantineValidator {
   private static final SignatureScheme SCHEME = SignatureSchemes.fastest();
@@ -83,8 +84,8 @@ final class ByzantineValidator {
   }
 
   /**
-   * Returns the local Outbox's address if attestations for the destination are bound to it
-   * ([CERT-1]).
+   * Returns the address of this chain's Outbox if the signed digest of attestations for the given
+   * destination includes that address ([CERT-1]), and otherwise empty.
    */
   private static Optional<BridgeAddress> namedOutbox(NetworkState.Side side, RsmId destination)
       throws IOException {
@@ -114,7 +115,10 @@ final class ByzantineValidator {
     return node;
   }
 
-  /** Returns whether this validator has replaced the given node. */
+  /**
+   * Returns whether this Byzantine validator runs in place of the given node, that is, uses its
+   * bridge key.
+   */
   boolean replaces(NetworkState.Node candidate) {
     return node.key().equals(candidate.key());
   }

@@ -14,8 +14,8 @@ final class ClientAttacks {
   private static final int REQUESTS_PER_WRITE = 256;
 
   /**
-   * The number of requests for each connection. Across all connections, that is enough to fill a
-   * node's heap ten times over.
+   * The number of pipelined requests that the attack sends on each connection. Buffering this many
+   * for all connections would take ten times a node's heap.
    */
   private static final int REQUESTS_MAX = 20_000;
 

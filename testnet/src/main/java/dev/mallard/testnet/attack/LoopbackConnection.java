@@ -27,7 +27,10 @@ final class LoopbackConnection implements AutoCloseable {
     this.socket = socket;
   }
 
-  /** Connects to a local port from the source address with index {@code from}, modulo 250. */
+  /**
+   * Connects to a port on this machine. {@code from} selects the source address: 0 is 127.0.0.2, 1
+   * is 127.0.0.3, and so on, wrapping around after 250 addresses.
+   */
   static LoopbackConnection open(AttackContext context, int from, int port) throws IOException {
     Socket socket = context.track(new Socket());
     try {

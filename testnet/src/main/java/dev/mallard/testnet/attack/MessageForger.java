@@ -46,7 +46,8 @@ final class MessageForger {
   /** Returns a random signature that belongs to no validator. */
   Signature signature() {
     byte[] bytes = bytes(Signature.BYTES).toArrayUnsafe();
-    // A low s passes the malleability check, so the node must attempt key recovery.
+    // Keep the ECDSA value s in the lower half of its range. The signature then passes the cheap
+    // malleability check, so the node must attempt the expensive key recovery.
     bytes[HASH_BYTES] &= (byte) 0xbf;
     return new Signature(Bytes.wrap(bytes));
   }

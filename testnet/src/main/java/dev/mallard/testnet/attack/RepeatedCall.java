@@ -9,8 +9,8 @@ import java.util.Locale;
  */
 final class RepeatedCall {
   /**
-   * The length of the padded loop code, which is also the offset of the call data that it copies
-   * into memory.
+   * The length to which the generated EVM loop is padded. The data for the repeated call is
+   * appended at this offset.
    */
   private static final int CODE_BYTES = 72;
 
@@ -30,9 +30,10 @@ final class RepeatedCall {
     String code =
         String.format(
             Locale.ROOT,
-            "61%04x61%04x5f39" // Copy the head to memory.
+            "61%04x61%04x5f39" // Copy the call data, without its trailing zeros, to memory.
                 + "61%04x" // Push the loop counter.
-                + "5b5f5f62%06x5f6b%024x73%s5af150" // Make the call.
+                + "5b5f5f62%06x5f6b%024x73%s5af150" // Start of the loop: CALL the address, and
+                                                    // discard the result.
                 + "600190038060%02x57" // Decrement the counter and loop until zero.
                 + "00",
             head.length() / 2,

@@ -44,7 +44,10 @@ final class UnauthenticatedAttacks {
             UnauthenticatedAttacks::repeatHandshakes));
   }
 
-  /** Occupies all of the nodes' slots for unauthenticated connections. */
+  /**
+   * Opens enough idle connections to each node's peer port to reach the node's limit on
+   * unauthenticated connections.
+   */
   static void flood(AttackContext context, List<NetworkState.Node> nodes) {
     hold(context, nodes, new byte[0]);
   }

@@ -32,8 +32,8 @@ final class ValidatorAttacks {
   private static final int SIGNERS_MAX = 4096;
 
   /**
-   * Enough signers to pass the stake threshold of a small network, so that the victim verifies the
-   * signatures.
+   * The number of signers that a forged certificate names. It meets the stake threshold of a small
+   * test network, so the victim must verify the signatures to reject the certificate.
    */
   private static final int SIGNERS_FEW = 3;
 
@@ -161,8 +161,8 @@ final class ValidatorAttacks {
   }
 
   /**
-   * Returns a forged bundle of the victim's incoming stream, as if sent by a source replica or
-   * forwarded by a local peer.
+   * Returns a message with a forged bundle of the victim's incoming stream. Its sequence number is
+   * {@code distance} past that of the last genuine bundle.
    */
   private static PeerMessage forgedBundle(AttackChannel channel, int distance, int signers) {
     var stream = channel.isLocal() ? channel.attacker().incoming() : channel.attacker().outgoing();
@@ -261,8 +261,9 @@ final class ValidatorAttacks {
   }
 
   /**
-   * Requests re-signed attestations as if the attacker's chain trusted a new validator set, and
-   * sends attestations that no node requested.
+   * Asks the victim to re-sign past bundles for arbitrary epochs, as a destination node does after
+   * its Inbox's trusted validator set is replaced. Also sends unrequested attestations of forged
+   * bundles.
    */
   private static void sendFalseRenewals(AttackChannel channel, ByzantineConnection connection)
       throws IOException {
@@ -278,8 +279,8 @@ final class ValidatorAttacks {
   }
 
   /**
-   * Sends queries about messages, and unsolicited false facts. They must neither falsify the status
-   * that users see nor overload the node.
+   * Sends status queries for past entries, and unrequested {@code FactMessage}s that falsely report
+   * entries as failed. The victim must not show the false status to users, nor become overloaded.
    */
   private static void sendFalseFacts(AttackChannel channel, ByzantineConnection connection)
       throws IOException {
@@ -328,8 +329,8 @@ final class ValidatorAttacks {
   }
 
   /**
-   * Stops reading from the connection, and sends fetch requests to a local victim or stale acks to
-   * a remote one.
+   * Stops reading from the connection, and keeps sending: requests for bundles if the victim is on
+   * the attacker's chain, and otherwise outdated acks.
    */
   private static void requestWithoutReading(AttackChannel channel, ByzantineConnection connection)
       throws IOException {

@@ -27,8 +27,8 @@ public final class Bench {
   private static final int MILLIS = 2_500;
 
   /**
-   * The measurement time on a slow network, where few messages arrive each second and JVM warm-up
-   * does not matter.
+   * The duration of one measurement on a bandwidth-limited network, where few messages arrive each
+   * second and JVM warm-up does not matter.
    */
   private static final int MILLIS_SLOW = 20_000;
 
@@ -42,20 +42,28 @@ public final class Bench {
   private final boolean isTerminal;
   private boolean isWarm;
 
-  /** The minimum message size, which holds only the message's number. */
+  /**
+   * The smallest supported message size. A message of this size contains only its sequence number.
+   */
   public static final int MESSAGE_BYTES_MIN = Batches.NUMBER_BYTES;
 
-  /** The size of the largest message that fits in a frame. */
+  /** The largest supported message size. A message must fit in one frame of the peer protocol. */
   public static final int MESSAGE_BYTES_MAX = Batches.MESSAGE_BYTES_MAX;
 
-  /** Saves partial results, because a run is long and the user may interrupt it. */
+  /**
+   * Saves the results after each experiment, so that they survive if the user interrupts a long
+   * run.
+   */
   @FunctionalInterface
   public interface ReportSaver {
     /** Saves a report of all experiments that have finished. */
     void save(BenchReport report) throws IOException;
   }
 
-  /** One combination of an experiment's step and a contender. */
+  /**
+   * One scenario of an experiment, paired with one protocol under test. It yields one row of the
+   * results.
+   */
   private record Cell(Experiment.Step step, Contender contender) {}
 
   /**
@@ -63,9 +71,9 @@ public final class Bench {
    *
    * @param out receives progress and results
    * @param saver called after each experiment
-   * @param rounds how often each combination is measured; the combinations alternate. The first
-   *     experiment has an extra, uncounted round to warm up the JVM. A slow network gets a single
-   *     round
+   * @param rounds how many times each experiment is repeated. A round measures every contender once
+   *     in every scenario. The first experiment has an extra, uncounted round to warm up the JVM.
+   *     An experiment on a bandwidth-limited network always has exactly one round
    * @param isTerminal whether {@code out} understands escape codes
    */
   public Bench(PrintWriter out, ReportSaver saver, int rounds, boolean isTerminal) {
@@ -75,15 +83,18 @@ public final class Bench {
     this.rounds = rounds;
   }
 
-  /** Runs a single experiment on two clusters, with one step for each message size. */
+  /**
+   * Runs a single experiment that measures each of the given message sizes, with {@code replicas}
+   * replicas in each cluster.
+   */
   public BenchReport quick(List<Integer> messageBytes, int replicas, Network network)
       throws IOException {
     return run(Experiment.quick(messageBytes, replicas, network), false);
   }
 
   /**
-   * Runs all experiments of Picsou's evaluation, and the time series for crashes and stake
-   * turnover.
+   * Runs all experiments of Picsou's evaluation, and then measures throughput over time while
+   * replicas crash and while the validator set changes.
    */
   public BenchReport full() throws IOException {
     return run(Experiment.full(), true);
@@ -233,8 +244,8 @@ public final class Bench {
   }
 
   /**
-   * Measures one contender in one step. A failure is printed and gives an empty result, so that the
-   * other measurements continue.
+   * Measures one protocol in one scenario of an experiment. If that fails, prints the error and
+   * returns empty, so that the other measurements continue.
    */
   private Optional<MeasurementResult> measure(
       Experiment experiment, Experiment.Step step, Contender contender) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * An experiment modelled on Picsou's evaluation (OSDI'25, section 6): a series of scenarios, each
- * run with every contender.
+ * run with every contender (protocol under test).
  *
  * @param paper the corresponding result of the paper; empty if it has none
  */
@@ -27,7 +27,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   private static final int LARGE = 1_000_000;
   private static final String NIC = "50mbit";
 
-  /** Returns all contenders. */
+  /** Returns all protocols under test: each configuration of Mallard, and the baselines. */
   static List<Contender> all() {
     return Stream.concat(Stream.of(MallardContender.values()), baselines()).toList();
   }
@@ -37,7 +37,8 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   }
 
   /**
-   * Returns the contenders that the paper compares: unsigned, in-memory Mallard and the baselines.
+   * Returns the protocols that the Picsou paper compares: unsigned, in-memory Mallard and the
+   * baselines.
    */
   private static List<Contender> paperContenders() {
     return Stream.concat(Stream.of(MallardContender.PLAIN), baselines()).toList();
@@ -47,7 +48,10 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
     return contenders.stream().filter(contender -> contender.helpers() == 0).toList();
   }
 
-  /** Returns a single experiment over message sizes, which takes a few minutes. */
+  /**
+   * Returns a single experiment that measures all protocols except Kafka at each of the given
+   * message sizes. It takes a few minutes.
+   */
   static List<Experiment> quick(List<Integer> messageBytes, int replicas, Network network) {
     return List.of(
         bySize(

@@ -25,13 +25,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
 
 /**
- * Measures one contender on a fresh pair of clusters.
+ * Measures one protocol (the contender) on a newly started pair of clusters.
  *
  * @param millis the measurement time, which is extended if no message arrives within it
  */
 record Measurement(Contender contender, BenchScenario scenario, int millis) {
 
-  /** The longest wait for messages to arrive, such as those in flight when the source ends. */
+  /**
+   * The longest wait for messages to arrive, such as those still in flight when the source stops
+   * sending.
+   */
   private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(2);
@@ -67,7 +70,10 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
       }
     }
 
-    /** Ends the source, and waits until all its messages are delivered; returns their number. */
+    /**
+     * Stops the source from generating messages, waits until all that it generated are delivered,
+     * and returns their number.
+     */
     long awaitAll() throws IOException {
       long messages = batches.messagesUpTo(limit.end());
       if (!awaitDelivered(messages)) {
@@ -102,8 +108,9 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
   }
 
   /**
-   * Measures from the start until the last message has arrived. If the send window holds seconds of
-   * work, a partial run would show only one side's work.
+   * Measures from the start of transmission until the last message has arrived. This is for
+   * protocols whose source can run seconds ahead of the destination: a shorter sample would count
+   * the work of only one cluster.
    */
   private MeasurementResult runWhole() throws IOException {
     Sample[] samples = new Sample[2];
@@ -170,8 +177,8 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
   }
 
   /**
-   * Returns the validator set of the given epoch: the first set with its stakes rotated once for
-   * each later epoch.
+   * Returns the validator set of the given epoch. It has the validators of the first epoch's set,
+   * with the list of stakes rotated by {@code epoch - 1} positions.
    */
   private static StakeTable rotated(StakeTable first, int epoch) {
     List<Validator> validators = new ArrayList<>();
@@ -199,7 +206,10 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
     return series;
   }
 
-  /** Runs the action as {@link #fromStart} does, but after a warm-up. */
+  /**
+   * Starts the clusters and the protocol under test, lets them warm up, and then runs the action.
+   * Returns the bytes sent between the clusters for each byte of payload.
+   */
   private double afterWarmUp(Action action) throws IOException {
     return fromStart(run -> {
       int settleMillis = contender.isSlowToSettle() ? millis : 0;
@@ -239,8 +249,8 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
   }
 
   /**
-   * Tries to delete the folder, and returns whether that succeeded. It may fail while stopping
-   * processes still write to the folder.
+   * Tries to delete the folder, and returns whether that succeeded. It may fail if a process that
+   * is shutting down still writes to the folder.
    */
   private static boolean tryDelete(Path folder) {
     try {

@@ -1,7 +1,7 @@
 /**
  * Benchmarks throughput and CPU cost between two clusters: Mallard at each protection level, and
- * baseline protocols. All contenders share the same source and sink, and all but Kafka use the same
- * sockets.
+ * baseline protocols. All protocols use the same code to generate and verify the data, and all but
+ * Kafka use Mallard's peer network.
  */
 @NullMarked
 package dev.mallard.testnet.bench;

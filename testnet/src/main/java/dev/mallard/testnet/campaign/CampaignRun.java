@@ -17,14 +17,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Runs one fault schedule to its end, or to the first violation of a property. */
+/**
+ * Runs one schedule of faults to its end, or until a checked property, such as safety or liveness,
+ * is violated.
+ */
 public final class CampaignRun {
 
   private static final long TICK_MILLIS = 4_000;
 
   /**
-   * How long a run continues after all traffic has arrived. Every warning must clear within this
-   * time.
+   * How long a run continues after all traffic has arrived. The nodes' health warnings must all
+   * clear within this time.
    */
   private static final long QUIET_MILLIS = 80_000;
 
@@ -32,8 +35,9 @@ public final class CampaignRun {
   private static final long DRAIN_MILLIS = 400_000;
 
   /**
-   * How long a run goes on after the faults if the schedule has a reorg of finalized blocks, after
-   * which traffic may never drain.
+   * How long a run continues after its faults end, if one of them is a reorg of finalized blocks.
+   * Such a run cannot wait for all messages to arrive, because the reorg may halt a stream
+   * permanently.
    */
   private static final long AFTER_REORG_MILLIS = 120_000;
 
@@ -59,8 +63,8 @@ public final class CampaignRun {
    * event.
    */
   public static Result run(Schedule schedule, Consumer<String> trace) {
-    // The run uses a virtual thread, so that switching to a fiber bypasses the operating system's
-    // scheduler.
+    // The run constantly hands control to the threads of the simulated nodes (see Fibers). On a
+    // virtual thread, these switches bypass the operating system's scheduler and are faster.
     return CompletableFuture.supplyAsync(
             () -> new CampaignRun(schedule, trace).run(), Thread::startVirtualThread)
         .join();

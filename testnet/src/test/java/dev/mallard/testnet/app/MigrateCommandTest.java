@@ -46,8 +46,8 @@ final class MigrateCommandTest extends HolderTestBase {
   }
 
   /**
-   * Deploys an ERC-20 token on chain A, transfers 10 tokens of the holder over the old bridge, and
-   * returns the token's address.
+   * Deploys an ERC-20 token on chain A, transfers 10 of the holder's tokens to chain B over the
+   * version 1 contracts, and returns the token's address.
    */
   private String erc20() throws Exception {
     ChainClient chain = chains.a.client;

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the holders' commands during a notice, on a bridge whose messages were free at first. */
+/**
+ * Tests the commands that token holders use during the notice before a validator set is replaced.
+ * The bridge is set up with a message price of zero.
+ */
 @Tag("system")
 @Tag("EPOCH-8")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -117,7 +120,8 @@ final class NoticeCommandsTest {
     assertEquals(
         List.of("set-replacement"), quote.warnings().stream().map(Quote.Warning::code).toList());
 
-    // Anvil suggests a tip even when its base fee is zero.
+    // The holder cannot pay for gas, and anvil suggests a tip even when its base fee is zero,
+    // so the chain file caps the gas price at zero.
     Path free = chains.folder.resolve("free.toml");
     Files.writeString(free, Files.readString(bridge.b.file()) + "fee-wei-max = 0\n");
     String id =
@@ -132,8 +136,8 @@ final class NoticeCommandsTest {
   }
 
   /**
-   * Returns the quote that a node would serve to the web UI and clients for returning the holder's
-   * wrapped tokens.
+   * Returns the quote that a node would give for sending the holder's 10 wrapped tokens back to
+   * their origin chain.
    */
   private Quote quoteExit() throws Exception {
     ChainFile from = ChainFile.read(bridge.b.file());

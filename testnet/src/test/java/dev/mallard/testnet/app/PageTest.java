@@ -28,7 +28,7 @@ final class PageTest {
   void tokensMoveInABrowser() throws Exception {
     Path web = prepareBrowser();
     try {
-      // The second chain needs two validators, so that it can lose half of them.
+      // The second chain has two validators, so that a browser test can stop half of its stake.
       TestCli.run("testnet", "up", "--stakes", "1/1,1", "--dir", network());
       Map<String, String> real =
           Map.of("MALLARD_NETWORK", network(), "MALLARD_COMMAND", mallard().encode());
@@ -87,7 +87,7 @@ final class PageTest {
         MallardTestnet.class.getName());
   }
 
-  /** Returns the output of the last command. */
+  /** Returns the output of the process that {@link #run} started most recently. */
   private String log() {
     try {
       return Files.readString(temp.resolve("log")).strip();

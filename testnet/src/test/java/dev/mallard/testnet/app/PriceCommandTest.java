@@ -50,8 +50,8 @@ import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests {@code mallard price}, and the price notices of nodes and the audit, against real
- * contracts.
+ * Tests {@code mallard price} against real contracts, and the warnings about message prices that
+ * nodes and {@code mallard audit} show.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -288,8 +288,9 @@ final class PriceCommandTest {
       Instant afterExpiry = now.plus(Duration.ofHours(2));
       assertEquals(last, notices.read(source, remote, afterExpiry));
       assertEquals(last, notices.read(source, remote, afterExpiry.plus(DAY)));
-      // A reader without an earlier result cannot distinguish the first price from a change
-      // of the range within which the administrator may set the price.
+      // A new PriceNotices has no cached result to fall back on. Without logs it cannot tell
+      // whether the allowed price range was changed or only initialized, so its warning says that
+      // the log is missing.
       assertContains(
           new PriceNotices().read(source, remote, afterExpiry).toString(), "the RPC lacks the log");
     }
@@ -424,7 +425,10 @@ final class PriceCommandTest {
         List.of(bridge.other(on).file().id()));
   }
 
-  /** Returns the kinds of the notices that a node reads about chain A's price. */
+  /**
+   * Returns the kinds of warning about chain A's message price that a node would show if it read
+   * the given RPC.
+   */
   private List<Kind> priceNotices(URI rpc) throws IOException {
     try (GovernanceSource source = source(a, rpc)) {
       return source.read().notices().stream()

@@ -104,7 +104,8 @@ final class ProbeCommandsTest {
     }
     assertRefused(1, "--finality instant", bridge.connect());
 
-    // Only the probe detects finality from these headers; a running node would not.
+    // The probe infers instant finality from BFT block headers, but a running node does not. The
+    // commands must therefore refuse a node.toml that lacks the finality setting.
     bridge.proxy().setRules(List.of(NO_FINALIZED_TAG, BFT_HEADERS));
     assertRefused(1, "below [chain] in node.toml", bridge.join(B));
     assertRefused(1, "fails the probe", "check", "--live", "--config=" + bridge.config(B));

@@ -31,8 +31,8 @@ final class QuotedWaitTest extends HolderTestBase {
 
   /** Sets a rate limit with a capacity of one token on chain B's payouts. */
   private void limit(HolderBridge bridge, BigInteger perSecond) throws Exception {
-    // The chain's clock moves ahead, so that it determines the time instead of this machine's
-    // clock.
+    // A quote uses the later of chain time and wall-clock time. Advancing the chain's clock makes
+    // the quote independent of the wall clock.
     chains.b.advanceTime(Duration.ofHours(1));
     TokenBridge destination = bridge.b.bridge();
     chains.b.asAdmin(
@@ -60,7 +60,10 @@ final class QuotedWaitTest extends HolderTestBase {
     }
   }
 
-  /** Quotes, sends and delivers a transfer, and compares the quote with the payout's ready time. */
+  /**
+   * Quotes, sends and delivers a transfer, and asserts that the payout can be released after
+   * exactly the quoted delay.
+   */
   private Result sendAsQuoted(HolderBridge bridge, long amount) throws Exception {
     long before = ChainTime.newest(chains.b.client).longValueExact();
     long quoted = quotedSeconds(bridge, amount);
@@ -98,7 +101,7 @@ final class QuotedWaitTest extends HolderTestBase {
   void transferWarnsWhileAnEarlierMessageInItsDirectionIsOverdue() throws Exception {
     v2.transfer("--amount 1");
     chains.a.advanceTime(Duration.ofMinutes(10));
-    chains.a.rpc.order("anvil_mine", 8); // Mining these blocks finalizes a block with the new time.
+    chains.a.rpc.order("anvil_mine", 8); // Finalize a block that has the advanced timestamp.
     Result late = v2.run("transfer --amount 1");
     late.expect(
         0, "A message from chain 71 to chain 72 is overdue after ", "has not arrived on chain 72");

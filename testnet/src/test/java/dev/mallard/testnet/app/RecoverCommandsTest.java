@@ -39,9 +39,9 @@ import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests {@code mallard recover} and the related council commands, on chains without nodes. Each
- * test starts with 10 native tokens of chain 93 bridged to chain 94, and one genuine delivery from
- * chain 94.
+ * Tests {@code mallard recover} and the related council commands, on chains without bridge nodes.
+ * Each test starts with 10 native tokens of chain 93 bridged to chain 94, and with one genuine (not
+ * forged) delivery from chain 94 to chain 93.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -163,8 +163,8 @@ final class RecoverCommandsTest {
   }
 
   /**
-   * Unwinds a single entry. This simulates an interrupted run that stopped at a point where the
-   * command itself never would.
+   * Calls {@code Inbox.unwind} directly for only the last forged entry, so that {@code mallard
+   * recover unwind} has to resume a partly completed rewind.
    */
   private void unwindOneEntry() throws Exception {
     Forger.Step last = forger.lastEntry();

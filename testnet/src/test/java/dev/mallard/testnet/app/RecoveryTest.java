@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the recovery runbook of docs/SECURITY.md with real node processes and commands. In the
- * connection's first epoch, the source's keys forge a payout from the escrow on the token's origin
- * chain.
+ * Follows the recovery runbook of docs/SECURITY.md with real node processes and commands. During
+ * the bridge's first epoch, an attacker uses one chain's validator keys to forge a payout from the
+ * escrow on the other chain, which is the token's origin.
  */
 @Tag("system")
 final class RecoveryTest {
@@ -39,8 +39,8 @@ final class RecoveryTest {
   private static final int SOURCE = 1;
 
   /**
-   * The account that receives the holder's redemptions. It pays no fees, so its balance equals
-   * their sum.
+   * The account that receives the native tokens when the holder redeems wrapped tokens. It pays no
+   * fees, so its balance equals the total redeemed.
    */
   private static final String SAVINGS = "0x0000000000000000000000000000000000005afe";
 

@@ -31,21 +31,26 @@ import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests that nodes of release 0.2.0 work with the current contracts, including the system entries
- * of version 2.1.
+ * Tests that nodes of release 0.2.0 work with the current contracts, including the entries that
+ * version 2.1 contracts add to a stream themselves, such as the announcement of a validator set
+ * replacement.
  */
 @Tag("system")
 final class ReleasedNodesTest {
   private static final ReleasedProgram RELEASE = ReleasedProgram.V0_2_0;
 
   /**
-   * The bit offset of {@code weiPerGas} in the storage word of {@code Streams.Stream}. The next two
-   * constants are the start and end of {@code messageGas}.
+   * The bit offset of the field {@code weiPerGas} in the first storage word of the Solidity struct
+   * {@code Streams.Stream}.
    */
   private static final int PRICE_AT = 72;
 
+  /** The bit offset of the field {@code messageGas} in the struct {@code Streams.Stream}. */
   private static final int MESSAGE_GAS_AT = 128;
+
+  /** The bit offset of the field {@code held} in the struct {@code Streams.Stream}. */
   private static final int HELD_AT = 160;
+
   private static final int SLOTS_MAX = 64;
 
   @Test
@@ -102,9 +107,10 @@ final class ReleasedNodesTest {
   }
 
   /**
-   * Sends one free message that adds {@code CALM_GAS} to the Outbox's backlog of undelivered gas,
-   * so that the Outbox requests a receipt. A test network's price cannot be lowered to zero, so
-   * this writes a zero price and a large {@code messageGas} directly into the Outbox's storage.
+   * Sends one message that pays no fee, but counts as {@code CALM_GAS} of undelivered gas (the
+   * backlog at which the Outbox starts to add a surcharge). This makes the Outbox request a
+   * receipt. A test network's price cannot be lowered to zero, so this method writes a zero price
+   * and a large {@code messageGas} directly into the Outbox's storage.
    */
   private static void fillASegmentForFree(
       EvmNode anvil, ChainClient chain, Outbox outbox, BigInteger to) throws IOException {

@@ -71,8 +71,8 @@ final class ReplacedBlocksTest {
   }
 
   /**
-   * After the reorg, chain A sends {@code others} different transfers in place of the two that
-   * chain B has executed.
+   * A reorg on chain A removes two transfers that chain B has already executed. {@code others} is
+   * the number of new transfers that chain A sends afterwards.
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 2, 3})

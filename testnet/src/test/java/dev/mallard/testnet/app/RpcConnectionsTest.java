@@ -33,8 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests private CAs and host name resolution for RPCs and signers. Each command runs in its own
- * JVM, because trust and name resolution are process-wide settings. Names come from a hosts file,
- * in which the first address of each is 127.0.0.2, where nothing listens.
+ * JVM, because trust and name resolution are process-wide settings. A hosts file resolves each name
+ * first to 127.0.0.2, where nothing listens, and then to 127.0.0.1, so a client must fall back to
+ * the second address.
  */
 @Tag("system")
 final class RpcConnectionsTest {

@@ -81,7 +81,10 @@ final class SetupChain implements AutoCloseable {
         .execute(step -> {});
   }
 
-  /** Plans the next deployment and writes its chain file. */
+  /**
+   * Predicts the contract addresses of the next deployment, and writes and returns a chain file
+   * with them.
+   */
   ChainFile plan() throws IOException {
     ChainFile file =
         ContractDeployment.predictChainFile(client, anvil.rpcUrl(), admin(), List.of());
@@ -90,8 +93,8 @@ final class SetupChain implements AutoCloseable {
   }
 
   /**
-   * Deploys only the given number of version 1 contracts, as an interrupted deployment by that
-   * release would.
+   * Deploys the version 1 contracts, but stops after the given number of them. A number below four
+   * simulates an interrupted deployment.
    */
   void beginVersion1(int contracts) throws IOException {
     ReleasedContracts.deploy(
@@ -143,7 +146,10 @@ final class SetupChain implements AutoCloseable {
     send(registry(), registry().endEpoch());
   }
 
-  /** Delivers the first entry that this chain has sent, certified by its validator. */
+  /**
+   * Delivers this chain's first outgoing entry to the Inbox of {@code to}, with a certificate
+   * signed by this chain's single validator.
+   */
   void deliverFirst(SetupChain to) throws Exception {
     var sent =
         Outbox.getSentEventFromLog(

@@ -140,8 +140,8 @@ final class SetupCommandsTest {
   }
 
   /**
-   * Checks that {@code message} and {@code status} report the transfer, both from the chains alone
-   * and from a node.
+   * Checks that {@code mallard message} finds the test's first transfer, both by reading the chains
+   * and by querying a node, and that {@code mallard status} shows a ready node.
    */
   private static void assertTransferIsReported(List<String> files, Path config) {
     String sourceFile = files.get(0);

@@ -60,7 +60,7 @@ final class TlsProxy implements AutoCloseable {
         Thread.ofVirtual().start(() -> serve(client));
       }
     } catch (IOException closed) {
-      // The test has ended.
+      // The listening socket was closed, which ends the accept loop.
     }
   }
 
@@ -76,7 +76,7 @@ final class TlsProxy implements AutoCloseable {
       Thread.ofVirtual().start(() -> copy(server, client));
       copy(client, server);
     } catch (IOException refused) {
-      // The client reports a failed handshake.
+      // Tests detect a failed handshake through the client's error, so the proxy ignores it.
     }
   }
 
@@ -96,7 +96,7 @@ final class TlsProxy implements AutoCloseable {
     try (OutputStream out = to.getOutputStream()) {
       from.getInputStream().transferTo(out);
     } catch (IOException closed) {
-      // Either side may hang up.
+      // The client or the server closed its connection, which ends the copying.
     }
   }
 

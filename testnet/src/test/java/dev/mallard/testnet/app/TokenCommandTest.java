@@ -35,8 +35,9 @@ import org.web3j.utils.Numeric;
 
 /**
  * Tests {@code mallard token} by registering tokens of chain 61 on chain 62. Chain 61 has version 1
- * contracts, and names in its chain file. Chain 62 has no names, another administrator, and two
- * validators whose approval its council needs.
+ * contracts, and its chain file gives display names for the chain and its native token. Chain 62
+ * has no display names and a different administrator, and its council needs the approval of two
+ * validators.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -165,7 +166,8 @@ final class TokenCommandTest {
         "bind the TokenBridge " + a.file().bridge().toHex(),
         " DUCK for one with 100000 of gas (",
         " wei per gas",
-        "Warning: the file of chain 62 has no native-symbol, so its native token will permanently be called C62");
+        "Warning: the file of chain 62 has no native-symbol, so its native token will permanently"
+            + " be called C62");
     assertFalse(connectOutput.contains("C61"), connectOutput);
   }
 

@@ -66,7 +66,10 @@ final class TokenFixtures {
         .getContractAddress();
   }
 
-  /** Returns a wrapper for any of the tokens, with which to read state and encode calls. */
+  /**
+   * Returns a web3j wrapper for the ERC-20 token at the given address. It can read state and encode
+   * calls, but not send transactions.
+   */
   static TestToken token(ChainClient chain, String address) {
     return TestToken.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
   }

@@ -49,8 +49,8 @@ final class TransferCommandTest extends HolderTestBase {
   private static final String DELEGATED = "0x00000000000000000000000000000000000d0d0d";
 
   /**
-   * Deploys a token on chain A, mints plenty for the holder, registers the token on both chains,
-   * and returns its address.
+   * Deploys a token on chain A, mints a large balance for the holder, registers the token on both
+   * chains, and returns its address.
    */
   private String deployRegisteredToken(
       HolderBridge bridge, String name, String holder, int decimals) throws Exception {
@@ -92,7 +92,10 @@ final class TransferCommandTest extends HolderTestBase {
     assertEquals(tokens(100), chains.a.balance(token, HOLDER));
   }
 
-  /** Encodes the calls that the command printed as one call of {@code SmartAccount.execute}. */
+  /**
+   * Encodes the calls that {@code mallard transfer --sender} printed as one call of {@code
+   * SmartAccount.execute}.
+   */
   private static String encodeExecute(JsonArray printed) {
     List<JsonObject> calls = printed.stream().map(JsonObject.class::cast).toList();
     var to = calls.stream().map(call -> new Address(call.getString("to"))).toList();
@@ -112,7 +115,10 @@ final class TransferCommandTest extends HolderTestBase {
             List.of()));
   }
 
-  /** One bundler transaction carries the calls of a contract account and of a delegated account. */
+  /**
+   * A single transaction, like that of an ERC-4337 bundler, makes the transfers of two senders: a
+   * contract account and an EIP-7702 delegated account.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void smartAccountsMakeThePrintedCallsAndAreFollowedFromTheOuterTransaction(int major)
@@ -133,7 +139,7 @@ final class TransferCommandTest extends HolderTestBase {
       JsonObject unfunded = TokenFixtures.json(1, command);
       assertContains(unfunded.getJsonArray("warnings").encode(), "\"balance\"");
       assertTrue(unfunded.getJsonArray("calls").isEmpty());
-      // The sender gets twice the fee, and nothing for gas.
+      // Fund the sender with twice the bridge fee. It needs no gas, which the bundler pays.
       BigInteger reserve = new BigInteger(unfunded.getString("fee")).shiftLeft(1);
       chains.a.rpc.order("anvil_setBalance", sender, Numeric.encodeQuantity(reserve));
       JsonArray calls = TokenFixtures.json(0, command).getJsonArray("calls");

@@ -118,7 +118,10 @@ final class ValidatorCommandsTest {
     assertEquals(BigInteger.ZERO, client.balance(contracts.registry().toHex()));
   }
 
-  /** The {@code join} command also adds stake, and brings back a validator that has left. */
+  /**
+   * Repeating {@code validator join} increases an existing bond, or registers a validator again
+   * after it has left.
+   */
   @Test
   void joiningAgainTopsUpTheBond() throws IOException {
     Path node = node(0);

@@ -134,7 +134,10 @@ final class ValidatorFeesTest {
         remote.inbox.renewTable(LOCAL_ID, encodeValidatorSet(epoch, before, after, key)));
   }
 
-  /** Credits fees to an epoch's validators, as the receipt of a third party's delivery does. */
+  /**
+   * Credits fees in the remote Outbox to the validators of the given epoch. It makes the call that
+   * the Inbox makes on the receipt for a delivery that a non-validator submitted.
+   */
   private void credit(long epoch, BigInteger wei) throws IOException {
     remote.sendAs(
         remote.inbox.getContractAddress(),

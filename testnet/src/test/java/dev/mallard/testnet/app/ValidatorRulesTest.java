@@ -54,7 +54,8 @@ final class ValidatorRulesTest {
     client = ChainClient.connect(chain.rpcUrl());
     owner = TestCli.account(folder, "owner", 1);
     account = Wallet.open(client, 1).address();
-    // Commands use the later of chain time and wall-clock time, so the chain is moved ahead.
+    // Commands use the later of chain time and wall-clock time. Advancing the chain's clock by a
+    // day makes the tests independent of the wall clock.
     new EvmNode(chain.rpcUrl()).order("evm_increaseTime", Duration.ofDays(1).toSeconds());
   }
 
@@ -107,7 +108,7 @@ final class ValidatorRulesTest {
     return TestCli.run("validator", "status", "--config", node.config());
   }
 
-  /** Joins one validator for each bond, given in native tokens, and starts the first epoch. */
+  /** Registers one validator for each bond, given in native tokens, and starts the first epoch. */
   private static List<Home> activate(BareDeployment contracts, int... bonds) throws IOException {
     List<Home> nodes = new ArrayList<>();
     BigInteger total = BigInteger.ZERO;
@@ -328,7 +329,8 @@ final class ValidatorRulesTest {
     Home node = node(contracts);
     String topic = EventEncoder.encode(StakeRegistry.REGISTERED_EVENT).substring(2);
     String outbox = contracts.outbox.getContractAddress().substring(2);
-    // This bytecode emits Registered(0, key) and returns a real Outbox's address to every call.
+    // This bytecode imitates a StakeRegistry: on every call it emits a Registered event for the
+    // node's key, and returns the address of a real Outbox.
     String code =
         "0x73" + node.key().substring(2) + "5f7f" + topic + "5f5fa373" + outbox + "5f5260205ff3";
     String lookAlike = "0x" + "88".repeat(20);

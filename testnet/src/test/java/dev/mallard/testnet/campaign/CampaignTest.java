@@ -39,8 +39,9 @@ final class CampaignTest {
   }
 
   /**
-   * Returns a schedule in which chain a has one validator with one endpoint, and chain b has the
-   * given configuration.
+   * Returns a schedule in which chain a has one validator with one endpoint, and chain b has {@code
+   * validators} validators, each with {@code urls} RPC endpoints of which {@code quorum} must
+   * agree.
    */
   private static Schedule schedule(
       Cadence cadence, int validators, int urls, int quorum, Fault... faults) {
@@ -150,7 +151,11 @@ final class CampaignTest {
             Cadence.PERIODIC, 1, 2, 1, fault(Part.REORG, Mode.WRONG, 1, 100, 0), stalled, down));
   }
 
-  /** The other validators deliver, so the affected node seldom has a turn in which to retry. */
+  /**
+   * A node whose RPC endpoint rejects new transactions must keep reporting that it is not ready.
+   * This must hold even though the node seldom retries, because the three other validators submit
+   * the deliveries.
+   */
   @ParameterizedTest
   @CsvSource({"ERROR, 0", "WRONG, 1"})
   void aNodeWhosePoolRefusesOnlyNewTransactionsStaysUnready(Mode mode, long variant) {

@@ -27,7 +27,10 @@ public final class BatchLog {
     this.accumulator = accumulator;
   }
 
-  /** Returns up to {@code blocksMax} further blocks, or none once the source has ended. */
+  /**
+   * Returns the next blocks of the log, at most {@code blocksMax}. The result has no blocks once
+   * the end that {@link SourceLimit} sets is reached.
+   */
   public OutboxRead.Progress read(int blocksMax) {
     List<BlockEntries> blocks = new ArrayList<>(blocksMax);
     while (blocks.size() < blocksMax && limit.mayEmit(last + 1)) {

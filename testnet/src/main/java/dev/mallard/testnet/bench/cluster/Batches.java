@@ -25,7 +25,10 @@ public class Batches {
   /** The size of the number that starts each message, and therefore the minimum message size. */
   public static final int NUMBER_BYTES = Long.BYTES;
 
-  /** The size of the largest message that fits in a frame together with its overhead. */
+  /**
+   * The largest supported message size. A message and its bundle's headers must fit in one frame of
+   * the peer protocol.
+   */
   public static final int MESSAGE_BYTES_MAX = 2_000_000;
 
   private static final Bytes ZERO_ADDRESS = Bytes.wrap(new byte[20]);
@@ -137,9 +140,11 @@ public class Batches {
   }
 
   /**
-   * Returns whether the received bytes match the given batch.
+   * Returns whether the received bytes match the batch with the given number, or the validator set
+   * update that replaced it.
    *
-   * @param received bytes that end with the batch; a bundle's encoding puts a few bytes before it
+   * @param received a bundle's body; any leading bytes that the encoding puts before the batch are
+   *     ignored
    */
   public boolean matches(long number, Bytes received) {
     Bytes table = tables.get(number);

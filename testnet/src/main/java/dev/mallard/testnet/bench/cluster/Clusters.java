@@ -144,7 +144,10 @@ public final class Clusters implements AutoCloseable {
                   protection),
               replica,
               socket -> {
-                if (table.equals(source)) { // Source replicas dial those of the destination.
+                if (table.equals(
+                    source)) { // Source replicas open all connections between the clusters, so
+                               // counting on their
+                  // sockets covers all cross-cluster traffic.
                   traffic.watch(socket);
                 }
               });
@@ -158,7 +161,10 @@ public final class Clusters implements AutoCloseable {
     }
   }
 
-  /** Returns the hosts of the replicas and of the contender's helper processes. */
+  /**
+   * Returns the hosts of the replicas and of any extra processes that the protocol under test
+   * needs, such as Kafka brokers.
+   */
   public Hosts hosts() {
     return hosts;
   }
@@ -168,7 +174,7 @@ public final class Clusters implements AutoCloseable {
     hosts.run(hostNumber(replica), work);
   }
 
-  /** Returns the number of the replica's host. */
+  /** Returns the index in {@link Hosts} of the replica's host. Source replicas come first. */
   private int hostNumber(Replica replica) {
     return replica.index() + (sources.contains(replica) ? 0 : sources.size());
   }

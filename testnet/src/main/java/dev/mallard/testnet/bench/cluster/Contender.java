@@ -24,7 +24,10 @@ public interface Contender {
     return new Batches(messageBytes);
   }
 
-  /** Returns whether every message arrives even if replicas have crashed. */
+  /**
+   * Returns whether the protocol delivers every message, even if the scenario crashes some
+   * replicas.
+   */
   default boolean isLossless() {
     return true;
   }
@@ -33,8 +36,8 @@ public interface Contender {
   Protection protection();
 
   /**
-   * Returns the number of extra hosts that the contender needs. They are numbered after the
-   * replicas' hosts.
+   * Returns the number of extra hosts that the protocol needs, such as for Kafka brokers. They are
+   * numbered after the replicas' hosts.
    */
   default int helpers() {
     return 0;
@@ -46,16 +49,16 @@ public interface Contender {
   }
 
   /**
-   * Returns whether the send window holds seconds of work, so that only a long, complete run gives
-   * a valid timing.
+   * Returns whether the source can run several seconds ahead of the destination. If so, a short
+   * sample is misleading, and the benchmark times a long run from its start to its last message.
    */
   default boolean isSlowToSettle() {
     return false;
   }
 
   /**
-   * Returns the number of delivered messages: by default, those that the median live replica has
-   * without a gap.
+   * Returns the number of delivered messages. By default, this is the median, over the live
+   * destination replicas, of the number of messages that each has received without a gap.
    */
   default long delivered(Clusters clusters) {
     long[] messages =
@@ -76,14 +79,18 @@ public interface Contender {
     void check();
 
     /**
-     * Crashes a replica as a power loss would. The replica must be one whose failure is tolerated.
+     * Stops a replica abruptly, as a power loss would. The caller must not crash more replicas than
+     * the protocol tolerates. Unsupported by default.
      */
     default void crash(Replica replica) {
       throw new UnsupportedOperationException(
           "this contender does not support crashes during a run");
     }
 
-    /** Returns the CPU time of the helper processes, in nanoseconds. */
+    /**
+     * Returns the CPU time of any extra processes that the protocol runs, such as Kafka brokers, in
+     * nanoseconds.
+     */
     default long helperCpuNanos() {
       return 0;
     }

@@ -13,10 +13,13 @@ public enum FalseAck {
   /** Acknowledges nothing, to make the source resend bundles that have arrived. */
   NOTHING,
   /**
-   * Acknowledges more than it holds, to make the source discard bundles that other replicas lack.
+   * Acknowledges more bundles than the replica has received, to make the source discard bundles
+   * that other replicas lack.
    */
   TOO_MUCH,
-  /** Acknowledges less than it holds, to make the source wait and resend. */
+  /**
+   * Acknowledges fewer bundles than the replica has received, to make the source wait and resend.
+   */
   TOO_LITTLE;
 
   private static final int BATCHES = 100;

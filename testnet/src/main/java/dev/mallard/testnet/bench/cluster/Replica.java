@@ -53,7 +53,10 @@ public final class Replica implements PeerListener {
     return key;
   }
 
-  /** Returns the sink for received batches, which only destination replicas use. */
+  /**
+   * Returns the {@link Sink} that records and verifies this replica's received batches. Only
+   * destination replicas use it.
+   */
   public Sink sink() {
     return sink;
   }

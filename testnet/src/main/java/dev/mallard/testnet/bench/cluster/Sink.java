@@ -34,7 +34,10 @@ public final class Sink {
     }
   }
 
-  /** Returns the last batch up to which there is no gap. */
+  /**
+   * Returns the highest batch number up to which all batches have been received, or 0 if batch 1 is
+   * missing.
+   */
   public synchronized long last() {
     return last;
   }

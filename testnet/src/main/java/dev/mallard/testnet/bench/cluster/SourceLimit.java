@@ -11,8 +11,8 @@ public final class SourceLimit {
   private boolean isEnding;
 
   /**
-   * Returns whether a source replica may emit the given batch. Each replica asks for consecutive
-   * batches.
+   * Returns whether a source replica may send the batch with the given number, which is false only
+   * past the end of the log. Each replica must call this with consecutive numbers.
    */
   public synchronized boolean mayEmit(long batch) {
     if (isEnding && batch > furthest) {
@@ -22,7 +22,10 @@ public final class SourceLimit {
     return true;
   }
 
-  /** Passes the next batch number to the action before any replica can emit that batch. */
+  /**
+   * Calls the action with the number of the first batch that no replica has reached yet. No replica
+   * can send that batch until the action returns.
+   */
   public synchronized void beforeNext(LongConsumer action) {
     action.accept(furthest + 1);
   }

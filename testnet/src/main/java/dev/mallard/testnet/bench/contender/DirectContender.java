@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The baseline protocols of the Picsou paper (section 6), in which replicas send directly and
- * without acknowledgements. Nothing is signed and the network is trusted, so only the routing
- * differs.
+ * without acknowledgements. Nothing is signed or encrypted, so the protocols differ only in which
+ * replicas send to which.
  */
 public enum DirectContender implements Contender {
   /** Each message is sent once, to one destination replica, which does not forward it. */
@@ -99,7 +99,10 @@ public enum DirectContender implements Contender {
     };
   }
 
-  /** Returns u + 1, the smallest number of destination replicas that must include a live one. */
+  /**
+   * Returns u + 1. Any set of this many destination replicas contains at least one that has not
+   * failed.
+   */
   private static int quorumSize(Clusters clusters) {
     return new Quorum(clusters.destination()).quack().units().intValueExact();
   }
@@ -119,8 +122,8 @@ public enum DirectContender implements Contender {
   }
 
   /**
-   * Returns whether one source replica sends for its whole cluster, and the receivers broadcast to
-   * theirs.
+   * Returns whether a single source replica sends all messages, which each receiver then broadcasts
+   * within the destination cluster.
    */
   private boolean hasLeader() {
     return this == LEADERS || this == ONE_TO_U_AND_ONE;

@@ -160,7 +160,9 @@ final class KafkaBrokers implements AutoCloseable {
 
   private synchronized void kill() {
     isKilled = true;
-    processes.forEach(ChildProcess::killNow); // Their data is no longer needed.
+    processes.forEach(
+        ChildProcess
+            ::killNow); // The brokers' data is discarded, so they need no graceful shutdown.
   }
 
   @Override

@@ -43,7 +43,10 @@ public final class KafkaContender implements Contender {
   private static final String TOPIC = "log";
   private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
-  /** The producer's timeout. On the simulated WAN, the buffered data takes a minute to drain. */
+  /**
+   * The Kafka producer's timeout for a send. It is long because, on the simulated WAN, transmitting
+   * a full producer buffer takes a minute.
+   */
   private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration POLL = Duration.ofMillis(100);
@@ -107,8 +110,9 @@ public final class KafkaContender implements Contender {
     private final int writers;
 
     /**
-     * The number of partitions. Each has a single writer, so partition and offset identify a batch.
-     * There are enough for each writer to use every broker.
+     * The number of partitions of the topic: one for each pair of a writing replica and a broker,
+     * so that each writer uses every broker. A partition has a single writer, so its number and an
+     * offset identify a batch.
      */
     private final int partitions;
 

@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Accumulators ([OUT-1]) for a replicated log whose hash chain no contract has to verify. They
- * cover whole batches, with hardware-accelerated functions: SHA-256 if replicas may be Byzantine,
+ * Accumulators ([OUT-1]) for the benchmark's replicated log. No contract has to verify them, so
+ * instead of keccak they use hardware-accelerated functions: SHA-256 if replicas may be Byzantine,
  * otherwise a checksum.
  */
 enum LogAccumulator implements Accumulator {

@@ -60,7 +60,10 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Mallard's production streams as a contender, at several protection levels. */
+/**
+ * Runs Mallard's production stream code in the benchmark. Each constant is one combination of
+ * encryption, signatures and persistence.
+ */
 public enum MallardContender implements Contender {
   /**
    * The configuration of an EVM chain's validator: TLS, signatures, journal and message index,
@@ -137,7 +140,10 @@ public enum MallardContender implements Contender {
     return this == VALIDATOR ? new OutboxBatches(messageBytes) : new Batches(messageBytes);
   }
 
-  /** Returns true for the validator configuration, whose send window holds seconds of work. */
+  /**
+   * Returns true only for {@link #VALIDATOR}, where processing a full send window of bundles takes
+   * several seconds.
+   */
   @Override
   public boolean isSlowToSettle() {
     return this == VALIDATOR;
@@ -288,7 +294,8 @@ public enum MallardContender implements Contender {
     }
 
     /**
-     * Feeds the log to the source stream, as the follower does for a chain that is always ahead.
+     * Passes blocks from the log to the source stream whenever the stream asks for more. This
+     * replaces the follower, and acts like a chain that always has unread blocks.
      */
     private void read(BatchLog log) {
       SourceStream source = streams.source();
@@ -341,8 +348,9 @@ public enum MallardContender implements Contender {
   }
 
   /**
-   * The state machines for a replicated log. No replica submits deliveries, because each applies
-   * the arriving bundles itself.
+   * Creates a stream's state machines with a delivery plan in which no replica ever submits a
+   * delivery. The benchmark has no Inbox: each destination replica consumes the arriving bundles
+   * itself.
    */
   private record LogMachines(Accumulator accumulator) implements StateMachines {
     @Override

@@ -28,7 +28,7 @@ final class MemoryJournal implements Journal {
       switch (write) {
         case StoreWrite.Inbound(CertifiedBundle bundle) -> inbound.put(bundle.sequence(), bundle);
         case StoreWrite.InboundDropped dropped -> inbound.headMap(dropped.sequence(), true).clear();
-        default -> {} // No other record is read back.
+        default -> {} // The benchmark reads back only inbound bundles, so other writes are dropped.
       }
     }
     return CompletableFuture.completedFuture(null);

@@ -15,7 +15,10 @@ import java.util.function.LongSupplier;
  * durable.
  */
 final class SinkJournal extends ForwardingJournal {
-  /** The number of batches between two progress reports to the replica. */
+  /**
+   * The minimum number of new batches that all live destination replicas must have received before
+   * the {@code progress} callback is called again.
+   */
   private static final int PROGRESS_BATCHES = 32;
 
   private final Sink sink;

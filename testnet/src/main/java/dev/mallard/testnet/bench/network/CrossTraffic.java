@@ -18,8 +18,8 @@ public final class CrossTraffic {
   private final LongAdder bytes = new LongAdder();
 
   /**
-   * The listening addresses of the destination replicas. A source connection to one of them is
-   * cross-cluster.
+   * The listening addresses of the destination replicas. A source replica's connection to one of
+   * them counts as traffic between the clusters.
    */
   private final Set<InetSocketAddress> destinationAddresses = ConcurrentHashMap.newKeySet();
 

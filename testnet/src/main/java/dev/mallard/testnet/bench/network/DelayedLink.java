@@ -20,10 +20,10 @@ final class DelayedLink implements AutoCloseable {
   private final List<Process> processes = new ArrayList<>();
 
   /**
-   * Links two existing bridges.
+   * Links the two existing Linux network bridges named {@code near} and {@code far}.
    *
    * @param roundTripMillis the added round-trip time, half of which applies in each direction
-   * @param folder the folder for the programs' control sockets
+   * @param folder the folder for the control sockets of the {@code vde_switch} processes
    */
   DelayedLink(String near, String far, int roundTripMillis, Path folder) throws IOException {
     try {
@@ -56,7 +56,10 @@ final class DelayedLink implements AutoCloseable {
         : Optional.of("WAN emulation needs vde_switch and wirefilter (Debian's package vde2)");
   }
 
-  /** Starts a program, which runs for as long as its standard input stays open. */
+  /**
+   * Starts one of the vde2 programs, and keeps its standard input open, because the program exits
+   * when that closes.
+   */
   private void start(String... command) throws IOException {
     processes.add(
         new ProcessBuilder(command)

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The network hosts on which replicas run. Each has an address, and event loops that open their
- * sockets on it.
+ * The network hosts on which replicas run. Each host has an IP address, and Vert.x event loops
+ * whose sockets belong to that host.
  */
 public interface Hosts extends AutoCloseable {
   /** Returns a host's IP address. Hosts are numbered consecutively across both clusters. */
@@ -21,7 +21,10 @@ public interface Hosts extends AutoCloseable {
   /** Runs a task on a host, so that the sockets it opens belong to that host. */
   void run(int number, Work work) throws IOException;
 
-  /** Waits for work on the event loops; {@code failure} begins the error message. */
+  /**
+   * Waits up to {@code seconds} for asynchronous work to complete. If it fails or times out, throws
+   * an {@code IOException} whose message starts with {@code failure}.
+   */
   static void await(CompletionStage<?> work, int seconds, String failure) throws IOException {
     try {
       work.toCompletableFuture().get(seconds, TimeUnit.SECONDS);

@@ -50,8 +50,8 @@ final class NamespaceHosts implements Hosts {
   /**
    * Creates the hosts, of which there must be fewer than 250.
    *
-   * @param near the number of hosts on the source's side, which are numbered first
-   * @param far the number of hosts on the destination's side
+   * @param near the number of hosts for the source cluster, which are numbered first
+   * @param far the number of hosts for the destination cluster, including any Kafka brokers
    * @param folder a folder for temporary files
    */
   NamespaceHosts(Network network, int near, int far, Path folder) throws IOException {
@@ -132,7 +132,10 @@ final class NamespaceHosts implements Hosts {
     }
   }
 
-  /** Gives the host a separate rate-limited queue for each host on the other side. */
+  /**
+   * Limits the bandwidth from the given host to each host across the simulated WAN, with a separate
+   * {@code tc} queue for each.
+   */
   private void limitEachPair(int number, String rate) throws IOException {
     String host = "-n " + name(number);
     tc(host + " qdisc add dev eth0 root handle 1: htb");
@@ -167,8 +170,8 @@ final class NamespaceHosts implements Hosts {
   }
 
   /**
-   * Returns a handle to a C library function that returns an int. The launcher enables native
-   * access.
+   * Returns a handle to a C library function that returns an int. The {@code mallard} launcher
+   * starts the JVM with the native access that this needs.
    */
   @SuppressWarnings("restricted")
   private static MethodHandle function(String name, MemoryLayout... arguments) {

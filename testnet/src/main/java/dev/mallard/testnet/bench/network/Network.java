@@ -22,7 +22,10 @@ public sealed interface Network {
    * @param rate the bandwidth for each pair of replicas and each direction, in {@code tc} syntax
    */
   record Wan(String rate, int roundTripMillis) implements Network {
-    /** A hundredth of the Picsou paper's bandwidth of 170 Mbit/s, with the same round-trip time. */
+    /**
+     * The WAN of the Picsou paper, with its round-trip time but only a hundredth of its bandwidth
+     * of 170 Mbit/s.
+     */
     public static final Network SMALL = new Wan("1.7mbit", 133);
   }
 
@@ -42,8 +45,9 @@ public sealed interface Network {
   }
 
   /**
-   * Returns the time until messages arrive as fast as they are sent. On a slow network of 19
-   * replicas, the first 1 MB message takes six seconds to reach them all.
+   * Returns the extra warm-up time that this network needs before throughput is steady. For
+   * example, with limited bandwidth and 19 replicas, the first 1 MB message takes six seconds to
+   * reach them all.
    */
   default int fillMillis() {
     return isSlow() ? 10_000 : 0;
@@ -62,7 +66,8 @@ public sealed interface Network {
    * Creates the hosts for two clusters.
    *
    * @param replicas the number of replicas in each cluster
-   * @param helpers the number of extra hosts, which are placed on the destination's side
+   * @param helpers the number of extra hosts, such as for Kafka brokers, which share the
+   *     destination cluster's network
    * @param folder a folder for the hosts' temporary files
    */
   default Hosts hosts(int replicas, int helpers, Path folder) throws IOException {

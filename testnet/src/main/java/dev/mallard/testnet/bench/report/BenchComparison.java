@@ -14,8 +14,9 @@ public final class BenchComparison {
   private BenchComparison() {}
 
   /**
-   * Prints after/before ratios for the rows that both reports have. A ratio above 1 means that the
-   * second run is faster, or uses more CPU.
+   * Prints after/before ratios for the rows that both reports have. A throughput ratio above 1
+   * means that the later run is faster; a CPU ratio above 1 means that it uses more CPU time for
+   * each message.
    */
   public static void print(BenchReport before, BenchReport after, PrintWriter out) {
     Map<Key, BenchReport.Row> known = rows(before);
@@ -59,8 +60,8 @@ public final class BenchComparison {
   }
 
   /**
-   * Returns a remark if the difference may be noise: the rows' throughput ranges overlap, or a row
-   * has only one round.
+   * Returns a remark if the difference between the rows may be noise, because their throughput
+   * ranges overlap or one of them was measured only once. Otherwise returns an empty string.
    */
   private static String noise(BenchReport.Row a, BenchReport.Row b) {
     if (a.slowest() == a.fastest() || b.slowest() == b.fastest()) {

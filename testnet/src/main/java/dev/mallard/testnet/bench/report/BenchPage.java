@@ -75,8 +75,8 @@ public final class BenchPage {
   }
 
   /**
-   * Appends the headline table: the experiment's last step, which normally has the largest
-   * messages.
+   * Appends the table at the top of the page. It shows the experiment's last scenario, which
+   * normally has the largest messages.
    */
   private static void headline(StringBuilder page, BenchReport.ExperimentResult result) {
     page.append("<h2>").append(Svg.escape(result.title())).append("</h2>\n");

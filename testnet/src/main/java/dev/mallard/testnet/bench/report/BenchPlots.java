@@ -9,15 +9,15 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Draws a report's plots: results across an experiment's steps, and throughput over time during
- * crashes and stake turnover.
+ * Draws a report's plots: each experiment's results across its scenarios, and throughput over time
+ * while replicas crash or the validator set changes.
  */
 public final class BenchPlots {
   private static final int STEPS_MIN = 2;
 
   /**
-   * The longest step name that fits on the x-axis. An experiment with longer names appears only in
-   * tables.
+   * The most characters that fit in a label on the x-axis. An experiment with a longer scenario
+   * title is not plotted, and appears only in tables.
    */
   private static final int STEP_NAME_MAX = 16;
 

@@ -36,12 +36,14 @@ public record BenchReport(
    * The results of a burst of transfers in both directions between real chains.
    *
    * @param transfersASecond the rate at which the chains executed transfers
-   * @param chainsAlone that rate when the chains get the same transactions without a bridge
+   * @param chainsAlone the rate of transfers when the chains get the same transactions without a
+   *     bridge
    * @param nodeMillis the CPU time of all nodes for each transfer
    * @param gas the destination's gas for each transfer
-   * @param promptMillis the time from finality to execution of isolated transfers; the maximum of
-   *     several dozen
-   * @param harmedMillis that time while as much stake is offline as the chains tolerate
+   * @param promptMillis the longest time from finality to execution, among several dozen transfers
+   *     that are sent one at a time
+   * @param harmedMillis the same measurement as {@code promptMillis}, while as much stake is
+   *     offline as the chains tolerate
    */
   public record RealPath(
       double transfersASecond,
@@ -133,25 +135,25 @@ public record BenchReport(
       title = RENAMED.getOrDefault(title, title);
     }
 
-    /** Returns the names of the experiment's steps, in order. */
+    /** Returns the titles of the experiment's steps (the scenarios that it measured), in order. */
     public List<String> steps() {
       return rows.stream().map(Row::step).distinct().toList();
     }
 
-    /** Returns the rows of the given step. */
+    /** Returns each protocol's result in the scenario with the given title. */
     List<Row> rowsOf(String step) {
       return rows.stream().filter(row -> row.step().equals(step)).toList();
     }
   }
 
   /**
-   * The result of one contender in one step of an experiment.
+   * The result of one protocol (the contender) in one scenario (step) of an experiment.
    *
    * @param bundles the contender's hash function and bundle limits; empty in reports of version
    *     0.1.0
    * @param guarantees a summary of the contender's delivery guarantees
-   * @param messagesASecond the median throughput of all rounds, between {@code slowest} and {@code
-   *     fastest}
+   * @param messagesASecond the median throughput of the repeated measurements; {@code slowest} and
+   *     {@code fastest} are their minimum and maximum
    * @param megabytesASecond the payload throughput
    * @param cpuMicros the CPU time of all replicas together for each message
    * @param wireBytes the bytes sent between the clusters for each byte of payload

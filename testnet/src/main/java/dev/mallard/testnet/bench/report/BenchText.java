@@ -51,8 +51,8 @@ public final class BenchText {
   }
 
   /**
-   * Formats the wire bytes for each payload byte, or "?" for Kafka, whose own sockets are not
-   * metered.
+   * Formats the bytes sent between the clusters for each byte of payload. Returns "?" for a value
+   * below 0.5, which means that the traffic was not counted, as with Kafka's own sockets.
    */
   private static String wireBytes(BenchReport.Row row) {
     return row.wireBytes() < 0.5 ? "?" : String.format(Locale.ROOT, "%.2f", row.wireBytes());

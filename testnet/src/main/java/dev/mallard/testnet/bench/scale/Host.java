@@ -46,14 +46,17 @@ final class Host {
   private final ScriptedBlocks blocks;
   private final List<Running> nodes = new CopyOnWriteArrayList<>();
 
-  /** For each stream, the last bundle whose arrival time has been reported. */
+  /**
+   * For each stream, the number of the last bundle whose arrival time this process has reported to
+   * the benchmark.
+   */
   private final long[] lastTimed;
 
   private volatile boolean isMuting;
 
   /**
-   * The first line of input, which lists the nodes to run. They keep their data below the working
-   * directory.
+   * The numbers of the nodes that a host process must run, sent as the first line of its standard
+   * input. The nodes keep their data below the process's working directory.
    */
   record Job(Layout.Plan plan, List<Integer> nodes) {}
 
@@ -148,8 +151,9 @@ final class Host {
   }
 
   /**
-   * Returns the bundles' unreported arrival times from the nodes' message indexes. Each stream
-   * stops at the first bundle that some node has not yet indexed.
+   * Returns the arrival times of the bundles that this process has not reported yet, read from the
+   * nodes' message indexes. For each stream, the list ends before the first bundle that one of the
+   * destination nodes has not indexed yet.
    */
   private List<HostStatus.Held> times(List<Long> held) throws StoreException {
     List<HostStatus.Held> times = new ArrayList<>();
@@ -173,8 +177,8 @@ final class Host {
       HostedNode node = hosted.environment();
       if (!node.isMute() && layout.chainOf(node.number()).equals(stream.destination())) {
         MessageIndex messages = hosted.node().view().messages();
-        messages.setReadListener(
-            message -> {}); // Otherwise each read would query the other chain's nodes for details.
+        // Disable the read listener, which would query the remote chain's nodes on every lookup.
+        messages.setReadListener(message -> {});
         Optional<Long> millis =
             messages
                 .find(stream, index)

@@ -9,7 +9,7 @@ import java.util.List;
  * @param isSilence whether the nodes chosen to fail ({@link Layout#isSilent}) stop sending from now
  *     on
  * @param executed for each stream, the number of bundles that its Inbox has executed
- * @param blocks the new blocks, which all chains share
+ * @param blocks the new blocks, which are appended to every chain
  * @param reply the reply that the host must send
  */
 record HostCommand(boolean isSilence, List<Long> executed, List<Block> blocks, Reply reply) {
@@ -21,9 +21,12 @@ record HostCommand(boolean isSilence, List<Long> executed, List<Block> blocks, R
   /** How much of a {@link HostStatus} the host must send back. */
   enum Reply {
     NONE,
-    /** The status without the bundles' arrival times. */
+    /** Requests a {@link HostStatus} without the bundles' arrival times. */
     PROGRESS,
-    /** The status with the arrival times recorded since the last such reply. */
+    /**
+     * Requests a {@link HostStatus} that includes the bundles' arrival times that no earlier reply
+     * reported.
+     */
     TIMES
   }
 }

@@ -43,8 +43,8 @@ final class HostGroup implements AutoCloseable {
               "-Xmx" + heapMiB + "m",
               "-XX:MaxDirectMemorySize=" + heapMiB + "m",
               "-Dmallard.heap.trim=false",
-              // Compile in the foreground: among hundreds of busy threads a background compiler
-              // starves, and the code stays slow.
+              // Compile in the foreground: among hundreds of busy threads, the JIT compiler's
+              // background thread gets too little CPU time, so the code would stay interpreted.
               "-XX:TieredStopAtLevel=1",
               "-Xbatch");
       launch("host-" + processes.size(), options, new Host.Job(plan, nodes));

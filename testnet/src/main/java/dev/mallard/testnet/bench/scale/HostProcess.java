@@ -20,9 +20,10 @@ final class HostProcess implements AutoCloseable {
   private static final int LOG_LINES = 3;
 
   /**
-   * The tool that gives a process its own session. Linux shares the CPU equally among sessions. In
-   * a shared session, a process's one garbage collector thread competes with hundreds of other
-   * threads, and pauses so long that peers disconnect.
+   * The tool that starts a process in its own Unix session. Linux divides CPU time equally among
+   * sessions. If all host processes shared a session, each one's garbage collector thread would
+   * compete with hundreds of other threads, and its pauses would last so long that peers
+   * disconnect.
    */
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
@@ -74,7 +75,7 @@ final class HostProcess implements AutoCloseable {
     replies.add("");
   }
 
-  /** Sends a {@link Host.Job} or an {@link HostCommand} as one line of JSON. */
+  /** Sends a {@link Host.Job} or a {@link HostCommand} as one line of JSON. */
   void send(Record message) throws IOException {
     try {
       commands.write(Host.JSON.writeValueAsString(message) + "\n");
@@ -115,7 +116,7 @@ final class HostProcess implements AutoCloseable {
     return MachineLimits.procNumber(process.pid() + "/status", "VmHWM:").orElse(-1_024) / 1_024;
   }
 
-  /** Kills the process, which nodes tolerate, and waits until it has exited. */
+  /** Kills the process and waits until it has exited. Its nodes need no graceful shutdown. */
   @Override
   public void close() {
     process.destroyForcibly().onExit().join();

@@ -38,8 +38,8 @@ final class Layout {
   private static final RsmId HUB = new RsmId(1);
 
   /**
-   * The number of addresses that a node is configured with for each remote chain. It discovers the
-   * rest.
+   * The number of peer addresses in a node's configuration for each remote chain. The node
+   * discovers the chain's other peers through these.
    */
   private static final int CONTACTS = 3;
 
@@ -119,7 +119,10 @@ final class Layout {
     return keys.get(node);
   }
 
-  /** Returns whether the node is muted during the phase with silent validators. */
+  /**
+   * Returns whether the node is one of those that stop sending in the benchmark phase that
+   * simulates failed validators.
+   */
   boolean isSilent(int node) {
     return silent.contains(node);
   }
@@ -152,9 +155,10 @@ final class Layout {
   }
 
   /**
-   * Returns the default parameters, with their times scaled to the block interval. The defaults
-   * suit one-second blocks. Nodes that share cores need slower blocks, and would otherwise mistake
-   * each other's slowness for losses.
+   * Returns the default protocol parameters, with their timeouts and intervals multiplied by the
+   * block interval in whole seconds (at least 1). The defaults suit one-second blocks. Many nodes
+   * on few cores respond slowly and need longer blocks; with the default timeouts they would treat
+   * late bundles as lost.
    */
   private C3bParameters parameters() {
     C3bParameters defaults = C3bParameters.defaults();

@@ -29,7 +29,10 @@ record MachineLimits(
    */
   private static final int NODE_DESCRIPTORS = 48;
 
-  /** The file descriptors that a JVM needs for its jars and for closing connections. */
+  /**
+   * The file descriptors that a JVM needs for its jars, and for connections that are still being
+   * closed.
+   */
   private static final int JVM_DESCRIPTORS = 512;
 
   private static final int NODES_PER_PROCESS_MAX = 64;
@@ -102,8 +105,8 @@ record MachineLimits(
       List<List<Integer>> hosts = roundRobin(nodes, count);
       if (hosts.stream().allMatch(host -> descriptorsOf(settings, host) <= descriptors)) {
         require(settings, "open files", all, systemDescriptors, "raise fs.file-max");
-        // An outgoing port can be reused for each listener, so the largest peer count bounds the
-        // need.
+        // Connections to different listening ports can share an ephemeral port. So only as many
+        // are needed as one node has peers, and node 0 has the most.
         require(settings, "outgoing ports", settings.peers(0), ports, "widen ip_local_port_range");
         long memory = (count + 1L) * JVM_MIB + memoryOf(settings, nodes);
         require(settings, "MiB of memory", memory, memoryMiB, "lower --backlog");
@@ -136,8 +139,8 @@ record MachineLimits(
   }
 
   /**
-   * Estimates the file descriptors of a process with these nodes. It adds a quarter to the peer
-   * count, because discovery opens its own connections.
+   * Estimates the file descriptors of a process with these nodes. It allows 1.25 connections for
+   * each peer, because peer discovery opens additional connections.
    */
   private static long descriptorsOf(ScaleSettings settings, List<Integer> nodes) {
     return JVM_DESCRIPTORS

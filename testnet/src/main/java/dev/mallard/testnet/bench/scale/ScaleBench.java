@@ -19,9 +19,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Starts a large network and produces its blocks in four measured phases: idle, one bundle per
- * block, the same with 1/3 of the validators silent, and a backlog. A bundle counts as executed
- * only once all correct destination nodes hold it, so execution cannot hide a loss.
+ * Starts a large network and produces its blocks in four measured phases: empty blocks, one bundle
+ * per block, one bundle per block while 1/3 of the validators send nothing, and a large backlog.
+ * The benchmark marks a bundle as executed only once all non-faulty destination nodes have stored
+ * it. Earlier execution could hide that a node never received the bundle.
  */
 public final class ScaleBench {
   private static final int IDLE_BLOCKS = 10;
@@ -44,8 +45,9 @@ public final class ScaleBench {
   private final List<List<Long>> finalMillis = new ArrayList<>();
 
   /**
-   * For each bundle, the arrival times that the processes reported. The maximum is when the last
-   * node held it, and the count is how many processes have reported.
+   * For each bundle, the arrival times that the processes reported. The maximum is the time by
+   * which all destination nodes had stored the bundle, and the count is the number of processes
+   * that have reported a time.
    */
   private final Map<BundleId, LongSummaryStatistics> heldMillis = new HashMap<>();
 
@@ -89,8 +91,8 @@ public final class ScaleBench {
     isMuting = true;
     ScaleReport.Phase silent = phase("1/3 silent", paced(settings.bundles()));
     isMuting = false;
-    // The backlog runs last, because it overloads a small machine, and nodes then time out on each
-    // other.
+    // The backlog phase runs last, because it overloads a small machine, and the resulting timeouts
+    // between nodes would distort any later phase.
     ScaleReport.Phase load = phase("backlog", List.of(backlog()));
     ScaleReport.IsolatedNode alone =
         new ScaleReport.IsolatedNode(
@@ -142,7 +144,11 @@ public final class ScaleBench {
     return secondsSince(beganNanos);
   }
 
-  /** Returns steps of one block with one small bundle each, rotating through the streams. */
+  /**
+   * Returns the blocks for a phase that sends {@code bundles} small bundles. Each element is the
+   * single block of one block interval, and contains one bundle. The bundles go to the streams in
+   * round-robin order.
+   */
   private List<List<HostCommand.Block>> paced(int bundles) {
     return IntStream.range(0, bundles)
         .mapToObj(i -> List.of(new HostCommand.Block(List.of(i % streams), 1, SMALL_PAYLOAD_BYTES)))
@@ -157,8 +163,9 @@ public final class ScaleBench {
   }
 
   /**
-   * Produces each step's blocks in turn, waits until all their bundles are held, and returns the
-   * phase's measurements.
+   * Runs one phase of the benchmark and returns its measurements. Produces the blocks of one
+   * element of {@code steps} in each block interval, then waits until the destination nodes have
+   * stored all their bundles.
    */
   private ScaleReport.Phase phase(String name, List<List<HostCommand.Block>> steps)
       throws IOException, InterruptedException {
@@ -219,8 +226,9 @@ public final class ScaleBench {
   }
 
   /**
-   * Sends the blocks to all hosts, and returns after one block interval. The status is requested
-   * late in the interval, so that it does not delay the blocks' bundles.
+   * Sends the blocks to all hosts, and returns after one block interval. It requests the hosts'
+   * status only late in the interval, so that collecting the status does not slow the transmission
+   * of the new bundles.
    */
   private void produceBlocks(List<HostCommand.Block> blocks, HostCommand.Reply reply)
       throws IOException, InterruptedException {
@@ -246,7 +254,8 @@ public final class ScaleBench {
     long sent = finalMillis.get(stream).size();
     long least =
         statuses.stream().mapToLong(host -> host.held().get(stream)).reduce(sent, Math::min);
-    return Math.max(least, held.get(stream)); // Nodes that were silent may lag.
+    // Never go backwards: nodes that are no longer muted count again, and may be behind.
+    return Math.max(least, held.get(stream));
   }
 
   private long outstanding() {
@@ -266,8 +275,8 @@ public final class ScaleBench {
   }
 
   /**
-   * Prints the state periodically, and fails the run if the state has not changed within the stall
-   * timeout.
+   * Takes a description of the run's progress, and prints it if nothing was printed for {@link
+   * #PROGRESS_INTERVAL}. Throws if the description has stayed the same for {@link #STALL_TIMEOUT}.
    */
   private void onState(String state) throws IOException {
     long now = System.nanoTime();

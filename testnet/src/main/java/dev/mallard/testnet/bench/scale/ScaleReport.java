@@ -42,7 +42,7 @@ public record ScaleReport(
   /**
    * The measurements of one phase of the run.
    *
-   * @param silent the number of silent validators on each chain
+   * @param silent the number of validators on each chain that send nothing, to simulate failures
    * @param latency the time from a block's finality until every correct destination node holds its
    *     bundle on disk
    * @param messages the number of peer messages that all nodes received, by kind
@@ -64,8 +64,9 @@ public record ScaleReport(
     }
 
     /**
-     * Returns whether a kind of message is control traffic. Bundles are not, and neither are pings,
-     * which any quiet connection carries regardless of the load.
+     * Returns whether a kind of message is control traffic. All kinds are, except bundles and
+     * keep-alive pings. Pings are excluded because every idle connection sends them, whatever the
+     * load.
      */
     static boolean isControl(String kind) {
       return !kind.equals("bundle") && !kind.equals("ping");

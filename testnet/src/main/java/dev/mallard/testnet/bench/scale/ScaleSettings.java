@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
  *
  * @param validators the number of validators on each chain, all with equal stake
  * @param remotes the number of chains connected to the first chain, the hub
- * @param bundles the number of bundles in the fault-free phase, and again in the phase with silent
- *     validators, over all streams
+ * @param bundles the number of bundles, summed over all streams, that each of two phases sends: the
+ *     fault-free phase, and the phase in which some validators send nothing
  * @param blockMillis the block interval; each block of those two phases has one bundle
  * @param backlogMiB the amount of data that each stream gets at once in the backlog phase
  */
@@ -20,8 +20,8 @@ public record ScaleSettings(
   }
 
   /**
-   * Returns the number of peers of the given node. The hub's nodes are numbered first and have the
-   * most peers.
+   * Returns the number of peers of the given node. The nodes of the first chain have the lowest
+   * numbers and the most peers, because that chain is connected to all others.
    */
   int peers(int node) {
     return (node < validators ? nodes() : 2 * validators) - 1;
@@ -33,14 +33,18 @@ public record ScaleSettings(
   }
 
   /**
-   * Returns the number of the hub node that has a process to itself. It is in the middle of its
-   * set, so it both dials and accepts connections.
+   * Returns the number of the node that runs in its own process, so that its memory and CPU usage
+   * can be measured. It is in the middle of the first chain's validator set, so it dials some peers
+   * and is dialed by others.
    */
   int isolatedNode() {
     return validators / 2;
   }
 
-  /** Returns the number of silent validators on each chain: the most that the chain tolerates. */
+  /**
+   * Returns how many validators of each chain stop sending in the phase that simulates failures.
+   * This is the most that a chain tolerates.
+   */
   int silent() {
     return (validators - 1) / 3;
   }

@@ -104,7 +104,7 @@ public final class ScaleText {
     }
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // That annotation is not a dependency.
+  @SuppressWarnings("AnnotateFormatMethod") // Error Prone's @FormatMethod is not on the class path.
   private static String format(String pattern, Object... values) {
     return String.format(Locale.ROOT, pattern, values);
   }

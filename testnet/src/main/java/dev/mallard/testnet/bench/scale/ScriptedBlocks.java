@@ -7,14 +7,18 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** One process's copy of the scripted blocks of all chains. Any thread may read it. */
+/**
+ * The blocks that the benchmark has generated for all simulated chains, as stored in one host
+ * process. Any thread may read it.
+ */
 final class ScriptedBlocks {
   private final List<StreamId> streams;
   private final List<ScriptedOutbox> outboxes;
   private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
   /**
-   * The number of executed bundles of each stream, keyed by the block from which the numbers apply.
+   * Maps a block number to a list with the number of executed bundles of each stream. A list
+   * applies from that block until the next key.
    */
   private final NavigableMap<Long, List<Long>> executed = new ConcurrentSkipListMap<>();
 
@@ -27,8 +31,9 @@ final class ScriptedBlocks {
   }
 
   /**
-   * Appends blocks, records the executed bundles as of the first of them, and notifies the
-   * listeners. Only one thread may call this.
+   * Appends the blocks and notifies the listeners; does nothing if there are no blocks. {@code
+   * executedNow} gives each stream's number of executed bundles from the first new block on. Only
+   * one thread may call this.
    */
   void append(List<HostCommand.Block> blocks, List<Long> executedNow) {
     if (blocks.isEmpty()) {

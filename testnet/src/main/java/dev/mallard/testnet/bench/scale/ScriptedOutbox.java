@@ -20,11 +20,14 @@ import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The messages of one stream as the benchmark scripts them, with at most one bundle in each block.
- * Payloads are generated when read, so they take no memory. Thread-safe.
+ * The messages that the benchmark has generated for one stream, with at most one bundle in each
+ * block. Payloads are generated when read, so they take no memory. Thread-safe.
  */
 final class ScriptedOutbox {
-  /** The number of messages after which a read stops, as in the EVM connector. */
+  /**
+   * A read of the Outbox adds no further block once it has this many messages, as in the EVM
+   * connector.
+   */
   private static final int READ_MESSAGES_MAX = 128;
 
   private static final Bytes ACCOUNT = Bytes.repeat((byte) 1, 20);

@@ -15,7 +15,10 @@ public record ChainRules(
 
   private static final long GWEI = 1_000_000_000;
 
-  /** Returns the rules that a schedule gives a chain at a moment. */
+  /**
+   * Returns the prices and limits of the chain with index {@code side} at the given time, as
+   * changed by the schedule's active faults.
+   */
   static ChainRules at(Schedule schedule, int side, long nowMillis) {
     long price = schedule.chains().get(side).isFree() ? 0 : GWEI;
     int fees = variant(schedule, side, nowMillis, Fault.Part.FEES);
@@ -28,7 +31,10 @@ public record ChainRules(
         gas == 2 ? 130 : 100);
   }
 
-  /** Returns the variant (0 to 2) of the part's active fault on the chain, or -1 if it has none. */
+  /**
+   * Returns which of its three variants (0 to 2) the fault of kind {@code part} has that affects
+   * the chain with index {@code side} at the given time, or -1 if no such fault is active.
+   */
   static int variant(Schedule schedule, int side, long nowMillis, Fault.Part part) {
     return schedule
         .during(nowMillis, nowMillis, fault -> fault.part() == part && fault.side() == side)

@@ -215,8 +215,9 @@ public final class ModelChain {
   }
 
   /**
-   * Returns the block as seen by an endpoint that last synced at the given time. If that was before
-   * a reorg of finalized blocks, the block comes from the abandoned branch.
+   * Returns the block with the given number, as seen by an RPC endpoint that last synced at the
+   * given time. If that time is before a reorg of finalized blocks, the block comes from the
+   * abandoned branch.
    */
   public ModelBlock blockAsOf(long millis, long number) {
     return millis < replacedAtMillis && number < abandoned.size()
@@ -267,7 +268,7 @@ public final class ModelChain {
     return validators;
   }
 
-  /** Returns the other chain's validator set. */
+  /** Returns the validator set of the remote chain to which this chain is bridged. */
   public StakeTable remote() {
     return remote;
   }

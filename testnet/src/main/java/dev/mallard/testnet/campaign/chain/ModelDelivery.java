@@ -53,8 +53,9 @@ public record ModelDelivery(List<OutboxEntry> entries, long sequence) {
   }
 
   /**
-   * Returns the lowest gas limit with which this delivery succeeds. The last recipient must be able
-   * to get its full gas limit.
+   * Returns the lowest gas limit with which this delivery succeeds. This is the gas used plus the
+   * last entry's gas limit, because the Inbox reverts unless it can forward an entry's full gas
+   * limit to the recipient.
    */
   public long gasNeeded(int gasCostPercent) {
     return gasUsed(gasCostPercent) + entries.getLast().gasLimit();
@@ -65,8 +66,8 @@ public record ModelDelivery(List<OutboxEntry> entries, long sequence) {
   }
 
   /**
-   * Returns the revert data with which an Inbox at the given count rejects this delivery, or empty
-   * if it succeeds.
+   * Returns the revert data of this delivery, or empty if it succeeds, when it is sent with the gas
+   * limit {@code gas} to an Inbox that has executed {@code count} entries.
    */
   public Optional<String> revertData(long count, long gas, int gasCostPercent) {
     if (last() <= count) {

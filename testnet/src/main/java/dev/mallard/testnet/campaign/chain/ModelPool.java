@@ -44,7 +44,11 @@ public final class ModelPool {
     return Optional.empty();
   }
 
-  /** Returns a sender's transaction with this nonce, if a block may include it now. */
+  /**
+   * Returns the sender's transaction with this nonce if it pays enough for a block to include it
+   * now. First drops the sender's transactions that have a lower nonce or exceed the chain's gas
+   * limits.
+   */
   Optional<ModelTransaction> executable(int sender, long nonce, ChainRules rules) {
     NavigableMap<Long, ModelTransaction> own = bySender.get(sender);
     own.headMap(nonce).clear();
@@ -54,12 +58,15 @@ public final class ModelPool {
         .filter(it -> Math.min(it.tip(), it.fee() - rules.baseFee()) >= rules.tipMin());
   }
 
-  /** Returns a transaction to the pool after a reorg has removed its block. */
+  /** Puts a transaction back into the pool after a reorg has removed its block. */
   void restore(ModelTransaction transaction) {
     bySender.get(transaction.sender()).putIfAbsent(transaction.nonce(), transaction);
   }
 
-  /** Returns the first nonce from {@code mined} on that the pool does not hold. */
+  /**
+   * Returns the lowest nonce, starting at {@code mined}, for which the pool has no transaction from
+   * this sender.
+   */
   public long pendingNonce(int sender, long mined) {
     long nonce = mined;
     while (bySender.get(sender).containsKey(nonce)) {

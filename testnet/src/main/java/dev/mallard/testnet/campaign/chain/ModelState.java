@@ -12,7 +12,10 @@ import java.util.List;
  */
 public record ModelState(long sent, Hash32 sentAcc, long unpaid, Inbox inbox, List<Long> nonces) {
 
-  /** The Inbox's position in the incoming stream. */
+  /**
+   * The Inbox's position in the incoming stream: the number of executed entries, the sequence
+   * number of the last delivered bundle, and the accumulator.
+   */
   public record Inbox(long count, long sequence, Hash32 acc) {}
 
   /**

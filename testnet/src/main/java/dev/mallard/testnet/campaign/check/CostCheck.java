@@ -20,16 +20,22 @@ public final class CostCheck implements CampaignWorld.Observer {
   private static final long FEE_FLOOR = 500_000_000_000L;
   private static final int INITIAL_FEE_MULTIPLE_MAX = 10;
 
-  /** How long an endpoint must have been free of faults to count as usable. */
+  /**
+   * How long an RPC endpoint must have been free of faults before a node is required to send a
+   * transaction there prior to raising its fee.
+   */
   private static final long USABLE_MILLIS = 75_000;
 
   /**
-   * The reverts that one fault may cause: a validator has at most eight pending transactions, and
-   * all may revert.
+   * The number of reverted deliveries that each fault may cost one validator. A validator has at
+   * most eight pending transactions, and a fault may make all of them revert.
    */
   private static final int REVERTS_PER_FAULT = 8;
 
-  /** How long a node may keep resending a transaction whose gas limit it chose during a fault. */
+  /**
+   * How long after a fault an oversized gas limit is tolerated, because a node may still be
+   * resending a transaction whose limit it chose during the fault.
+   */
   private static final long PENDING_MILLIS = 300_000;
 
   private final CampaignWorld world;
@@ -107,8 +113,8 @@ public final class CostCheck implements CampaignWorld.Observer {
 
   /**
    * Requires a gas limit of at most 1.5 times the gas that the delivery needs, because some chains
-   * charge for unused gas. A node may use a generous limit after a revert, or after a fault that
-   * can make simulation fail.
+   * charge for unused gas. A node is exempt once one of its deliveries has reverted, and for {@link
+   * #PENDING_MILLIS} after a fault that can make its gas estimation fail.
    */
   private void requireTightGas(
       CampaignNode node, ModelTransaction transaction, ModelDelivery delivery) {
