@@ -171,7 +171,10 @@ public final class Burst {
     return Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis() / MILLIS;
   }
 
-  /** Shows progress at most every two seconds, because the queries add load to the chains. */
+  /**
+   * Queries the chains and shows the transfer counts, unless {@code isQuiet} is set. It does so at
+   * most every two seconds, because the queries add load to the chains.
+   */
   private void showProgress(boolean isQuiet) {
     if (!isQuiet && System.nanoTime() - shownNanos > PROGRESS_INTERVAL.toNanos()) {
       long _ = executed();

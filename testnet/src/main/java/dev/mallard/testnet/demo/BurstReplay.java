@@ -87,10 +87,11 @@ public final class BurstReplay {
     }
 
     /**
-     * Returns the parameters that replay a transaction. All calls to one contract get the same
-     * sender, gas limit and price, so that they stay in order although they are sent at once. A
-     * chain that drops a transaction that does not fit a block would also drop the transactions
-     * after it.
+     * Returns the {@code eth_sendTransaction} parameters that replay a transaction. All calls to
+     * one contract get the same sender, gas limit and price, so that they stay in order although
+     * they are sent at once. The gas limit is the largest among the original calls, not simply a
+     * huge one: a chain that drops a transaction for not fitting into a block would drop the later
+     * ones too.
      */
     private static Map<String, String> replayParameters(
         EthBlock.TransactionObject transaction, Map<String, EthBlock.TransactionObject> largest) {

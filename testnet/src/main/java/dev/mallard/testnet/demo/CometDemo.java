@@ -158,7 +158,8 @@ public final class CometDemo {
 
   /**
    * Checks that the receipts report all messages as executed, and exactly the expected number of
-   * failures. Receipts also cover system entries, so they may report more executions than messages.
+   * failures. Receipts also cover entries that are not messages, such as validator set updates, so
+   * they may report more executions than there were messages.
    */
   private void checkReceipts(String where, List<Bytes> receipts, int failures) {
     Bytes codes = Bytes.concatenate(receipts);
@@ -176,7 +177,10 @@ public final class CometDemo {
     return get("link", "").required(field).longValue();
   }
 
-  /** Queries the CometBFT application for a value that it stores about the EVM chain. */
+  /**
+   * Returns the JSON value that the CometBFT application stores under {@code kind/<EVM chain
+   * id><suffix>}.
+   */
   private JsonNode get(String kind, String suffix) throws IOException {
     return JsonMapper.shared()
         .readTree(CometChain.run(client, "get", kind + "/" + evm.chainId() + suffix));

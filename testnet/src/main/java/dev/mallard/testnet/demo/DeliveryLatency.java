@@ -17,8 +17,8 @@ import java.util.OptionalInt;
  * The latency of single transfers from finality to execution, without and with failed nodes.
  *
  * @param faultFree the latencies while all nodes run
- * @param withNodesDown the latencies while, on each chain, the largest validator that may fail is
- *     down
+ * @param withNodesDown the latencies while, on each chain, the node with the largest stake of at
+ *     most {@code u} is down
  */
 public record DeliveryLatency(Latencies faultFree, Latencies withNodesDown) {
   private static final Duration MEASUREMENT_PERIOD = Duration.ofSeconds(20);
@@ -29,8 +29,8 @@ public record DeliveryLatency(Latencies faultFree, Latencies withNodesDown) {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /**
-   * Measures the latencies, kills one node of each chain, and measures again. The nodes are not
-   * restarted.
+   * Measures the latencies, kills one node of each chain that tolerates a failure, and measures
+   * again. The nodes are not restarted.
    */
   public static DeliveryLatency of(LocalNetwork network) throws IOException {
     Latencies faultFree = measure(network);
@@ -46,8 +46,8 @@ public record DeliveryLatency(Latencies faultFree, Latencies withNodesDown) {
   }
 
   /**
-   * Sends about one transfer per second from each chain for the measurement period, and returns the
-   * latencies.
+   * Sends about one transfer per second from each chain for {@link #MEASUREMENT_PERIOD}, and
+   * returns their latencies from finality to execution.
    */
   private static Latencies measure(LocalNetwork network) throws IOException {
     long begin = System.currentTimeMillis();

@@ -29,8 +29,8 @@ public record DeliveryStats(long deliveries, long failed, double gasEach, double
   }
 
   /**
-   * Returns the transfers per second in one direction. The first block starts the clock, so its
-   * transfers are not counted.
+   * Returns the transfers per second in one direction. Time is measured from the first block with a
+   * delivery, so that block's transfers are not counted.
    */
   private static double aSecond(List<DeliveryTransaction> deliveries) {
     long first = deliveries.getFirst().blockSeconds();

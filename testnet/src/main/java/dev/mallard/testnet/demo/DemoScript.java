@@ -37,8 +37,8 @@ import java.util.concurrent.FutureTask;
 /** Runs the demo on a running network, from the first transfer to the report. */
 public final class DemoScript {
   /**
-   * The maximum wait for a phase to settle. After it the script continues, and the report shows
-   * what is missing.
+   * The longest wait for a step of the demo, such as all transfers completing. After a timeout the
+   * demo continues, and the report shows what did not complete.
    */
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -142,7 +142,11 @@ public final class DemoScript {
     outages.closeFaultWindow();
   }
 
-  /** Halts the last chain, and meanwhile partitions a node of the first chain from its peers. */
+  /**
+   * Sends the transfers while the last chain is halted and a node of the first chain is partitioned
+   * from its peers, and then ends both faults. If the halt duration is zero, it only sends the
+   * transfers.
+   */
   private void playHalt(List<TransferOrder> orders) throws IOException {
     if (halt.isZero()) {
       dispatcher.send(orders, this::show);
@@ -189,7 +193,8 @@ public final class DemoScript {
         "all chains adopted the new validator sets, and all transfers settled",
         () -> rotation.isDone() && isSettled());
     change = Parallel.result(rotation);
-    // A validator set change also changes the submitter, so it belongs to the fault window.
+    // While a validator set changes, two nodes may submit the same delivery. The period in which
+    // the checks tolerate such races is therefore extended until now.
     outages.closeFaultWindow();
   }
 
@@ -208,8 +213,8 @@ public final class DemoScript {
   }
 
   /**
-   * Returns whether both the nodes and the chains show nothing in flight. The chains are checked
-   * too, because the nodes may not yet have seen a new receipt.
+   * Returns whether the nodes report no bundle in flight, and the chains have executed every entry
+   * that was sent. The nodes' reports alone could miss a receipt that a chain has just created.
    */
   private boolean isIdle() throws IOException {
     if (!monitor.isIdle()) {

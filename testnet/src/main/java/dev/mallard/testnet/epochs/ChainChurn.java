@@ -18,14 +18,14 @@ import java.util.function.Consumer;
  */
 final class ChainChurn implements AutoCloseable {
   /**
-   * A leaving validator needs at least 1/20 of the total stake; a smaller change does not end the
-   * epoch early.
+   * A validator is chosen to leave only if it has at least 1/20 of the total stake, because the
+   * registry does not end an epoch early for a smaller change.
    */
   private static final BigInteger SMALLEST_SHARE_DIVISOR = BigInteger.valueOf(20);
 
   /**
-   * A leaving validator needs less than 1/3 of the total stake; otherwise the epoch does not end
-   * until other stake joins.
+   * A validator is chosen to leave only if it has less than 1/3 of the total stake. Otherwise the
+   * registry would not end the epoch until new stake joins.
    */
   private static final BigInteger LARGEST_SHARE_DIVISOR = BigInteger.valueOf(3);
 
@@ -79,8 +79,8 @@ final class ChainChurn implements AutoCloseable {
   }
 
   /**
-   * Returns the stake with which a validator rejoins: 1/3 below its initial stake if it had more
-   * than that before, otherwise 1/3 above.
+   * Returns the stake with which a validator rejoins: 2/3 of its initial stake if {@code before}
+   * exceeds the initial stake, and otherwise 4/3 of it.
    */
   private static BigInteger nextStake(Node node, BigInteger before) {
     BigInteger initial = new BigInteger(node.stake());

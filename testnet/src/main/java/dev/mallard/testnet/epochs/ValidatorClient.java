@@ -46,11 +46,12 @@ public final class ValidatorClient implements AutoCloseable {
   private final StakeRegistry registry;
 
   /**
-   * The parent of the chain nodes' home folders; present only if the chain has a staking module.
+   * The folder that contains each chain node's home folder, with its operator's account; present
+   * only if the chain has a staking module.
    */
   private final Optional<Path> homes;
 
-  /** Connects to the given side's chain. */
+  /** Connects to the chain that {@code side} describes. */
   public ValidatorClient(NetworkFolder folder, Side side) {
     this.folder = folder;
     this.chain = side.client();
@@ -59,7 +60,10 @@ public final class ValidatorClient implements AutoCloseable {
     this.homes = side.chainNodes().getFirst().home().map(Path::getParent);
   }
 
-  /** Converts a stake from wei to the units of {@code --stakes}. */
+  /**
+   * Converts a stake from wei to the unit of the {@code --stakes} option, which is one vote on a
+   * chain with a staking module, and otherwise one wei.
+   */
   BigInteger units(BigInteger wei) {
     return homes.isPresent() ? wei.divide(StakingModule.VOTE) : wei;
   }
@@ -140,8 +144,9 @@ public final class ValidatorClient implements AutoCloseable {
   }
 
   /**
-   * Registers the validator, and returns whether the registry has recorded the given stake. The
-   * registry records an increase only some time after the previous one.
+   * Registers the validator again, so that the StakeRegistry reads its stake from the staking
+   * module, and returns whether the recorded stake now equals {@code wei}. Callers retry, because
+   * the registry requires a minimum time between two increases.
    */
   private boolean isStakeRecorded(Node node, BigInteger wei) throws IOException {
     register(node, BigInteger.ZERO);
@@ -207,8 +212,8 @@ public final class ValidatorClient implements AutoCloseable {
   }
 
   /**
-   * Returns the operator that registered a node's key or, for an unregistered key, the operator of
-   * the chain node with the same index.
+   * Returns a staking module client for the operator account that registered the node's key. If the
+   * key is not registered, it uses the operator of the chain node that has the node's index.
    */
   private StakingModule operator(Node node, Path parent) throws IOException {
     BridgeAddress owner = BridgeAddress.fromHex(callView(registry.ownerOf(node.key())));

@@ -52,8 +52,9 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the machine to kill: the one whose bridge node holds the leader lease, or another if
-   * the leader is on the first machine.
+   * Returns the index of the machine (etcd member and bridge node) to kill: the one whose bridge
+   * node holds the leader lease. The first of {@link #machines} serves the scenario's requests, so
+   * if it is the leader, another is returned.
    */
   int victim() throws IOException {
     return leaderLast(machines.stream().skip(1), client()).getLast();
@@ -72,8 +73,8 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the indexes of the machines, ending with the one whose bridge node initially held the
-   * leader lease.
+   * Returns the indexes of the machines, each an etcd member with its bridge node. The machine
+   * whose bridge node held the leader lease when this object was created comes last.
    */
   List<Integer> machines() {
     return machines;
@@ -83,12 +84,15 @@ final class EtcdCluster implements AutoCloseable {
     return id() + "-" + machine;
   }
 
-  /** Returns the first machine's ledger URL, in the format of {@code chain.ledger}. */
+  /**
+   * Returns the URL of the etcd member that serves the scenario's requests, in the format of {@code
+   * chain.ledger}.
+   */
   String ledger() {
     return state().chainNodeOf(machines.getFirst()).rpcUrl();
   }
 
-  /** Returns the host and client port of the first machine's etcd member. */
+  /** Returns the host and client port of the etcd member that serves the scenario's requests. */
   String address() {
     return "127.0.0.1:" + URI.create(ledger()).getPort();
   }
@@ -115,7 +119,10 @@ final class EtcdCluster implements AutoCloseable {
     machines.forEach(machine -> network.killNode(side, machine));
   }
 
-  /** Starts the cluster's bridge nodes with the JVM options of an operator's installation. */
+  /**
+   * Starts the cluster's bridge nodes with the main class and JVM options that are used in
+   * production.
+   */
   void startInstalledNodes() throws IOException {
     for (int machine : machines) {
       network.restartNode(side, machine, JavaCommand.INSTALLED);
@@ -132,7 +139,8 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the number of bytes that the first machine's member has written to its write-ahead log.
+   * Returns the number of bytes that etcd has written to its write-ahead log, on the member that
+   * serves the scenario's requests.
    */
   double walBytes() throws IOException {
     String metric = "etcd_disk_wal_write_bytes_total ";
@@ -147,8 +155,8 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * Starts mirroring a prefix to a cluster that has no authentication and therefore cannot be
-   * fenced.
+   * Starts mirroring a prefix to {@code copy}. It passes {@code --unfenced}, because the copy has
+   * no authentication and therefore can't reject its clients' writes.
    */
   void mirror(String prefix, EtcdCluster copy) throws IOException {
     CommandResult.mallard(
@@ -199,8 +207,8 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /**
-   * Writes a marker key under {@code prefix} and waits until it appears under the given prefix of
-   * the other cluster, which shows that all earlier writes have arrived.
+   * Writes a marker key under {@code prefix} and waits until it appears under {@code remotePrefix}
+   * in the other cluster, which shows that all earlier writes have arrived.
    */
   void flush(String prefix, EtcdCluster other, String remotePrefix) throws IOException {
     String mark = Long.toString(System.nanoTime());

@@ -55,7 +55,11 @@ final class EtcdTraffic implements AutoCloseable {
   /** The throughput and lag of the records that arrived in a measurement interval. */
   record Measurement(double recordsPerSecond, Latencies lag) {}
 
-  /** Starts watching the target cluster. No writer runs yet. */
+  /**
+   * Creates a generator that will write under {@code prefix} in {@code from}, and starts watching
+   * for the records under {@code remotePrefix} in {@code to}. Writing starts with {@link #write} or
+   * {@link #writeAtMaxRate}.
+   */
   EtcdTraffic(EtcdCluster from, String prefix, EtcdCluster to, String remotePrefix)
       throws IOException {
     this.from = from.client();

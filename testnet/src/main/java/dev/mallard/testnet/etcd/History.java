@@ -16,8 +16,8 @@ import org.apache.tuweni.bytes.Bytes;
 /**
  * The writes under a key prefix, read from etcd's revision history.
  *
- * @param revisionEnds the number of writes at the end of each revision, which marks the transaction
- *     boundaries
+ * @param revisionEnds the positions in {@code writes} at which a revision, and thus a transaction,
+ *     ends
  */
 record History(List<Write> writes, Set<Integer> revisionEnds) {
   private static final int PAGE_KEYS = 1_000;

@@ -26,14 +26,14 @@ public final class MirrorBench extends TwoClusterScenario {
   private static final int CLIENTS = 32;
 
   /**
-   * The number of warm-up rounds. Until they end, the JIT compiler takes half of the nodes' CPU
-   * time.
+   * The number of unmeasured rounds of load that precede the measurement. During these rounds, JIT
+   * compilation still takes half of the nodes' CPU time.
    */
   private static final int WARM_UP_ROUNDS = 4;
 
   /**
-   * The maximum number of single-record writes in flight, which is enough to fill the pipeline of
-   * either mirror.
+   * The maximum number of single-record writes in flight, which is enough to saturate both Mallard
+   * and etcd's {@code make-mirror}.
    */
   private static final int SINGLE_WINDOW = 6_000;
 

@@ -28,8 +28,8 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public final class MirrorDemo extends TwoClusterScenario {
   /**
-   * The ledger options for this demo's network. They enable authentication, so that the copy can be
-   * fenced.
+   * The ledger options for this demo's network. They enable authentication, so that the copy can
+   * reject its clients' writes.
    */
   public static final NetworkPlan.LedgerOptions LEDGERS =
       new NetworkPlan.LedgerOptions(Protection.ENCRYPTED, /* hasLogin= */ true);
@@ -145,9 +145,10 @@ public final class MirrorDemo extends TwoClusterScenario {
   }
 
   /**
-   * Kills members and nodes of both clusters, and replaces one of the primary's. With three
-   * members, the final kill makes all traffic depend on the new member, which has never seen the
-   * first blocks.
+   * Kills one etcd member and its bridge node in each cluster, restarts them in the copy, and
+   * replaces them in the primary. It then kills a second member of the primary. In a cluster of
+   * three, mirroring then depends on the replacement, which has never seen the ledger's first
+   * blocks.
    */
   private void killMachines(EtcdTraffic traffic) throws IOException {
     int lost = primary.machines().getLast();
@@ -211,8 +212,9 @@ public final class MirrorDemo extends TwoClusterScenario {
   }
 
   /**
-   * Compares the histories of both clusters up to the recovery point. The copy's last two writes
-   * are excluded because they are its own: one for the lease, and a client's first write.
+   * Checks that the copy's history equals the primary's, up to the last write that was mirrored
+   * before the primary was killed. The copy's last two writes are ignored, because they were not
+   * mirrored: one was made for a lease, and one by a client after the promotion.
    */
   private void checkHistories(long primaryFrom, long copyFrom) throws IOException {
     view.onStep("restarting the primary's members from their disks, and comparing both histories");

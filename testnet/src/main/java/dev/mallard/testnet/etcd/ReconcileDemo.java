@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A demo in which two organisations share keys between their etcd clusters. Some keys have one
- * owner, and both may write the others. Neither organisation has access to the other's cluster.
+ * A demo in which two organisations share keys between their etcd clusters. Some keys may be
+ * written by only one organisation, and the other keys by both. Neither organisation has access to
+ * the other's cluster.
  */
 public final class ReconcileDemo extends TwoClusterScenario {
   /** The record sizes of the Picsou paper's evaluation. */
@@ -130,8 +131,9 @@ public final class ReconcileDemo extends TwoClusterScenario {
   }
 
   /**
-   * Waits until each cluster has received the other's writes. It flushes twice, because the first
-   * marker may arrive in the middle of a snapshot.
+   * Waits until each cluster has received the other's writes. Each cluster writes a marker key and
+   * waits for it to arrive. This is done twice, because the first marker may arrive as part of an
+   * unfinished snapshot, ahead of earlier writes.
    */
   private void flush() throws IOException {
     for (int i = 0; i < 2; i++) {

@@ -27,7 +27,8 @@ public final class SnapshotBench extends TwoClusterScenario {
   private static final int KEYS_PER_TRANSACTION = 1_000;
 
   /**
-   * The number of unmeasured snapshots of the first size, which warm up the nodes' JIT compilers.
+   * The number of unmeasured snapshots that are taken first, which warm up the nodes' JIT
+   * compilers.
    */
   private static final int WARM_UPS = 2;
 

@@ -56,8 +56,8 @@ public abstract class TwoClusterScenario {
   }
 
   /**
-   * Starts the bridge nodes of both clusters with an operator's JVM options, and waits until they
-   * are ready.
+   * Starts the bridge nodes of both clusters with the JVM options that are used in production, and
+   * waits until they are ready.
    */
   void startInstalledNodes() throws IOException {
     view.onStep("starting the nodes as `mallard run` does, and warming them up");

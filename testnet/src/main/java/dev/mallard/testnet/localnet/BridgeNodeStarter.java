@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 
 /**
  * Starts the bridge node processes of a network. Startup is CPU-intensive, so only a few nodes
- * start at a time, each until it responds. Readiness is awaited for all nodes together, because a
- * node is ready only with its peers.
+ * start at a time: another is launched when one of them responds. Readiness is awaited only after
+ * all have started, because a node needs its peers to become ready.
  */
 final class BridgeNodeStarter {
   /** The maximum number of nodes that start concurrently. */
@@ -69,8 +69,8 @@ final class BridgeNodeStarter {
   }
 
   /**
-   * Waits until few enough of the started nodes have yet to reach the given state. Fails
-   * immediately if a node exits.
+   * Waits until {@code areFewEnough} accepts the number of started nodes that do not yet satisfy
+   * {@code state}. Fails immediately if a node exits.
    */
   private void await(Predicate<NodeApi> state, IntPredicate areFewEnough) throws IOException {
     boolean held =

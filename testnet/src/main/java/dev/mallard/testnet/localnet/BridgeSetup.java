@@ -51,8 +51,8 @@ final class BridgeSetup {
 
   /**
    * Returns the registry rules of a test network, which allow small stakes and short epochs. The
-   * maximum epoch age is one day, so that a genesis block backdated by an hour does not end the
-   * first epoch.
+   * maximum epoch age is one day, because a test chain's clock starts an hour in the past, and its
+   * jump to the present must not end the first epoch.
    */
   private static RegistryRules rules(RegistryRules.StakeLocation stakePlace) {
     return new RegistryRules(
@@ -71,7 +71,7 @@ final class BridgeSetup {
   private final Safeguards safeguards;
 
   /**
-   * Creates the set-up.
+   * Prepares to set up chains, without sending any transaction yet.
    *
    * @param notice the notice period before a validator set can be replaced
    */
@@ -169,7 +169,10 @@ final class BridgeSetup {
     return ends.stream().filter(end -> !end.equals(local)).toList();
   }
 
-  /** Advances all connections of a chain by one stage. */
+  /**
+   * For each other chain, executes on {@code local} the connection steps that are possible now,
+   * such as registering that chain's validator set.
+   */
   private static void advance(WritableChain local, List<WritableChain> others) throws IOException {
     for (WritableChain remote : others) {
       execute(new ChainConnection(local, remote.file().id()).plan(remote, WEI_PER_GAS));
@@ -215,10 +218,7 @@ final class BridgeSetup {
     return callView(local.bridge().bridged(remote.number(), token));
   }
 
-  /**
-   * Executes the remaining steps of a plan, skipping those that an earlier connection of the same
-   * chain has completed.
-   */
+  /** Executes the plan's transactions, skipping those whose effect is already on the chain. */
   private static void execute(TransactionPlan plan) throws IOException {
     plan.remaining().execute(step -> {});
   }

@@ -29,7 +29,9 @@ import java.util.Optional;
  * state as soon as they run.
  */
 record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
-  /** The number of blocks per anvil epoch. Finality is twice as many blocks deep. */
+  /**
+   * The number of blocks per anvil epoch. Anvil reports a block as finalized two such epochs later.
+   */
   private static final int SLOTS_IN_AN_EPOCH = 1;
 
   private static final int ACCOUNTS = 12;
@@ -54,8 +56,8 @@ record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
   }
 
   /**
-   * Builds a chain's programs and returns the chain without launching it. A build may take minutes,
-   * so no chain should be running yet.
+   * Compiles a chain's node software if necessary, and returns the chain without launching it.
+   * Compiling may take minutes, so all chains are prepared before any is launched.
    */
   private LocalChain prepare(int side) throws IOException {
     RsmId id = plan.id(side);

@@ -23,8 +23,8 @@ record Deployment(ContractChain chain, ChainClient client, List<Member> validato
   record Member(ValidatorKeys keys, BigInteger stake, Endpoint endpoint) {}
 
   /**
-   * Returns the folders of the validators' chain nodes if a staking module holds their stake, and
-   * otherwise an empty list.
+   * Returns the home folder of each validator's chain node, which contains its operator's account
+   * for the staking module. The list is empty if the chain has no staking module.
    */
   List<Path> operators() {
     return chain.nodes().stream().flatMap(node -> node.home().stream()).toList();

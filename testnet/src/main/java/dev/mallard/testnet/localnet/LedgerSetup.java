@@ -22,8 +22,9 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.utils.Numeric;
 
 /**
- * Connects each chain without contracts to the other chain of its network, using the operators'
- * commands. A ledger's bridge nodes must already be running, because they begin its first epoch.
+ * Connects each ledger (an RSM without contracts) to the other chain of its network, with the
+ * commands that operators use. The bridge nodes of an etcd ledger must already be running, because
+ * they begin its first epoch.
  */
 record LedgerSetup(LocalNetwork network) {
   void connect() throws IOException {

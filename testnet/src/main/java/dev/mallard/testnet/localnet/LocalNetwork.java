@@ -59,7 +59,7 @@ public final class LocalNetwork implements AutoCloseable {
 
   /**
    * Opens a network that another program started, to query it and to stop or restart its processes.
-   * {@link #close} would stop all of them.
+   * Do not call {@link #close} on the result unless the whole network is meant to stop.
    *
    * @throws IOException if the folder has no network
    */
@@ -149,7 +149,10 @@ public final class LocalNetwork implements AutoCloseable {
     return new NodeApi(node.restUrl(), http);
   }
 
-  /** Returns a bridge node's process, which must be running unless this program started it. */
+  /**
+   * Returns a bridge node's process. If another program started the node and it has exited, this
+   * throws {@code NoSuchElementException}.
+   */
   public synchronized ChildProcess process(int side, int index) {
     Running process = side(side).nodes().get(index).process();
     ChildProcess own = started.get(process.name());
@@ -174,8 +177,8 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Adds a bridge node with a new key to a chain, without starting it. Once {@link #restartNode}
-   * has started the node, it waits until stake is bonded for its key.
+   * Adds a bridge node with a new key to a chain, without starting it. After {@link #restartNode}
+   * starts it, the node stays idle until stake is bonded for its key.
    *
    * @param stake the stake that the node is going to have
    */
@@ -185,7 +188,8 @@ public final class LocalNetwork implements AutoCloseable {
     NodeFiles files = new NodeFiles(folder, new SecureRandom());
     ValidatorKeys keys = ValidatorKeys.generate(files.random());
     Node added = files.plan(chain, index, stake, keys, FreePorts.pick(2));
-    // The seed peer on each other chain is its node 0, since later nodes may not be validators yet.
+    // The new node first contacts node 0 of each other chain, because nodes with higher indexes
+    // may not be validators yet.
     files.write(chain, state.others(chain), added, keys, 0);
     saveSide(side, chain.withNode(index, added));
     return added;

@@ -83,8 +83,8 @@ public final class NetworkStarter {
     writeUserFiles();
     writeNodeFolders();
     BridgeNodeStarter nodes = new BridgeNodeStarter(network, progress);
-    // A ledger's nodes start first because they begin its first epoch. All other nodes need their
-    // chains to be connected before they start.
+    // The bridge nodes of an etcd ledger start first, because they begin its first epoch. All other
+    // nodes start only after their chains have been connected.
     Map<Boolean, List<Side>> sidesByEarlyStart =
         network.state().sides().stream()
             .collect(Collectors.partitioningBy(side -> !side.hasContracts() && !side.isComet()));
@@ -95,7 +95,10 @@ public final class NetworkStarter {
     network.saveReady();
   }
 
-  /** Refuses a folder that holds unrelated files, which removing the network could delete. */
+  /**
+   * Throws unless the network's folder is empty or absent, because removing the network later could
+   * delete unrelated files in it.
+   */
   private void requireEmptyFolder() throws IOException {
     if (!plan.folder().isAbsentOrEmpty()) {
       throw new StartFailedException(
@@ -131,7 +134,8 @@ public final class NetworkStarter {
       for (int i = 0; i < stakes.size(); i++, next += 2) {
         ValidatorKeys own = keys.get(i);
         List<Integer> ownPorts = ports.subList(next, next + 2);
-        if (side.isComet()) { // The genesis file fixes the key and the ports.
+        if (side.isComet()) {
+          // A CometBFT chain's genesis file already lists each bridge node's key and ports.
           own = ValidatorKeys.load(CometChain.home(side.chainNodeOf(i)));
           ownPorts = CometChain.bridgePorts(side.chainNodeOf(i));
         }

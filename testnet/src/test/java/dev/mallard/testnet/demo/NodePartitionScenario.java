@@ -22,7 +22,10 @@ import java.util.function.Supplier;
  * and checks that the node catches up after the partition heals.
  */
 public final class NodePartitionScenario {
-  /** A number of bundles that exceeds the number awaiting certificates in a healthy network. */
+  /**
+   * The number of uncertified bundles which shows that a node is partitioned; a connected node has
+   * fewer. The other nodes must get this many bundles quacked during the partition.
+   */
   private static final int BUNDLES = 3;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);

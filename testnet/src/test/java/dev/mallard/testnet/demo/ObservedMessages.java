@@ -83,7 +83,7 @@ public final class ObservedMessages {
         case PeerMessage.AckMessage reported -> onAck(reported.ack().cumulative(), reported.phi());
         case PeerMessage.BundleMessage sentBundle -> onBundle(sender, sentBundle.bundle().header());
         default -> {
-          // Other messages make no claim about durable state.
+          // Only attestations, acks and bundles imply that the sender has something on disk.
         }
       }
     }
@@ -129,7 +129,7 @@ public final class ObservedMessages {
 
       @Override
       public void onConnected(ReplicaId peer) {
-        // Only messages are recorded.
+        // A new connection needs no record, since only the peer's messages are checked.
       }
 
       @Override

@@ -36,7 +36,8 @@ import java.util.concurrent.TimeoutException;
 /**
  * Passive peers that take the place of the last validator of each chain. Each uses the key and port
  * of a killed node and speaks the wire protocol over TLS, so it receives what a validator receives,
- * but it sends no statements. Their stake is so small that the other nodes hardly depend on them.
+ * but it sends no attestations, acks or bundles. The replaced validators should have so little
+ * stake that the others form a quorum without them.
  */
 public final class ObserverPeers implements AutoCloseable {
   private static final int TIMEOUT_SECONDS = 20;

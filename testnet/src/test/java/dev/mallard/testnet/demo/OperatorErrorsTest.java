@@ -102,8 +102,9 @@ final class OperatorErrorsTest {
   }
 
   /**
-   * Lowers {@code delivery.wait-seconds-max} and restarts the node, because finality here takes
-   * seconds and not 15 minutes.
+   * Restarts a chain's first node with {@code delivery.wait-seconds-max = 20}, so that it reports
+   * an overdue message after 20 seconds. The default allows for chains whose finality takes 15
+   * minutes.
    */
   private static void shortenDeliveryTimeout(LocalNetwork network, int side) throws Exception {
     Path config = Path.of(network.state().sides().get(side).nodes().getFirst().config());
@@ -153,7 +154,8 @@ final class OperatorErrorsTest {
     String wrong = "0x00000000000000000000000000000000000a11ce";
     Path config = Path.of(network.state().sides().getFirst().nodes().getFirst().config());
     String text = Files.readString(config);
-    // Both chains have the same addresses, so only the remote section may be changed.
+    // The Inbox has the same address on both chains. Replace it only in the [remote] section, so
+    // that the local address stays correct.
     int remote = text.indexOf("[remote]");
     Files.writeString(
         config, text.substring(0, remote) + text.substring(remote).replace(right, wrong));

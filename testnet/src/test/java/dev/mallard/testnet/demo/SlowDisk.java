@@ -11,18 +11,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A record store that delays each synced write, and stores nothing of it until the delay is over. A
- * message that leaves a node too early therefore leaves long before its write.
+ * A record store that delays each synced write, and stores nothing of it until the delay is over.
+ * If a node wrongly sends a message before the write that backs it, a test then has time to kill
+ * the node in between.
  *
  * <p>A real write takes microseconds, and survives {@code kill -9} even if it was never synced.
- * This store discards unsynced writes, as a power failure would.
+ * This store instead discards unsynced writes, as a power failure would.
  *
  * @param delegate the store that receives the synced writes after the delay
  */
 record SlowDisk(RecordStore delegate) implements RecordStore {
   /**
-   * The delay of a write. It is far longer than a message needs to reach an observer, plus the time
-   * that the test needs to kill the sender.
+   * The delay of each synced write. It is long enough for a test to receive a message that a node
+   * sent too early, and to kill that node before the write completes.
    */
   static final Duration WRITE_TIME = Duration.ofSeconds(1);
 

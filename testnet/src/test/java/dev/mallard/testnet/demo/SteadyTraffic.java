@@ -24,8 +24,9 @@ public final class SteadyTraffic {
   private final CompletableFuture<Void> end;
 
   /**
-   * Starts sending, with exclusive use of the client until it is stopped. It uses a dedicated
-   * thread, because the common pool may have only one thread and also reports process exits.
+   * Starts sending transfers. The caller must not use {@code bridge} until {@link #stop} returns.
+   * The sender has its own thread, because it could otherwise occupy the common pool's only thread,
+   * which the JDK needs to report process exits.
    */
   public SteadyTraffic(TokenBridgeClient bridge) {
     this.bridge = bridge;

@@ -44,7 +44,6 @@ final class ValidatorClientTest {
     }
   }
 
-  /** The test adds a node to the running network to hold the new key. */
   @Test
   void aReplacementKeyTakesOverTheBondAndTheMembership(@TempDir Path temp) throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 87, Duration.ZERO, 30, 30, 30, 30)) {

@@ -87,7 +87,7 @@ final class LedgerBridgeTest {
   }
 
   private static void awaitArrived(LedgerSide from, LedgerSide to) throws IOException {
-    long count = from.ledger().desk().link(to.id()).sent().count(); // The count includes receipts.
+    long count = from.ledger().desk().link(to.id()).sent().count(); // Includes receipts.
 
     StreamId stream = new StreamId(from.id(), to.id());
     assertTrue(

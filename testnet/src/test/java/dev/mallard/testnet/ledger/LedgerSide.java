@@ -40,10 +40,7 @@ import java.util.Optional;
  */
 final class LedgerSide implements AutoCloseable {
 
-  /**
-   * An interval so long that the fixture's connector never writes an empty block; only the nodes
-   * do.
-   */
+  /** An interval between empty ledger blocks that is so long that none is written during a test. */
   private static final Duration NO_HEARTBEAT = Duration.ofDays(1);
 
   private final RsmId id;
@@ -84,7 +81,9 @@ final class LedgerSide implements AutoCloseable {
     return id;
   }
 
-  /** Returns the connector through which a test acts as the ledger's user and owner. */
+  /**
+   * Returns the test's own connector to the ledger, with which it sends messages and reads state.
+   */
   LedgerConnector ledger() {
     return ledger;
   }
@@ -124,8 +123,8 @@ final class LedgerSide implements AutoCloseable {
   }
 
   /**
-   * Gives the nodes that start from now on a recipient, which makes this file ledger's payloads
-   * private, as they are with etcd.
+   * Makes nodes that start from now on pass delivered entries to a stub {@link Recipient}. A ledger
+   * with a recipient treats payloads as private, so this file ledger then behaves like etcd.
    */
   void usePrivatePayloads() {
     Recipient recipient =

@@ -38,7 +38,10 @@ final class RestoredLedgerTest {
   private static final String LEDGER = "blocks.log";
   private static final String DATA = "node-0/data";
 
-  /** The number of messages per batch. One in every 16 entries requests a receipt. */
+  /**
+   * The number of messages that a test sends before it waits for a receipt. A ledger requests a
+   * receipt for only one in every 16 entries.
+   */
   private static final int MESSAGES = 16;
 
   @TempDir private Path folder;

@@ -101,8 +101,8 @@ public final class BftNetworkTest {
   }
 
   /**
-   * Returns the indices sent on a stream. Callers query it on every poll, because receipts are
-   * still being sent.
+   * Returns the indexes of the entries sent on a stream, or {@code [0]} if the chain is
+   * unreachable. The list can grow after the last transfer, because receipts are entries too.
    */
   private static List<Long> sent(TokenBridgeClient client, StreamId stream) {
     try {
@@ -110,7 +110,7 @@ public final class BftNetworkTest {
       assertEquals(LongStream.rangeClosed(1, sent.size()).boxed().toList(), sent);
       return sent;
     } catch (IOException unreachable) {
-      return List.of(0L); // No list of executed indices equals this.
+      return List.of(0L); // Indexes start at 1, so the caller finds no match and retries.
     }
   }
 

@@ -39,8 +39,8 @@ final class ChainConnectionTest {
   @TempDir private Path temp = Path.of("");
 
   /**
-   * The failed first attempt closes registration, so no further registration can delay the second
-   * attempt.
+   * A validator that registers just before the first epoch makes the attempt to begin that epoch
+   * fail. The failed attempt closes registration, so the second attempt succeeds.
    */
   @Test
   void aLateRegistrationDelaysTheFirstEpochOnlyOnce() throws IOException {
@@ -80,7 +80,7 @@ final class ChainConnectionTest {
           List.of(keys.get(0).bridge().address()),
           new RegistryReader(chain.id(), end.file().registry(), List.of(chain.rpcUrl()))
               .read().table().validators().stream().map(validator -> validator.key()).toList());
-      execute(FirstEpoch.read(end, Set.of(excluded)).plan()); // Repeating the step has no effect.
+      execute(FirstEpoch.read(end, Set.of(excluded)).plan()); // A second run has no effect.
       FirstEpoch.checkExcluded(List.of(end), Set.of(excluded));
       BridgeAddress member = keys.get(0).bridge().address();
       IOException late =
@@ -90,7 +90,10 @@ final class ChainConnectionTest {
     }
   }
 
-  /** Otherwise a mistyped key would admit the validator that was meant to be excluded. */
+  /**
+   * Excluding an unregistered key is an error. If it were ignored, a typo in the key would admit
+   * the validator that was meant to be excluded.
+   */
   @Test
   void anExcludedKeyMustHaveRegistered() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(2, new SecureRandom());
@@ -110,8 +113,9 @@ final class ChainConnectionTest {
   }
 
   /**
-   * A reorg could move the stream's opening into another epoch, and a validator set can be
-   * registered only once.
+   * The validator set to register is that of the epoch in which the remote chain opened its stream.
+   * A reorg could change that epoch, and the registration can't be repeated, so it waits for
+   * finality.
    */
   @Test
   void aSetIsRegisteredOnlyOnceItsStreamIsOpenInAFinalBlock() throws IOException {
@@ -155,8 +159,8 @@ final class ChainConnectionTest {
       MessagePrice atParity = MessagePrice.now(expensiveClient, cheapClient, BigDecimal.ONE);
       assertEquals(high, atParity.onFirst());
       assertEquals(high, atParity.onSecond());
-      // The second chain's native token is worth far more, so its gas is the more expensive
-      // although its price in wei is lower.
+      // If the second chain's native token is worth 1,000 times more, that chain's gas is the more
+      // expensive one, although its price in wei is lower.
       BigDecimal thousandth = new BigDecimal("0.001");
       MessagePrice inverted = MessagePrice.now(expensiveClient, cheapClient, thousandth);
       assertEquals(low.multiply(BigInteger.valueOf(1000)), inverted.onFirst());

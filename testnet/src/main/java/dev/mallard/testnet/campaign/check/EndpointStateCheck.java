@@ -20,12 +20,15 @@ import java.util.Map;
  */
 public final class EndpointStateCheck implements CampaignWorld.Observer {
 
-  /** How long a reported state may lag behind the start or the end of its cause. */
+  /**
+   * How long a node may take to report an endpoint's fault, and how long it may keep reporting the
+   * fault after it has ended.
+   */
   private static final long DELAY_MILLIS = 75_000;
 
   /**
-   * The time after a fault by which the node must use its preferred endpoint again, apart from
-   * isolated reads.
+   * How long after its last fault a node must be back on its first RPC endpoint. After that it may
+   * use another endpoint only briefly.
    */
   private static final long RETURN_MILLIS = 50_000;
 
@@ -93,8 +96,8 @@ public final class EndpointStateCheck implements CampaignWorld.Observer {
       case FORKED ->
           faults.had(
               endpoint, DELAY_MILLIS, it -> it.part() == Part.NETWORK || it.part() == Part.FORGERY);
-      // FAILING and REFUSING only quote a response or report its absence, so many faults justify
-      // them.
+      // A node reports FAILING or REFUSING after an error response or a timeout. Many kinds of
+      // fault can cause those, so neither state requires one particular kind.
       case FAILING -> faults.had(endpoint, DELAY_MILLIS, fault -> true);
       case REFUSING ->
           !faults.wereAllSound(node, DELAY_MILLIS)

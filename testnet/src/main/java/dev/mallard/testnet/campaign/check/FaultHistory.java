@@ -24,7 +24,7 @@ record FaultHistory(CampaignWorld world) {
 
   /**
    * Returns whether one of the given parts of the node, its endpoints or its chain had a fault in
-   * the period.
+   * the last {@code millis}.
    */
   boolean had(CampaignNode node, long millis, Part... parts) {
     return any(millis, fault -> node.isAffectedBy(fault) && List.of(parts).contains(fault.part()));
@@ -36,7 +36,8 @@ record FaultHistory(CampaignWorld world) {
   }
 
   /**
-   * Returns whether the endpoint had no fault in the period, apart from random request failures.
+   * Returns whether the endpoint had no fault in the last {@code millis}, apart from random request
+   * failures.
    */
   boolean wasSound(ModelEndpoint endpoint, long millis) {
     return !had(endpoint, millis, fault -> fault.part() != Part.NOISE);
@@ -47,8 +48,8 @@ record FaultHistory(CampaignWorld world) {
   }
 
   /**
-   * Returns whether the node was up throughout the period, with a correct clock and a quorum of
-   * endpoints that had no fault other than random request failures.
+   * Returns whether the node was up throughout the last {@code millis}, with a correct clock and a
+   * quorum of endpoints that had no fault other than random request failures.
    */
   boolean wasSound(CampaignNode node, long millis) {
     return !had(node, millis, Part.RESTART, Part.CLOCK)

@@ -18,20 +18,22 @@ import java.util.Optional;
 public final class LivenessCheck implements CampaignWorld.Observer {
 
   /**
-   * The time allowed for a delivery when there are no faults. In every schedule, two blocks with
-   * transactions fit within it.
+   * The time allowed for a delivery when there are no faults. It is long enough for even the
+   * slowest simulated chain to produce two blocks with transactions.
    */
   private static final long RECOVERY_MILLIS = 60_000;
 
   /**
-   * How far a node with a quorum of working endpoints may lag behind its chain. It leaves a stalled
-   * endpoint only after {@code chain.head-age-seconds-max}, and must then catch up.
+   * How far a node with a quorum of working endpoints may lag behind its chain. The limit includes
+   * {@code chain.head-age-seconds-max}, for which the node waits before it switches away from a
+   * stalled endpoint, and the time to catch up afterwards.
    */
   static final long KEEP_UP_MILLIS = 150_000;
 
   /**
-   * The time allowed for a delivery during faults. It covers {@link #KEEP_UP_MILLIS}, and the
-   * takeover from a validator that cannot deliver.
+   * The time allowed for a delivery during faults. It is the time by which a node may lag behind
+   * its chain ({@link #KEEP_UP_MILLIS}), plus the time for another validator to take over from one
+   * that cannot submit the delivery.
    */
   private static final long DELIVERY_MILLIS = 210_000;
 
@@ -80,8 +82,9 @@ public final class LivenessCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Requires that the Inbox has advanced in the last {@code millis}, if a finalized entry was
-   * undelivered at the start of that period.
+   * Records a violation of {@code property} if the other chain's Inbox has accepted no entry in the
+   * last {@code millis}, although a finalized entry from chain {@code source} was waiting all that
+   * time.
    */
   private void requireDelivery(int source, long millis, Property property) {
     long then = faults.now() - millis;

@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class SafetyCheck implements CampaignWorld.Observer {
 
   /**
-   * The time within which a node must detect a reorg of finalized blocks, counted from the end of
-   * the faults or, for a node with a quorum of working endpoints, from the reorg.
+   * The time within which a node must detect a reorg of finalized blocks. It counts from the reorg
+   * if the node's RPC endpoints show the reorg clearly, and otherwise from the end of the run's
+   * last fault.
    */
   private static final long DETECTION_MILLIS = 90_000;
 
@@ -150,8 +151,9 @@ public final class SafetyCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Returns whether a quorum of the node's endpoints has shown the reorg for long enough, while all
-   * its other endpoints were unreachable.
+   * Returns whether the node must have detected its chain's reorg by now. That is so if a quorum of
+   * its endpoints has shown the reorg for more than {@link #DETECTION_MILLIS}, and each of its
+   * other endpoints has been unreachable for that long and has not lagged since the reorg.
    */
   private boolean mustHaveDetectedReorg(CampaignNode node) {
     FaultHistory faults = new FaultHistory(world);
@@ -162,8 +164,8 @@ public final class SafetyCheck implements CampaignWorld.Observer {
             fault.is(Part.TRANSPORT, Mode.ERROR)
                 && fault.fromMillis() < since
                 && fault.untilMillis() > faults.now();
-    // A lagging endpoint kept finalizing the old blocks, which the node takes as evidence against a
-    // reorg.
+    // An endpoint that lagged after the reorg still showed the replaced blocks as finalized.
+    // The node may then conclude that there was no reorg, so it need not have detected one.
     Predicate<Fault> isLagging = fault -> fault.mode() == Mode.LAG;
     return sinceReorg > DETECTION_MILLIS
         && faults.wasSound(node, sinceReorg + DETECTION_MILLIS)

@@ -28,7 +28,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Checks each node's readiness and warnings against the true state of the run. */
+/**
+ * Checks that each node's health checks and overdue-message warnings agree with the injected faults
+ * and with the real state of the simulated chains.
+ */
 public final class TruthCheck implements CampaignWorld.Observer {
 
   /** How long a failed health check or a warning may outlast its cause. */
@@ -39,7 +42,10 @@ public final class TruthCheck implements CampaignWorld.Observer {
 
   private static final long OVERDUE_MILLIS = 60_000;
 
-  /** How long after a fault begins the response to an earlier transaction may still arrive. */
+  /**
+   * The longest time that the rejection of a transaction takes to show in a health check. A
+   * rejection is attributed to a fault only if that fault began at least this much earlier.
+   */
   private static final long REFUSAL_SETTLE_MILLIS = 15_000;
 
   private final CampaignWorld world;
@@ -48,8 +54,8 @@ public final class TruthCheck implements CampaignWorld.Observer {
   private final Map<NodeProcess, Observations> observations = new HashMap<>();
 
   /**
-   * The observations of one process, including when it first reached each position of its outgoing
-   * and incoming streams.
+   * What this check remembers about one node process between ticks, such as when the process read
+   * each outgoing entry and when it stored each incoming bundle.
    */
   private static final class Observations {
     final NavigableMap<Long, Long> read = new TreeMap<>();
@@ -58,12 +64,15 @@ public final class TruthCheck implements CampaignWorld.Observer {
     String shown = "";
 
     /**
-     * The time at which the process was last unready because a pool rejected its transactions; -1
-     * if never.
+     * The time at which the process was last unready because a chain node rejected its
+     * transactions, in virtual milliseconds; -1 if never.
      */
     long refusalShownAt = -1;
 
-    /** The wrong-network faults of endpoints that the node has had time to detect. */
+    /**
+     * The {@code NETWORK} faults (an RPC endpoint serves another network) that the node has had
+     * enough time to detect.
+     */
     final Set<Fault> detectedNetworkFaults = new HashSet<>();
   }
 
@@ -119,8 +128,8 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Requires that a node which has reported a rejected transaction stays unready while the pools of
-   * all its endpoints keep rejecting.
+   * Requires that a node which has reported a rejected transaction stays unready for as long as all
+   * its RPC endpoints keep rejecting transactions.
    */
   private void requireSteadyRefusal(CampaignNode node, Observations observed, List<Health> checks) {
     List<Health> failing = checks.stream().filter(health -> !health.ok()).toList();
@@ -155,8 +164,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Records the wrong-network faults that the node must have detected, because its own chain has
-   * advanced since they began.
+   * Records each {@code NETWORK} fault (an RPC endpoint serves another network) that the node must
+   * have detected by now, because its working endpoints have shown new blocks of the real chain for
+   * {@link #DETECTION_MILLIS}.
    */
   private void recordDetectedNetworkFaults(CampaignNode node, Observations observed) {
     if (node.chain().spec().cadence() != Schedule.Cadence.PERIODIC
@@ -206,8 +216,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Requires a warning for each stream with an overdue message. A node whose RPC has served false
-   * contract state is exempt, because it cannot know what is overdue.
+   * Requires that the node warns about each of its streams in which a message has waited too long
+   * for execution. A node whose RPC has served false contract state is exempt, because it cannot
+   * know what is overdue.
    */
   private void requireWarnings(
       CampaignNode node, NodeProcess process, Observations observed, List<Overdue> overdue) {
@@ -269,8 +280,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Returns whether the warning blames the right chain. A node with an obvious fault on its own
-   * side must not blame the remote chain or other validators.
+   * Returns whether an overdue-message warning names the chain to which its cause belongs. Also
+   * returns false if it blames the remote chain or other validators while the node's own RPC is
+   * down or its own chain is halted.
    */
   private boolean namesRightChain(CampaignNode node, NodeProcess process, Overdue warning) {
     boolean isRemote = warning.cause() == Overdue.Cause.REMOTE_CHAIN;
@@ -282,7 +294,8 @@ public final class TruthCheck implements CampaignWorld.Observer {
   private boolean isPossible(CampaignNode node, Observations observed, Overdue.Cause cause) {
     boolean isRpcFaulty = !faults.wereAllSound(node, LINGER_MILLIS);
     return switch (cause) {
-      // A halt lasts until the RPC works well enough to confirm the stored blocks.
+      // A node halts a stream when false blocks look like a reorg. The stream stays halted until
+      // the RPC works well enough to confirm that the node's stored blocks are still canonical.
       case HALTED -> isRpcFaulty && mayLookLikeReorg(node, observed);
       case RPC -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.NOISE);
       case NO_BLOCKS -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT);
@@ -290,13 +303,13 @@ public final class TruthCheck implements CampaignWorld.Observer {
       case CLOCK -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
       case TRANSACTIONS ->
           isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.FEES, Part.GAS_RULES);
-      case VALIDATORS, REMOTE_CHAIN -> true; // namesRightChain checks these causes.
+      case VALIDATORS, REMOTE_CHAIN -> true; // Checked in namesRightChain instead.
     };
   }
 
   /**
-   * Requires that a failing health check is explained by a fault that the node could not have
-   * worked around.
+   * Records a violation if a health check fails without a cause. Valid causes are a recent start of
+   * the node, and a recent fault that the node could not avoid by using its other RPC endpoints.
    */
   private void requireCause(
       CampaignNode node, NodeProcess process, Observations observed, Health health) {
@@ -307,13 +320,14 @@ public final class TruthCheck implements CampaignWorld.Observer {
     boolean isJustified =
         switch (health.component().split(" ", -1)[0]) {
           case "chain" -> isRpcFaulty || isNew || faults.had(node, LINGER_MILLIS, Part.HALT);
-          // On an idle chain, or with a wrong clock, a stalled RPC looks like a forgery, and the
-          // health check says so.
+          // If the chain makes no empty blocks or the clock is wrong, a node can't tell that its
+          // RPC has stalled. Acks for bundles that it has not read then look like a forgery.
           case "forgery" ->
               isRpcFaulty
                   && (node.chain().spec().cadence() == Schedule.Cadence.NO_EMPTY
                       || faults.had(node, LINGER_MILLIS, Part.CLOCK));
-          // The health check's message quotes the clock.
+          // On a chain without empty blocks, a wrong clock can make the remote validator set's
+          // trusting period appear to be ending.
           case "validators" ->
               node.chain().spec().cadence() == Schedule.Cadence.NO_EMPTY
                   && faults.had(node, LINGER_MILLIS, Part.CLOCK);
@@ -333,9 +347,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Returns whether the node recently had a wrong clock, or lacked a quorum of usable endpoints.
-   * Random request failures or an intermittently lagging head leave an endpoint usable, but not
-   * both together.
+   * Returns whether the node recently had a wrong clock, or lacked a quorum of usable endpoints. An
+   * endpoint still counts as usable if some of its requests fail at random, or if some show an
+   * outdated head block, but not if both happen.
    */
   private boolean isHindered(CampaignNode node) {
     Predicate<Fault> isSerious =

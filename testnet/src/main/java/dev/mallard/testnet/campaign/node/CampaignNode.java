@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One validator of the campaign. Its key, disk and RPC endpoints persist across restarts of its
- * node process.
+ * One simulated validator in a run of the fault campaign. Its key, disk and RPC endpoints persist
+ * across restarts of its node process.
  */
 public final class CampaignNode {
 
@@ -48,7 +48,10 @@ public final class CampaignNode {
     }
   }
 
-  /** Starts or kills the process, depending on whether a restart fault is active now. */
+  /**
+   * Kills the node's process if a {@code RESTART} fault is active now, and otherwise starts it if
+   * it is down. {@code fate} decides whether disk writes in progress survive a kill.
+   */
   void followSchedule(CrashOutcome fate) {
     long now = world.time().now();
     boolean isDown = world.schedule().any(now, now, fault -> has(fault, Fault.Part.RESTART));
@@ -60,7 +63,10 @@ public final class CampaignNode {
     }
   }
 
-  /** Returns whether the fault concerns the given part and affects this node or its whole chain. */
+  /**
+   * Returns whether the fault concerns the given part and affects this node, one of its endpoints,
+   * or its whole chain.
+   */
   public boolean has(Fault fault, Fault.Part part) {
     return fault.part() == part && isAffectedBy(fault);
   }

@@ -37,7 +37,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Two model chains, their validators and their users, on one timeline. */
+/**
+ * Everything that one run of the fault campaign simulates: two chains, their validators' bridge
+ * nodes, and users who send messages. All share one virtual clock.
+ */
 public final class CampaignWorld {
 
   static final SimSignatures SIGNATURES = new SimSignatures();
@@ -48,8 +51,8 @@ public final class CampaignWorld {
   private static final int BURST_MAX = 70;
 
   /**
-   * The longest mean interval between messages while the nodes warm up, even in a schedule with
-   * little traffic.
+   * The upper limit on the mean interval between user messages in the first 30 seconds of a run, so
+   * that even a run with little traffic has messages before its first fault.
    */
   private static final int EARLY_MESSAGE_MILLIS = 10_000;
 
@@ -68,7 +71,10 @@ public final class CampaignWorld {
   /** A listener for the events of a run. */
   public interface Observer {
 
-    /** Called before a node stores a record. The node signs a bundle once its record is durable. */
+    /**
+     * Called before a node writes a record to its journal. If the record is an outgoing bundle, the
+     * node attests that bundle as soon as the write is durable.
+     */
     default void onWrite(CampaignNode node, StoreWrite write) {}
 
     /** Called when a node sends a transaction to one of its endpoints. */
@@ -179,8 +185,8 @@ public final class CampaignWorld {
   }
 
   /**
-   * Sends a user's message, or occasionally a burst, and schedules the next one. The last is sent
-   * when the faults end.
+   * Sends one user message from the given chain, or occasionally many at once, and schedules the
+   * next call. The last call happens when the run's last fault ends.
    */
   private void sendMessages(int side) {
     BigInteger fee = chain(side).spec().isFree() ? BigInteger.ZERO : BigInteger.TEN;

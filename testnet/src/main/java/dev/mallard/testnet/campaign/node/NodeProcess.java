@@ -60,8 +60,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodeProcess {
 
   /**
-   * The poll interval. It is twice the default, which halves the cost of a run and makes every
-   * deadline harder to meet.
+   * The interval at which the node polls its chain. It is twice the production default, which
+   * halves the CPU time of a simulated run and makes the checks' time limits harder to meet.
    */
   private static final int POLL_MILLIS = 2_000;
 
@@ -256,7 +256,10 @@ public final class NodeProcess {
     return router;
   }
 
-  /** Returns the node's streams, or empty until it has read the chain state that they need. */
+  /**
+   * Returns the replica that runs the node's two streams, or empty while the node is still reading
+   * the chain state that it needs to start them.
+   */
   public Optional<BridgeReplica> replica() {
     return Optional.ofNullable(replica);
   }

@@ -67,7 +67,7 @@ final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, 
 
   @Override
   public void close() {
-    // The fibers end with the process, so there is nothing to release.
+    // The simulated threads end when the node is killed, so there is nothing to release.
   }
 
   @Override

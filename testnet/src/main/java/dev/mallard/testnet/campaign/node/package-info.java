@@ -1,5 +1,6 @@
 /**
- * The bridge nodes of a campaign run, and the world that connects them to their chains.
+ * The bridge nodes of a fault campaign run, and the simulation that connects them to their chains
+ * and to each other.
  *
  * <p>Each node is wired from production classes. Only its threads, clocks, disk, signatures and
  * connections are simulated, so that its blocking RPC code runs unchanged and deterministically in

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 /** Serves {@code eth_call} and related JSON-RPC methods for the bridge's contracts. */
 final class ContractCalls {
 
-  /** The end of the remote validator set's trusting period. */
+  /** The end of every validator set's trusting period, in Unix seconds: 30 days into the run. */
   private static final long TRUSTED_UNTIL = ModelChain.START_SECONDS + 30 * 86_400;
 
   private static final int COUNT_SHIFT = 160;
@@ -93,7 +93,9 @@ final class ContractCalls {
   static long simulate(EndpointView view, JsonNode params) throws RpcError {
     ModelDelivery delivery = ModelDelivery.decode(params.get(0).get("data").stringValue());
     long count = view.state(params.get(1)).inbox().count();
-    if (params.size() > 2) { // A state override applies the preceding deliveries to the Inbox.
+    if (params.size() > 2) {
+      // The third parameter is a state override, with which the node simulates this delivery as if
+      // all earlier entries had already been delivered.
       count = delivery.first() - 1;
     }
     int price = view.chain().rules().gasCostPercent();

@@ -47,8 +47,8 @@ final class EndpointView {
   }
 
   /**
-   * Returns the time up to which the given part has followed the chain, considering its lag and
-   * stall faults.
+   * Returns the virtual time, in milliseconds, whose chain state the endpoint serves for the given
+   * kind of data. It is now, unless a lag or stall fault keeps that data out of date.
    */
   private long asOf(Part part) {
     long millis = nowMillis;
@@ -67,7 +67,8 @@ final class EndpointView {
   }
 
   /**
-   * Returns which of {@code count} variants of wrong data the part serves, or -1 if it serves none.
+   * Returns the variant, from 0 to {@code count - 1}, of the {@code WRONG} fault that corrupts the
+   * given part's data in this request, or -1 if there is no such fault.
    */
   int variant(Part part, int count) {
     return fault(part, Mode.WRONG).map(fault -> fault.variant(count)).orElse(-1);
@@ -92,7 +93,10 @@ final class EndpointView {
     return latest;
   }
 
-  /** Returns the number of the newest block for which the given part has data. */
+  /**
+   * Returns the number of the newest block for which the endpoint has the given kind of data, such
+   * as logs or state.
+   */
   long heightOf(Part part) {
     return isForeign ? latest : Math.min(latest, chain.heightsAt(asOf(part)).latest());
   }
@@ -128,8 +132,8 @@ final class EndpointView {
   }
 
   /**
-   * Returns a block's header. A fault with wrong head or finality data corrupts or withholds the
-   * header for the tag {@code latest} or {@code finalized}, respectively.
+   * Returns a block's header. A {@code WRONG} fault of {@code HEAD} corrupts or withholds the
+   * header of {@code latest}, and one of {@code FINALITY} does so for {@code finalized}.
    */
   Optional<BlockHead> header(JsonNode name) throws RpcError {
     requireWorking(Part.HEAD);
@@ -154,8 +158,8 @@ final class EndpointView {
   }
 
   /**
-   * Returns the contract state at a block. A stale endpoint silently returns the state of an
-   * earlier block.
+   * Returns the contract state at a block. A lag or stall fault silently gives the state of an
+   * earlier block, and a {@code WRONG} fault gives false state.
    */
   ModelState state(JsonNode name) throws RpcError {
     requireWorking(Part.STATE);

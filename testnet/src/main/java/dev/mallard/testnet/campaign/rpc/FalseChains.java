@@ -21,7 +21,10 @@ import org.apache.tuweni.bytes.Bytes;
 /** Generates the blocks of false but internally consistent chains, which faulty endpoints serve. */
 final class FalseChains {
 
-  /** The number of blocks by which the foreign network is ahead of the true chain. */
+  /**
+   * The number of blocks by which the other network, which an endpoint with a wrong URL serves, is
+   * ahead of the real chain.
+   */
   static final int FOREIGN_LEAD = 300;
 
   private static final long FOREIGN_SALT = 1;
@@ -35,7 +38,10 @@ final class FalseChains {
     this.chain = chain;
   }
 
-  /** Returns a block of a foreign network, which has the same contracts and no traffic. */
+  /**
+   * Returns a block of the other network that an endpoint with a wrong URL serves. That network has
+   * the same contracts as the real chain, but no messages.
+   */
   ModelBlock foreign(long number) {
     ModelBlock template = chain.latest();
     BlockHead head =

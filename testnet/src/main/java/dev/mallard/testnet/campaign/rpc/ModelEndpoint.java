@@ -35,7 +35,7 @@ public final class ModelEndpoint {
   private static final int EMPTY_LOGS_PERCENT = 10;
   private static final int SLOW_MILLIS_MAX = 1_500;
 
-  /** The number of random failures for each one that is a timeout. The others fail immediately. */
+  /** One in this many randomly failing requests ends in a timeout. The others fail immediately. */
   private static final int FAILURES_PER_TIMEOUT = 40;
 
   private final ModelChain chain;
@@ -100,7 +100,9 @@ public final class ModelEndpoint {
     return requests;
   }
 
-  /** Serves a request on the caller's fiber. */
+  /**
+   * Serves a JSON-RPC request or batch, and blocks the caller in virtual time until the response.
+   */
   public byte[] post(byte[] body, Duration timeout) throws IOException {
     requests++;
     JsonNode request = JSON.readTree(body);

@@ -77,8 +77,9 @@ final class PoolMethods {
   }
 
   /**
-   * Delays the relay of a transaction. A lagging pool relays it after the lag. A stalled pool
-   * relays it on recovery or drops it, depending on the fault's variant.
+   * Keeps an accepted transaction from reaching the chain's pool. With a {@code LAG} fault it is
+   * passed on after the lag. With a {@code STALL} fault it is passed on or dropped when the fault
+   * ends, depending on the fault's variant.
    */
   private void hold(ModelTransaction transaction, Fault fault) {
     held.put(transaction.hash(), transaction);

@@ -8,9 +8,10 @@ import java.util.Locale;
  * @param side the index of the chain, 0 or 1
  * @param node the index of the validator on that chain; unused for a chain-wide fault
  * @param endpoint the position in the node's RPC URLs; unused for a fault of the chain or the node
- * @param percent the share of the endpoint's requests that are affected; below 100 models a load
- *     balancer
- * @param amount the lag or clock step in milliseconds; it also selects the fault's variant
+ * @param percent the share of the endpoint's requests that are affected; a value below 100 models a
+ *     load balancer with only some faulty servers
+ * @param amount the lag or clock step in milliseconds; it also selects the fault's exact behaviour
+ *     (see {@link #variant})
  */
 public record Fault(
     Part part,
@@ -31,7 +32,7 @@ public record Fault(
     STATE,
     POOL,
     CHAIN_ID,
-    /** The connection to the endpoint, which affects every request. */
+    /** The connection to an RPC endpoint. A fault in it affects all JSON-RPC methods. */
     TRANSPORT,
     /** Up to 20 % of requests fail at random, and 10 % of log results are empty. */
     NOISE,
@@ -68,7 +69,8 @@ public record Fault(
   }
 
   /**
-   * Returns whether this fault is active at any time in the given closed interval, in milliseconds.
+   * Returns whether this fault is active at any time from {@code from} to {@code to} inclusive,
+   * both in virtual milliseconds.
    */
   public boolean overlaps(long from, long to) {
     return fromMillis <= to && untilMillis > from;
@@ -80,8 +82,9 @@ public record Fault(
   }
 
   /**
-   * Returns the variant of this fault, from 0 to {@code count - 1}, which is derived from its
-   * amount.
+   * Chooses one of {@code count} ways in which this fault can behave, and returns its number, from
+   * 0 to {@code count - 1}. The choice is {@code amount} modulo {@code count}, so it is the same on
+   * every call.
    */
   public int variant(int count) {
     return Math.floorMod(amount, count);

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 public record Schedule(
     long seed, List<Chain> chains, int messageMillis, List<Fault> faults, long endMillis) {
 
-  /** The default of {@code chain.head-age-seconds-max}, which the nodes use. */
+  /**
+   * The simulated nodes' {@code chain.head-age-seconds-max}: the age at which they consider a
+   * chain's newest block stale. It equals the production default.
+   */
   public static final int HEAD_AGE_SECONDS = 60;
 
   /** The rule by which a chain produces blocks. */

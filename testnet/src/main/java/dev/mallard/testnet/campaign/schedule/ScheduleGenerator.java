@@ -13,11 +13,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Draws a schedule from a seed. Each fault's part, mode, place and time are drawn independently.
+ * Generates a random fault schedule from a seed. For each fault, the failing component, the way in
+ * which it fails, the affected node and the time are chosen independently.
  */
 public final class ScheduleGenerator {
 
-  /** The initial period without faults, in which every node stores a block of the genuine chain. */
+  /**
+   * The initial period without faults, which lets every node store a block of the real chain before
+   * any endpoint can serve false ones.
+   */
   private static final long WARM_UP_MILLIS = 60_000;
 
   private static final int WINDOW_MILLIS = 120_000;
@@ -141,8 +145,10 @@ public final class ScheduleGenerator {
   }
 
   /**
-   * Returns whether the fault stays within the fault model. Safety is guaranteed only while fewer
-   * of a node's endpoints forge blocks than its RPC quorum.
+   * Returns whether the fault may be added to the schedule. A node is safe only if its endpoints
+   * with forged blocks can't form its RPC quorum. So a node gets a {@code FORGERY} fault only if
+   * its quorum exceeds 1, and never together with another {@code FORGERY} or a {@code NETWORK}
+   * fault.
    */
   private boolean isTolerated(Fault fault) {
     Predicate<Fault> isForeign = it -> it.part() == Part.FORGERY || it.part() == Part.NETWORK;

@@ -11,7 +11,9 @@ public record BundleCounts(long count, long crossings, long resends) {
   /** Counters that are all zero. */
   public static final BundleCounts NONE = new BundleCounts(0, 0, 0);
 
-  /** Returns whether each bundle crossed exactly once ([G-5]). */
+  /**
+   * Returns whether each bundle was sent to the other chain exactly once, with no resends ([G-5]).
+   */
   public boolean isParsimonious() {
     return crossings == count && resends == 0;
   }

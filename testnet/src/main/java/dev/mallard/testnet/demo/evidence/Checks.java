@@ -208,9 +208,9 @@ public final class Checks {
   }
 
   /**
-   * Returns whether a delivery continues directly after the accepted entries. During faults it may
-   * also overlap them: a replica that takes over from a killed submitter may resubmit entries,
-   * which the Inbox skips.
+   * Returns whether a delivery starts at entry {@code accepted + 1} and carries at least one new
+   * entry. During faults it may start earlier, because a replica that takes over from a killed
+   * submitter may resubmit entries, which the Inbox skips.
    */
   private boolean isNextRange(DeliveryTransaction delivery, long accepted) {
     return delivery.lastIndex() >= delivery.firstIndex()
@@ -220,8 +220,9 @@ public final class Checks {
   }
 
   /**
-   * Checks that no delivery failed, except by losing a race during faults. Each stream may have as
-   * many lost races as the network has nodes ([DLV-2]).
+   * Checks that no delivery failed, except where, during faults, another node had already delivered
+   * the same entries. Each stream may have as many such failures as the network has nodes
+   * ([DLV-2]).
    */
   private Check noFailedDeliveries() {
     List<String> violations = new ArrayList<>();

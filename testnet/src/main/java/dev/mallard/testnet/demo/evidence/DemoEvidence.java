@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The observations of a demo run, on which the checks operate.
  *
- * @param faultWindow the period in which nodes were down or catching up; lost delivery races are
- *     tolerated only within it
+ * @param faultWindow the period of faults and validator set changes; only within it may a delivery
+ *     fail because another node delivered the same entries first
  */
 public record DemoEvidence(
     List<TransferResult> transfers,
@@ -38,8 +38,8 @@ public record DemoEvidence(
     public static final FaultWindow NONE = new FaultWindow(Long.MAX_VALUE, Long.MIN_VALUE);
 
     /**
-     * Returns whether a block with the given timestamp falls into the window. A timestamp may be
-     * one second late.
+     * Returns whether a block with the given timestamp falls into the window. The window's end is
+     * extended by one second, because block timestamps can be that far ahead of the wall clock.
      */
     public boolean contains(long seconds) {
       return seconds >= fromSeconds && seconds - 1 <= toSeconds;

@@ -29,9 +29,9 @@ public record DemoTransfer(
     NATIVE("coin"),
     /** The source chain's ERC-20 token, which arrives wrapped. */
     TOKEN("token"),
-    /** The destination's wrapped native token, returning to its origin chain. */
+    /** The wrapped form of the destination chain's native token, which is unwrapped on arrival. */
     WRAPPED_NATIVE("coin home"),
-    /** The destination's wrapped ERC-20 token, returning to its origin chain. */
+    /** The wrapped form of the destination chain's ERC-20 token, which is unwrapped on arrival. */
     WRAPPED_TOKEN("token home");
 
     private final String label;

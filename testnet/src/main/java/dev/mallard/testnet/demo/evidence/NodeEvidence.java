@@ -3,8 +3,8 @@ package dev.mallard.testnet.demo.evidence;
 /**
  * The state of one bridge node at the end of the demo.
  *
- * @param isValidator whether the node is in its chain's current validator set; the node of an
- *     exited validator only keeps serving
+ * @param isValidator whether the node is in its chain's current validator set; false for the still
+ *     running node of a validator that has left
  * @param ready whether {@code /health/ready} returned 200
  * @param unreadyReason the reason why the node is not ready; empty if it is ready
  * @param killed whether the script killed the node

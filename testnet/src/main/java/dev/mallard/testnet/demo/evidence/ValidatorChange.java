@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 /**
  * The result of the demo's validator set changes.
  *
- * @param epochs the epochs that began, in chain order
+ * @param epochs the epochs that began, grouped by chain
  * @param skipped descriptions of the changes that were skipped because the stakes do not allow them
  * @param failed descriptions of the changes that were attempted and failed
  */
 public record ValidatorChange(List<EpochChange> epochs, List<String> skipped, List<String> failed) {
-  /** The result before any validator set has changed. */
+  /** The empty result: no epoch has begun, and no change was skipped or has failed. */
   public static final ValidatorChange NONE = new ValidatorChange(List.of(), List.of(), List.of());
 
   public ValidatorChange {

@@ -40,8 +40,8 @@ public final class Outages {
   }
 
   /**
-   * Kills one validator of each chain that can spare one: its bridge node, and its chain node if it
-   * has its own.
+   * On each chain, kills the bridge node of the largest validator whose stake is at most {@code u},
+   * if there is one. If that validator has its own chain node, it is killed too.
    */
   public void killValidators() throws IOException {
     for (int side = 0; side < network.state().sides().size(); side++) {
@@ -82,8 +82,8 @@ public final class Outages {
   }
 
   /**
-   * Partitions one node of the given chain from its peers. The demo passes the chain that is not
-   * halted.
+   * Partitions one node of the given chain from its peers, unless every node's stake exceeds {@code
+   * u}.
    */
   public void partition(int side) throws IOException {
     openFaultWindow();
@@ -136,7 +136,10 @@ public final class Outages {
     return window;
   }
 
-  /** Returns whether the named node was killed and had caught up by the end of a fault phase. */
+  /**
+   * Returns whether the named node was killed, and had caught up at a later call of {@link
+   * #closeFaultWindow}.
+   */
   public boolean isCaughtUp(String name) {
     return caughtUp.contains(name);
   }

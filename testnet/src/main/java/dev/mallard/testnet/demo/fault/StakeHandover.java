@@ -34,7 +34,8 @@ record StakeHandover(int rekeyedIndex, List<Integer> leaving) {
     }
     return isHalf(sum(stakes, leaving), stakes) && stakes.size() - leaving.size() >= STAYING_MIN
         ? new StakeHandover(smallest, leaving)
-        // The largest validator replaces its key, since a small change would not end the epoch.
+        // No validator leaves, so the key replacement alone must end the epoch. The registry does
+        // that only for a large enough stake, so the largest validator replaces its key.
         : new StakeHandover(largestFirst.getFirst(), List.of());
   }
 
@@ -48,9 +49,9 @@ record StakeHandover(int rekeyedIndex, List<Integer> leaving) {
   }
 
   /**
-   * Returns the stake that each remaining validator adds, which sums to twice the leaving stake.
-   * With less, an epoch that contains both the added and the leaving stake could not end, because
-   * more than 1/3 would leave.
+   * Returns the stake that each remaining validator adds. Together they add at least twice the
+   * leaving stake, which makes the leaving stake less than 1/3 of the new total. The registry does
+   * not end an epoch if a larger share leaves without replacement.
    */
   BigInteger addedStakeEach(List<BigInteger> stakes) {
     BigInteger staying = BigInteger.valueOf(stakes.size() - leaving.size());

@@ -25,7 +25,10 @@ import java.util.OptionalInt;
 public final class ValidatorRotation {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The interval between two polls of all validators. Each poll takes many requests. */
+  /**
+   * The interval between polls while waiting for a validator set change. It is long because reading
+   * the state of all validators takes many RPC requests.
+   */
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private final LocalNetwork network;
@@ -109,7 +112,10 @@ public final class ValidatorRotation {
     }
   }
 
-  /** Replaces one validator's key, and moves half of the stake to the remaining validators. */
+  /**
+   * Replaces one validator's key. Then validators with at least half of the stake leave and the
+   * others add stake, unless fewer than two would remain.
+   */
   private void rekeyAndHandOver() throws IOException {
     Side before = side();
     List<BigInteger> stakes = before.stakes();
@@ -149,8 +155,8 @@ public final class ValidatorRotation {
   }
 
   /**
-   * Waits until an epoch has begun that reflects all changes. Ends the current epoch as soon as the
-   * next one would include them all.
+   * Waits until all pending joins, exits and stake changes have taken effect. It ends the current
+   * epoch as soon as the next validator set would include all of them.
    */
   private void awaitEpoch() throws IOException {
     await(
@@ -172,8 +178,9 @@ public final class ValidatorRotation {
   }
 
   /**
-   * Returns whether the next epoch would reflect the member's change: it is leaving, or it has a
-   * recent heartbeat and the delay before its newly bonded stake counts has passed.
+   * Returns whether a validator's pending change would take effect if the epoch ended now. An exit
+   * always would. A validator that joins or stays needs a recent heartbeat, and the waiting period
+   * of its newly bonded stake must be over.
    */
   private static boolean isReadyForNextEpoch(EpochOutlook.Member member, EpochOutlook outlook) {
     return !member.isListed()

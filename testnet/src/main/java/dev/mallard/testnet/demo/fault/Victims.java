@@ -11,8 +11,8 @@ public final class Victims {
   private Victims() {}
 
   /**
-   * Returns the index of the first validator that is never killed, so that its chain node is always
-   * reachable.
+   * Returns the lowest index of a validator that {@link #choose} does not select for killing.
+   * Clients connect to its chain node, which stays up.
    */
   public static int spared(List<BigInteger> stakes) {
     return stakes.size() > 1 && choose(stakes).orElse(-1) == 0 ? 1 : 0;

@@ -95,14 +95,17 @@ public final class NodeMonitor {
     }
   }
 
-  /** Returns the monitored nodes in chain order, followed by the nodes that were added later. */
+  /**
+   * Returns the monitored nodes: first the initial ones, grouped by chain, and then those that
+   * joined the network later.
+   */
   public List<MonitoredNode> nodes() {
     return nodes;
   }
 
   /**
-   * Polls all nodes in parallel. It uses platform threads, because attack scenarios saturate the
-   * virtual thread scheduler.
+   * Polls all nodes in parallel. It uses platform threads, because an attack demo in the same JVM
+   * can keep all virtual threads waiting.
    */
   public synchronized void refresh() {
     addNewNodes();
@@ -136,7 +139,10 @@ public final class NodeMonitor {
         runs.stream().mapToLong(NodeFigures.Source::resends).sum());
   }
 
-  /** Returns the highest value of a counter among the stream's source nodes. */
+  /**
+   * Returns the highest value of {@code figure} that any source node of the stream reports, or 0 if
+   * none has responded.
+   */
   public long highest(String stream, ToLongFunction<NodeFigures.Source> figure) {
     return nodes.stream()
         .flatMap(node -> source(node, stream).stream())
@@ -187,8 +193,9 @@ public final class NodeMonitor {
   }
 
   /**
-   * Returns false if the node reports a stake of zero. The node of an exited validator gets no acks
-   * for bundles that it does not send, so its counters fall behind.
+   * Returns whether the node counts as a current validator, which it does unless it has reported a
+   * stake of zero. The counters of an exited validator's node fall behind, because it gets no acks
+   * for later bundles.
    */
   public static boolean isValidator(MonitoredNode node) {
     return node.figures().map(NodeFigures::stake).filter("0"::equals).isEmpty();

@@ -12,8 +12,9 @@ import java.util.List;
  */
 public record Route(int from, int to) {
   /**
-   * Returns all routes between the given number of chains. The routes from each chain to the next
-   * come first, and consecutive routes start at different chains.
+   * Returns a route for every ordered pair of chains, such as 0→1, 1→2, 2→0, 0→2, 1→0, 2→1 for
+   * three chains. The routes from each chain to the next come first, and consecutive routes have
+   * different sources.
    */
   public static List<Route> all(int chains) {
     List<Route> routes = new ArrayList<>();

@@ -19,8 +19,8 @@ public record Latencies(long samples, long p50, long p99, long max) {
   private static final double P99 = 99.0;
 
   /**
-   * Returns the latencies between two stages of the executed transfers. Refunded transfers are
-   * excluded, because they were delayed on purpose.
+   * Returns the latencies between two stages of the executed transfers. Transfers in any other
+   * state, such as those that were made to fail and be refunded, are excluded.
    */
   public static Latencies between(Stage from, Stage to, List<TransferResult> transfers) {
     LongStream.Builder times = LongStream.builder();

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 public record ReportText(DemoReport report) {
   private static final double MILLIS = 1000.0;
 
-  /** The stages shown in the table, limited to fit 80 columns. The JSON report has all stages. */
+  /**
+   * The transfer stages that get a column in the text report; more would not fit in 80 characters.
+   * The JSON report has all stages.
+   */
   private static final List<Stage> STAGES =
       List.of(Stage.FINALIZED, Stage.QUACKED, Stage.EXECUTED, Stage.RECEIPT);
 

@@ -26,7 +26,10 @@ public final class Scorecard implements Report {
     figures.add(new Figure(name, value, unit, section));
   }
 
-  /** Adds the p50 and p99 of a lag as two figures. */
+  /**
+   * Adds the p50 and p99 of a replication lag as two figures, in milliseconds. {@code when}
+   * describes the conditions, such as "without faults".
+   */
   public void lag(String when, Latencies lag) {
     figure("lag " + when + ", p50", (double) lag.p50(), "ms");
     figure("lag " + when + ", p99", (double) lag.p99(), "ms");
@@ -38,8 +41,8 @@ public final class Scorecard implements Report {
   }
 
   /**
-   * Adds a check that the changes that arrived equal the changes that were made, in order, and that
-   * at least one was made.
+   * Adds a check that passes if {@code arrived} equals {@code made}, in the same order, and is not
+   * empty.
    */
   public <T> void checkSame(String label, List<T> made, List<T> arrived) {
     int mismatchIndex = Arrays.mismatch(made.toArray(), arrived.toArray());

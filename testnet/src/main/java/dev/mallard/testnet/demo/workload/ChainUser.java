@@ -86,7 +86,7 @@ public final class ChainUser implements AutoCloseable {
   }
 
   /**
-   * Sends a message that requests a receipt directly through the Outbox, and returns the
+   * Calls the Outbox directly to send a message with a receipt requested, and returns the
    * transaction hash without waiting.
    */
   public String sendMessage(long destination, String recipient, long gasLimit, byte[] payload)
@@ -99,7 +99,10 @@ public final class ChainUser implements AutoCloseable {
         outbox, outbox.send(to, recipient, gas, flags, BigInteger.ZERO, payload, FEE_MAX));
   }
 
-  /** Returns whether receipts have released the fees of all messages to the given chain. */
+  /**
+   * Returns whether all messages to the given chain have got their receipts. The Outbox holds a
+   * message's fee until then, so this checks that it holds no fees for that chain.
+   */
   public boolean hasAllReceipts(long destination) throws IOException {
     return callView(outbox().feesHeld(BigInteger.valueOf(destination))).signum() == 0;
   }

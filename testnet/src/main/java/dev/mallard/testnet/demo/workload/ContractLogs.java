@@ -74,9 +74,9 @@ final class ContractLogs {
   }
 
   /**
-   * Returns the indexes of the entries to the given chain whose outcome a receipt has reported and
-   * the sender has handled (the Inbox's {@code AnswerReceived} event). For a transfer that failed
-   * or expired, this means that it was refunded.
+   * Returns the indexes of the entries to the given chain for which a receipt has arrived and the
+   * sending contract's callback has succeeded (the Inbox's {@code AnswerReceived} event). For a
+   * transfer that failed or expired, that callback is the refund.
    */
   Set<Long> refunded(long destination) throws IOException {
     return chain.logs(contracts.inbox(), Inbox.ANSWERRECEIVED_EVENT, firstBlock).stream()

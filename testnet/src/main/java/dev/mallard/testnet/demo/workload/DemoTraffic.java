@@ -17,11 +17,14 @@ import java.util.Set;
  *
  * <p>The largest share is sent before any fault, and includes one transfer that reverts and one
  * that expires. Most of the rest is sent while nodes are down, a chain is halted or validators
- * change. Later transfers return wrapped tokens to their origin chain, so their amounts are smaller
- * than any amount that was bridged before.
+ * change. Some of the later transfers return wrapped tokens to their origin chain. Their amounts
+ * are tiny, so that the wrapped tokens that arrived earlier always cover them.
  */
 public final class DemoTraffic {
-  /** The fewest transfers that cover every phase and every purpose. */
+  /**
+   * The fewest transfers that the demo accepts: enough for one in each of its phases, one that
+   * reverts, and one that expires.
+   */
   public static final int TRANSFERS_MIN = 8;
 
   /** The index of a chain that is never halted. The demo halts the last chain. */
@@ -30,7 +33,9 @@ public final class DemoTraffic {
   /** The most transfers that the demo accepts. */
   public static final int TRANSFERS_MAX = 2000;
 
-  /** The smallest amount that is sent from a token's origin chain, in units of 10^-18. */
+  /**
+   * The smallest amount that is sent from a token's origin chain: 0.001 tokens with 18 decimals.
+   */
   private static final BigInteger OUTBOUND_AMOUNT_MIN = BigInteger.TEN.pow(15);
 
   private static final int OUTBOUND_AMOUNT_SPREAD = 1000;
@@ -116,8 +121,8 @@ public final class DemoTraffic {
   }
 
   /**
-   * Returns the unwrapped asset of transfer {@code i}. The route changes with every transfer, and
-   * the asset after two rounds over all routes.
+   * Returns whether transfer {@code i} carries the native token or the ERC-20 token. The choice
+   * alternates every {@code 2 * routes} transfers, so that each route carries both.
    */
   private static Asset outboundAsset(int i, int routes) {
     return i / (2 * routes) % 2 == 0 ? Asset.NATIVE : Asset.TOKEN;
@@ -138,7 +143,8 @@ public final class DemoTraffic {
     if (!isReturn) {
       return outboundAmount;
     }
-    // All returning amounts together must not exceed the smallest amount that was bridged.
+    // Scale the amount down, so that one outbound transfer of the minimum amount provides enough
+    // wrapped tokens for all the transfers that send them back.
     return outboundAmount.divide(BigInteger.valueOf((long) OUTBOUND_AMOUNT_SPREAD * transfers));
   }
 }

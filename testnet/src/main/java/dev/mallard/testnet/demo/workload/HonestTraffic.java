@@ -36,7 +36,8 @@ public final class HonestTraffic implements AutoCloseable {
     this.bridge = TokenBridgeClient.open(state);
     int chains = state.sides().size();
     this.routes = Route.all(chains).subList(0, chains);
-    // Virtual threads would queue behind an attack's thousands and distort the latencies.
+    // An attack demo in this JVM runs thousands of virtual threads. Platform threads don't have to
+    // wait behind them, which would distort the measured latencies.
     threads =
         List.of(
             Thread.ofPlatform().daemon().start(() -> repeat(this::sendFromEach, TRANSFER_INTERVAL)),
@@ -54,7 +55,7 @@ public final class HonestTraffic implements AutoCloseable {
         try {
           step.run();
         } catch (IOException busy) {
-          // The next round tries again, and any delay shows in the measured latencies.
+          // The step is repeated after the pause, so a failed request only causes a delay.
         }
       } while (!stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS));
     } catch (InterruptedException e) {

@@ -158,7 +158,7 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
 
   /**
    * Grants the bridge an ERC-20 approval for the given assets on every chain. Call this before the
-   * first transfer, and again for wrapped tokens once they have arrived.
+   * first transfer of each such asset.
    */
   public void approve(List<Asset> assets) throws IOException {
     Parallel.forEach(
@@ -236,8 +236,9 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
   }
 
   /**
-   * Returns the indexes of the stream's entries whose outcome a receipt has reported and the sender
-   * has handled. A transfer among them that was not executed has been refunded.
+   * Returns the indexes of the stream's entries for which a receipt has arrived and the sending
+   * contract's callback has succeeded. For a transfer that failed or expired, that callback is the
+   * refund.
    */
   Set<Long> refunded(StreamId stream) throws IOException {
     return logs(stream.source()).refunded(stream.destination().value());

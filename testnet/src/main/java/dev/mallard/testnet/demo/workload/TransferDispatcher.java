@@ -23,14 +23,14 @@ public final class TransferDispatcher {
   private static final Duration PACE = Duration.ofMillis(250);
 
   /**
-   * The number of transfers between two polls. Polls compete with the transfers for the capacity of
-   * chains and nodes.
+   * The number of transfers sent between two calls of the progress callback. The callback polls
+   * chains and nodes, which would slow the transfers down if it ran more often.
    */
   private static final int TRANSFERS_PER_POLL = 4;
 
   /**
-   * The initial time limit of a transfer that is meant to expire. It expires if finality takes two
-   * one-second blocks.
+   * The initial time limit of a transfer that is meant to expire. It is too short for a delivery if
+   * the source needs two one-second blocks for finality.
    */
   private static final long DEADLINE_SECONDS = 2;
 
@@ -48,8 +48,8 @@ public final class TransferDispatcher {
   }
 
   /**
-   * Sends the transfers and returns when all are included in blocks. Runs {@code between} about
-   * once a second.
+   * Sends the transfers and returns when all are included in blocks. Meanwhile it calls {@code
+   * between} after every few transfers.
    */
   public void send(List<TransferOrder> orders, Action between) throws IOException {
     send(orders, PACE, between);
@@ -89,7 +89,8 @@ public final class TransferDispatcher {
 
   /**
    * Submits a transfer, and returns a task that waits for its block. A transfer that misses its
-   * deadline on the source chain creates no entry, so it is resubmitted with twice the time limit.
+   * deadline on the source chain creates no entry, so it is resubmitted with twice the time limit,
+   * up to {@link #DEADLINE_SECONDS_MAX}.
    */
   private Callable<DemoTransfer> submit(TransferOrder order) throws IOException {
     for (long seconds = DEADLINE_SECONDS; ; seconds *= 2) {

@@ -157,7 +157,9 @@ final class ChecksTest {
   }
 
   /**
-   * The revert reason is determined at the end of the block, so it also reflects later deliveries.
+   * A revert reason is found by re-running the transaction on the state at the end of its block. A
+   * delivery that failed for another reason can therefore show {@code AlreadyDelivered}, if a later
+   * one in that block succeeded.
    */
   @Test
   void aDeliveryThatFailedBeforeTheSuccessfulOneIsNotALostRace() {

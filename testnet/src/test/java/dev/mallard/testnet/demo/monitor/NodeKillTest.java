@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills real node processes under traffic, and checks before each restart that the node's store
- * backs every message that it had sent.
+ * contains a record of every attestation, ack and bundle that it had sent.
  *
  * <p>Nodes are killed at random instants, and at the instant when a peer receives a new statement
  * (an attestation, ack or broadcast) from them. Some kills hit a node with a slow disk, so that a
@@ -51,14 +51,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 final class NodeKillTest {
   /**
-   * The number of rounds. Each has four kills with the normal disk and two with a slow disk, and
-   * two more kills follow the last round.
+   * The number of rounds of kills. Each round kills one node of each chain three times: twice with
+   * the normal disk, and once with a slow disk.
    */
   private static final int ROUNDS = 2;
 
   /**
-   * With these stakes the first chain can certify without its last validator (replaced by a passive
-   * observer) and any one other node, while the second chain has to wait for a killed node.
+   * The validators' stakes; "/" separates the two chains. On each, a passive observer replaces the
+   * last validator (stake 1). The first chain can still certify bundles while one more node is
+   * down, but the second can't.
    */
   private static final String STAKES = "9,9,9,9,1/9,1";
 
@@ -85,7 +86,10 @@ final class NodeKillTest {
     }
   }
 
-  /** The network, and the views of its messages and Inboxes with which each kill is checked. */
+  /**
+   * The running network, the passive peers that record what its nodes send, and a reader of its
+   * Inboxes' finalized state.
+   */
   private record Fixture(LocalNetwork network, ObserverPeers observers, FinalizedInboxes chains) {}
 
   @Test
@@ -119,8 +123,8 @@ final class NodeKillTest {
   }
 
   /**
-   * Partitions the victim and heals it. The victim must belong to the chain that can certify
-   * without any one node.
+   * Partitions the victim and heals it. The victim must belong to the first chain, which has enough
+   * other validators to keep certifying bundles.
    */
   private void partitionAndHeal(Fixture fixture, Victim victim) throws IOException {
     StreamId outgoing = victim.incoming().reverse();
@@ -140,7 +144,10 @@ final class NodeKillTest {
     return List.of(victim(network, 0), victim(network, 1));
   }
 
-  /** Chooses a random node of a chain other than the last, whose place an observer has taken. */
+  /**
+   * Chooses a random node of the given chain. The chain's last node is never chosen, because a
+   * passive observer has replaced it.
+   */
   private Victim victim(LocalNetwork network, int side) {
     NetworkState.Side local = network.state().sides().get(side);
     NetworkState.Side remote = network.state().sides().get(1 - side);
@@ -150,8 +157,9 @@ final class NodeKillTest {
   }
 
   /**
-   * Kills both victims three times: at a random instant, right after they send a new attestation,
-   * ack or broadcast, and the same again while they run on a slow disk.
+   * Kills both victims three times: first at a random instant, then right after they send a new
+   * attestation, ack or broadcast, and finally right after such a message while they run on a slow
+   * disk.
    */
   private void killThrice(Fixture fixture, List<Victim> pair, int round)
       throws IOException, InterruptedException {
@@ -203,9 +211,10 @@ final class NodeKillTest {
   }
 
   /**
-   * Waits until the victim makes a new statement of the given kind. A node may acknowledge, without
-   * holding them, bundles that were executed while it was down. So only an ack of a bundle that is
-   * newer than its reconnection tests its disk.
+   * Waits until the victim sends a new attestation ({@code ATTESTED}), or a new ack or broadcast
+   * ({@code HELD}). For {@code HELD}, the bundle must have been attested after the victim
+   * reconnected. An older bundle may already be executed, and a node may acknowledge such a bundle
+   * without storing it.
    */
   private void awaitNewStatement(
       Fixture fixture, Victim victim, ObservedMessages.StatementKind kind)
