@@ -35,8 +35,8 @@ public final class AddressFailover {
   private final Duration budget;
 
   /**
-   * The address in use, or null if that is the host's first address, which the client resolves by
-   * name.
+   * The IP address to try first. Null means connecting by host name, which reaches the host's first
+   * address.
    */
   private volatile @Nullable Preferred preferred;
 

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeoutException;
  * #name} identifies. Thread-safe.
  *
  * <p>To reach every address of a host name, this class adds {@code host} to the system property
- * {@code jdk.httpclient.allowRestrictedHeaders}. A program that uses the JDK's HTTP client earlier
- * must set that property itself; otherwise only the first address is tried.
+ * {@code jdk.httpclient.allowRestrictedHeaders}. A program that uses the JDK's HTTP client before
+ * this class is loaded must set that property itself; otherwise only the first address is tried.
  */
 public final class HttpEndpoint {
   /** The name of the header that carries credentials. */

@@ -74,7 +74,9 @@ public final class ServerTrust {
           ? SSLContext.getDefault()
           : trusting(all);
     } catch (GeneralSecurityException unusableKeyStore) {
-      return trusting(all); // This call fails too, but its error names the property.
+      // The key store is unusable. This call fails for the same reason, but its error message
+      // names the system property to correct.
+      return trusting(all);
     }
   }
 
@@ -96,8 +98,9 @@ public final class ServerTrust {
   }
 
   /**
-   * Returns a context that fails every handshake with the given reason. An unusable store thus does
-   * not affect plain HTTP.
+   * Returns a context that fails every handshake with the given reason. Failing at the handshake,
+   * and not when the client is created, keeps plain HTTP working when a key store or trust store is
+   * unusable.
    */
   private static SSLContext refusing(IOException reason) {
     try {

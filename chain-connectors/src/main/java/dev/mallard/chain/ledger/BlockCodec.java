@@ -40,9 +40,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class BlockCodec {
   /**
    * The newest block version. A ledger writes version 1 until one of its streams switches to
-   * digests, and a header without a version has version 1. Releases that predate the version field
-   * ignore it, so version 2 also renames a field that they require, which makes them reject the
-   * block.
+   * storing payload digests in place of payloads. A header without a version field is read as
+   * version 1. Old releases do not check the version field, so version 2 also renames {@code
+   * validatorsUntil}, which they require. They then reject a version 2 block instead of misreading
+   * it.
    */
   private static final int VERSION = 2;
 

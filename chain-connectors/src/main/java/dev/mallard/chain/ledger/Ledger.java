@@ -45,8 +45,8 @@ public interface Ledger extends AutoCloseable {
   default void release(long first, long last) throws IOException {}
 
   /**
-   * Registers a listener to run whenever a new block may have been appended. Without such
-   * notifications, nodes poll.
+   * Registers a listener to run whenever a new block may have been appended. The default does
+   * nothing, so nodes find new blocks only by polling.
    */
   default void onAppended(Runnable hint) {}
 

@@ -25,8 +25,8 @@ import java.util.Optional;
  * @param connected a remote validator set that is trusted from this block on, if any
  * @param validators the ledger's own new validator set, if this block starts an epoch
  * @param localSet a reference to the ledger's own validator set after this block
- * @param digestsFrom by destination, the block after which entries may hold a reference instead of
- *     their payload ([OUT-4])
+ * @param digestsFrom by destination, the block after which entries may hold their payload's digest
+ *     instead of the payload ([OUT-4])
  */
 record LedgerBlock(
     RsmId chain,
@@ -119,7 +119,10 @@ record LedgerBlock(
                     + ": `mallard mirror start` or `mallard ledger connect` connects them"));
   }
 
-  /** Returns the position of the stream to the given RSM after this block. */
+  /**
+   * Returns the entry count, bundle count and accumulator that the outgoing stream to the given RSM
+   * has after this block.
+   */
   LinkState.Position sentAfter(RsmId other) {
     return link(other).map(LinkState::sent).orElse(LinkState.Position.START);
   }

@@ -29,7 +29,10 @@ final class LedgerBlocks {
    */
   private static final int ATTEMPTS_MAX = 1_000;
 
-  /** How long the last known head may be built on without querying the ledger again. */
+  /**
+   * How long the cached newest block is assumed to be still the newest, so that an append can skip
+   * reading the ledger.
+   */
   private static final long RECENT_NANOS = 250_000_000;
 
   private final RsmId own;
@@ -80,8 +83,8 @@ final class LedgerBlocks {
 
   /**
    * Returns the cached head if it was recently the newest block, and otherwise queries the ledger.
-   * On a busy ledger a read takes as long as a write, and an append on an outdated block fails
-   * anyway.
+   * Skipping the query saves time, because on a busy ledger a read takes as long as a write. A
+   * stale result is safe to build on, because the ledger then rejects the append.
    */
   LedgerBlock recent() throws ChainUnavailableException {
     synchronized (this) {
@@ -198,7 +201,8 @@ final class LedgerBlocks {
         byte[] bytes = codec.encode(next.block(writerId));
         boolean isWritten = execute(() -> ledger.append(next.number(), bytes));
         if (isWritten || block(next.number()).writer().equals(writerId)) {
-          // The response to a successful append may be lost.
+          // The append can have succeeded although it returned false, if its response was lost and
+          // the request was repeated. The writer id shows that the block is this one.
           LedgerBlock written = decodeAndCache(next.number(), bytes);
           onNewest(next.number());
           return Optional.of(written);
@@ -237,7 +241,8 @@ final class LedgerBlocks {
   }
 
   private synchronized ChainUnavailableException unavailable(String reason) {
-    cache.clear(); // The ledger may return from a backup, with different blocks.
+    // A ledger that failed may be restored from a backup, and then hold different blocks.
+    cache.clear();
     cacheBytes = 0;
     failures++;
     lastError = reason;

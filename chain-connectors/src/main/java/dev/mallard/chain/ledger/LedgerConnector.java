@@ -36,12 +36,16 @@ import java.util.Optional;
 public final class LedgerConnector implements ChainConnector {
   private static final int READ_BLOCKS_MAX = 256;
 
-  /** One read stops after the block at which its payloads reach this size. */
+  /**
+   * A call of {@link #readOutbox} reads no further blocks once the payloads that it has read total
+   * this many bytes.
+   */
   private static final int READ_BYTES_MAX = 4 << 20;
 
   /**
-   * The most consecutive empty blocks written at the short heartbeat interval; enough for several
-   * replicas in a row to have their turn to deliver.
+   * While a delivery is waiting, the node appends empty blocks at a short interval, because
+   * replicas count blocks to decide when to take over a delivery. After this many empty blocks in a
+   * row, which is enough for several takeovers, it returns to the idle interval.
    */
   private static final int FAST_HEARTBEATS_MAX = 64;
 
@@ -65,10 +69,11 @@ public final class LedgerConnector implements ChainConnector {
    * @param recipient executes incoming messages; if absent, they stay in the blocks for any reader
    *     of the ledger
    * @param key this node's bridge key, which is recorded as the submitter of its deliveries
-   * @param heartbeatInterval the time without a new block after which this node appends an empty
-   *     one while deliveries are due, because the replicas' turns to deliver are counted in blocks
-   * @param idleHeartbeatInterval the corresponding time while no deliveries are due; those blocks
-   *     show that the ledger is live
+   * @param heartbeatInterval while a delivery is waiting, how long the ledger may go without a new
+   *     block before this node appends an empty one. Replicas count blocks to decide when to take
+   *     over a delivery
+   * @param idleHeartbeatInterval the same limit while no delivery is waiting; the empty blocks then
+   *     only show that the ledger is live
    */
   public LedgerConnector(
       LedgerDesk desk,
@@ -168,9 +173,10 @@ public final class LedgerConnector implements ChainConnector {
       }
       List<Hash32> accs = NextBlock.ACCUMULATOR.chain(stream, at.acc(), sent.entries());
       at = new OutboxCursor(block.ref(), at.count() + sent.entries().size(), accs.getLast());
+      // The accumulator computed from the entries must match the one in the block ([OUT-2]).
       if (!at.acc().equals(block.sentAfter(stream.destination()).acc())) {
         throw tampered(block.ref());
-      } // The recomputed accumulator must match the block's ([OUT-2]).
+      }
       if (!sent.entries().isEmpty()) {
         List<OutboxEntry> entries = payloads.resolve(stream.destination(), sent.entries());
         bytes += entries.stream().mapToLong(entry -> entry.payload().size()).sum();
@@ -276,7 +282,8 @@ public final class LedgerConnector implements ChainConnector {
   }
 
   /**
-   * Returns only the currently trusted validator set, because blocks with earlier sets are pruned.
+   * Returns the source's currently trusted validator set, and throws if {@code epoch} is not that
+   * set's epoch. Earlier sets are unavailable, because their blocks are pruned.
    */
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {

@@ -29,8 +29,9 @@ import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The ledger client: the operations with which a ledger's owner and senders do what contract calls
- * do on other chains. Calls are blocking. Thread-safe.
+ * The ledger client, with which an owner connects other chains and sets the validators, and
+ * applications send messages. On a chain with contracts, these would be contract calls. Calls are
+ * blocking. Thread-safe.
  */
 public final class LedgerDesk implements AutoCloseable {
   /**
@@ -101,7 +102,10 @@ public final class LedgerDesk implements AutoCloseable {
     return ledger;
   }
 
-  /** Returns this node's store for payloads that blocks only refer to, if it has one. */
+  /**
+   * Returns this node's store for payloads of which the blocks hold only a digest, or empty if it
+   * has no such store.
+   */
   public Optional<PayloadStore> payloads() {
     return payloads;
   }
@@ -112,8 +116,8 @@ public final class LedgerDesk implements AutoCloseable {
 
   /**
    * Connects another RSM, so that messages can flow in both directions. If it is already connected,
-   * a validator set of a later epoch replaces the trusted one, for example after that has expired
-   * ([EPOCH-8]).
+   * a validator set of a later epoch replaces the trusted one, for example after the trusted set
+   * has expired ([EPOCH-8]).
    *
    * @param validators the remote validator set to trust; the remote RSM's owner must have confirmed
    *     it
@@ -258,7 +262,8 @@ public final class LedgerDesk implements AutoCloseable {
    */
   public boolean sendDigest(RsmId destination, Bytes from, Bytes to, LedgerMessage message)
       throws IOException {
-    message.entry(false); // This call validates the message's size and gas limit.
+    // The result is unused: the call only validates the message's size and gas limit.
+    message.entry(false);
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       LedgerBlock newest = attempt == 0 ? blocks.recent() : blocks.newest();
       if (payloads.isEmpty() || !newest.digestsFrom().containsKey(destination)) {
@@ -280,8 +285,9 @@ public final class LedgerDesk implements AutoCloseable {
               PayloadHash.reference(id.digest()));
       Predicate<NextBlock> content =
           next -> {
-            // A receipt may have taken the index meanwhile. So does a new epoch's announcement,
-            // after which a different majority must store the payload.
+            // The payload was stored under the stream's next index. If another entry has
+            // taken that index meanwhile, such as a receipt or a validator set update, start
+            // over. After an update, a majority of the new set must store the payload.
             boolean isNext =
                 next.link(destination).sent().equals(link.sent())
                     && next.moveBookmark(destination, from, to);
@@ -325,17 +331,18 @@ public final class LedgerDesk implements AutoCloseable {
   }
 
   /**
-   * Returns the block at which the stream to the given chain switched to digests, or empty if it
-   * has not.
+   * Returns the number of the block in which {@link #switchToDigests} was recorded for the stream
+   * to the given chain, or empty if that stream has not switched.
    */
   public Optional<Long> digestsFrom(RsmId destination) throws ChainUnavailableException {
     return Optional.ofNullable(blocks.newest().digestsFrom().get(destination));
   }
 
   /**
-   * Returns whether the stream to the given chain has passed through the position. If the
-   * destination has accepted that position, false means that this ledger has lost blocks. Also
-   * returns true if the blocks needed for the check have been pruned.
+   * Returns whether the outgoing stream to the given chain had the accumulator of {@code position}
+   * at that position's entry count, or true if the blocks needed to check this have been pruned. If
+   * the destination has accepted the position, a result of false means that this ledger has lost
+   * blocks.
    */
   public boolean hasSent(RsmId destination, LinkState.Position position)
       throws ChainUnavailableException {

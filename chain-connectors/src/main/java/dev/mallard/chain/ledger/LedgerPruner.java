@@ -13,8 +13,9 @@ import java.util.TreeMap;
 
 /**
  * Releases the ledger blocks that are no longer needed ([G-4]). It keeps blocks with entries that
- * lack a receipt, blocks with validator sets, and the last few seconds of blocks, which nodes may
- * still be reading. Not thread-safe, but several nodes may prune one ledger concurrently.
+ * lack a receipt, blocks with local or currently trusted remote validator sets, and the last few
+ * seconds of blocks, which nodes may still be reading. Not thread-safe, but several nodes may prune
+ * one ledger concurrently.
  */
 public final class LedgerPruner {
   private static final Duration RETENTION = Duration.ofSeconds(5);
@@ -27,7 +28,7 @@ public final class LedgerPruner {
   /**
    * The facts about a block that decide whether it is kept.
    *
-   * @param sent the index of the last entry that the block sends, by destination
+   * @param sent for each destination, the index of the last entry that the block sends to it
    */
   private record BlockSummary(Instant readAt, Map<RsmId, Long> sent, boolean hasValidators) {}
 
@@ -74,9 +75,10 @@ public final class LedgerPruner {
   }
 
   /**
-   * Returns whether a block must be kept. Its retention time starts when its successor is first
-   * read. The block before a new local validator set is always kept, because it points to the
-   * previous set.
+   * Returns whether a block must be kept. A block is kept until a few seconds after this pruner
+   * first read its successor, while its entries lack receipts, and while it holds a currently
+   * trusted remote validator set. A block with a local validator set is kept permanently, and so is
+   * the block before it, which points to the previous set.
    */
   private boolean isNeeded(long number, LedgerBlock newest) {
     BlockSummary block = Objects.requireNonNull(summaries.get(number));

@@ -29,15 +29,18 @@ import org.web3j.crypto.Sign;
  * The simulated source of an incoming stream. Each epoch has four new validators, with stakes 40,
  * 30, 20 and 10.
  *
- * @param inbox the Inbox address that attestations are bound to; {@code RsmId.asAddress} for a
- *     destination without contracts
- * @param outbox the source's Outbox, if attestations are also bound to it
+ * @param inbox the Inbox address that is part of each attestation's signed text; {@code
+ *     RsmId.asAddress} for a destination without contracts
+ * @param outbox the source's Outbox address, if the signed text includes it
  */
 public record RemoteChain(StreamId incoming, BridgeAddress inbox, Optional<BridgeAddress> outbox) {
   private static final List<Long> STAKES = List.of(40L, 30L, 20L, 10L);
   private static final Hash32 HEADER = TypedData.hash("any header");
 
-  /** Creates a source that signs in the version 1 domain, which is not bound to an Outbox. */
+  /**
+   * Creates a source whose attestations have the format of version 1 contracts, in which the signed
+   * text does not include the Outbox address.
+   */
   public RemoteChain(StreamId incoming, BridgeAddress inbox) {
     this(incoming, inbox, Optional.empty());
   }

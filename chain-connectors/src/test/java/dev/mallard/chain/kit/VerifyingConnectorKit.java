@@ -155,8 +155,8 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
   }
 
   /**
-   * Delivers the announcement of the second validator set. Returns that entry and a message to
-   * follow it.
+   * Delivers the announcement of the second validator set. Returns the stream's first two entries:
+   * that announcement, and a message that is not delivered yet.
    */
   private List<OutboxEntry> changeValidators(long endSeconds) throws Exception {
     OutboxEntry announcement = remote().announcement(1, SECOND, endSeconds);

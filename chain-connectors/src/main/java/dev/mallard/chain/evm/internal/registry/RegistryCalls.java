@@ -59,8 +59,9 @@ public final class RegistryCalls {
   }
 
   /**
-   * Returns the receipt of the last call once it is no longer pending, or empty if its transaction
-   * was dropped.
+   * Returns the transaction receipt of the last call, as {@link #hasPendingCall} last saw it.
+   * Returns empty if that call was still pending or was dropped, or if no call has been checked
+   * yet.
    */
   Optional<SubmissionStatus.Mined> mined() {
     return mined;
@@ -121,8 +122,8 @@ public final class RegistryCalls {
       LOG.debug("not sending {} to the StakeRegistry: gas estimation failed", description);
       return false;
     }
-    // The limit never falls below the estimate: with less gas the call would revert, still cost its
-    // fee, and be retried by every node.
+    // The gas limit is never below the estimate, even if that exceeds the configured maximum. With
+    // less gas the call would revert, still cost its fee, and be retried by every node.
     long gas =
         Math.max(
             needed.getAsLong(),

@@ -25,11 +25,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Performs a validator's periodic calls of the StakeRegistry: it sends heartbeats, ends epochs, and
- * has the registry record stake losses in the chain's staking module.
+ * reports validators whose stake in the chain's staking module has decreased.
  *
- * <p>Calls are simulated at the newest block's timestamp, which stands still on an idle chain. When
- * one of the epoch's deadlines has passed since that block, an early heartbeat produces a new
- * block.
+ * <p>A call is sent only if its simulation succeeds. Simulations use the newest block's timestamp,
+ * which does not advance on an idle chain. So when a time at which the epoch may end has passed
+ * without a new block, the node sends an extra heartbeat to make the chain produce one.
  */
 public final class RegistryDuties implements ValidatorDuties {
   /**
@@ -38,23 +38,24 @@ public final class RegistryDuties implements ValidatorDuties {
   private static final long HEARTBEAT_INTERVAL_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
   /**
-   * How long a validator waits for each validator ahead of it before it ends the epoch itself. It
-   * is long enough to see that a predecessor has done so.
+   * Validators try to end an epoch one after another, so that only one of them pays. Each waits
+   * this long per validator that precedes it, which is enough to see that a predecessor has
+   * succeeded.
    */
   static final long TURN_SECONDS = 15;
 
   /**
-   * After a failed call, how long the epoch must have been ready to end before the next attempt.
-   * The delay doubles with each failure, because a validator that resigns and rejoins can make
-   * calls fail for less than they cost.
+   * The initial delay before the node tries to end the epoch after one of its calls has reverted.
+   * The delay doubles with each revert, because a malicious validator can provoke reverts by
+   * resigning and rejoining, which costs it less than the reverts cost this node.
    */
   private static final long BACKOFF_SECONDS_MIN = 60;
 
   private static final long BACKOFF_SECONDS_MAX = TimeUnit.HOURS.toSeconds(1);
 
   /**
-   * The number of validators that the registry checks in one call ({@code QUESTIONS_MAX}), out of
-   * at most 700.
+   * The number of validators whose stake one {@code noteLosses} call checks (the contract's {@code
+   * QUESTIONS_MAX}). The registry lists at most 700 validators.
    */
   private static final int SLICE_SIZE = 16;
 
@@ -91,8 +92,8 @@ public final class RegistryDuties implements ValidatorDuties {
    * This validator's status in the registry at the newest block.
    *
    * @param seconds the block's timestamp
-   * @param heartbeatAt the time of the node's last heartbeat
-   * @param bondedAt the time at which the validator's stake last increased
+   * @param heartbeatAt the time of the node's last heartbeat, in Unix seconds
+   * @param bondedAt the time at which the validator's stake last increased, in Unix seconds
    * @param isListed whether the validator is a candidate for future epochs
    * @param isSlashed whether the validator has been slashed
    */
@@ -139,10 +140,11 @@ public final class RegistryDuties implements ValidatorDuties {
   }
 
   /**
-   * Returns whether a deadline falls after the newest block and no later than {@code until}. The
-   * deadlines are the epoch's minimum and maximum age, and the time from which this node's new
-   * stake counts. A new block is then needed to advance the chain's time, and one from any node is
-   * enough.
+   * Returns whether the chain needs a new block so that its timestamp passes a deadline at which
+   * the epoch may be able to end. That is the case if such a deadline is later than the newest
+   * block and no later than {@code until}, in Unix seconds. The deadlines are the times at which
+   * the epoch reaches its minimum and maximum age, and at which this validator's newly added stake
+   * starts to count.
    */
   private boolean isBlockDue(ValidatorStatus status, long until) throws ChainUnavailableException {
     if (until <= status.seconds()) {
@@ -170,7 +172,10 @@ public final class RegistryDuties implements ValidatorDuties {
     return List.of(startedAt + min, startedAt + max, status.bondedAt() + min);
   }
 
-  /** Updates the back-off from the outcome of the last mined call, once for each call. */
+  /**
+   * Resets the delay before ending an epoch if the last mined call succeeded, and increases it if
+   * the call reverted. Each call is counted once.
+   */
   private void updateBackoff() {
     Optional<SubmissionStatus.Mined> last = calls.mined();
     if (last.isPresent() && !last.equals(lastHandledReceipt)) {
@@ -184,9 +189,10 @@ public final class RegistryDuties implements ValidatorDuties {
 
   /**
    * Asks the registry to record the validators whose stake in the chain's staking module has
-   * decreased, and returns whether a transaction was sent. Each minute every node checks a
-   * different slice of the list, and covers all of it within an hour. The registry rejects the call
-   * if no stake was lost, and on chains where validators bond in the registry.
+   * decreased, and returns whether a transaction was sent. The node checks one slice of the
+   * validator list per minute, and so covers the list within an hour; different nodes start at
+   * different slices. Nothing is sent if no validator in the slice has lost stake, or if the chain
+   * has no staking module.
    */
   private boolean recordLosses(long minute, int turnsAhead) throws ChainUnavailableException {
     if (minute == lastCheckedMinute) {

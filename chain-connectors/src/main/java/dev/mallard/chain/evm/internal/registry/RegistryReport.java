@@ -37,24 +37,29 @@ import java.util.Optional;
  * of this node or its RPC can get an honest validator slashed.
  */
 public final class RegistryReport implements LieReport {
-  /** The number of entry hashes in one proof transaction, which costs about 1.5 million gas. */
+  /**
+   * The maximum number of entry hashes in one of the transactions that prove an earlier accumulator
+   * to the registry. A full transaction costs about 1.5 million gas.
+   */
   private static final int STEP_ENTRIES = 1_024;
 
   /**
-   * The maximum number of proof transactions that lead back to an earlier accumulator. A longer
-   * proof would cost more than it is worth.
+   * The maximum number of transactions spent on proving an earlier accumulator to the registry.
+   * Misbehaviour that needs a longer proof is not reported, because the proof would cost too much.
    */
   private static final int STEPS_MAX = 8;
 
   /**
-   * The maximum number of transactions for one report: the proof steps, the initial recording of an
-   * accumulator, the report itself, and spares for dropped transactions.
+   * The maximum number of transactions for one report: one that records the stream's current
+   * accumulator in the registry, those that prove the disputed accumulator from it, one with the
+   * evidence, and spares for dropped transactions.
    */
   private static final int CALLS_MAX = STEPS_MAX + 8;
 
   /**
-   * How long a node waits for each node ahead of it before it sends the report itself. It is long
-   * enough to record an accumulator, prove an earlier one from it, and send the report.
+   * Nodes try to report misbehaviour one after another, so that only one of them pays. Each waits
+   * this long per node that precedes it, which is enough for a predecessor to send all transactions
+   * of a report.
    */
   static final long TURN_SECONDS = 300;
 
@@ -80,7 +85,10 @@ public final class RegistryReport implements LieReport {
    */
   private final Map<Long, Optional<Hash32>> accs = new HashMap<>();
 
-  /** The time in seconds at which the misbehaviour was first established, or 0 until then. */
+  /**
+   * The Unix time in seconds at which this node first found a statement to be slashable, or 0 until
+   * then.
+   */
   private long certainSince;
 
   private int callsSent;
@@ -111,11 +119,12 @@ public final class RegistryReport implements LieReport {
   }
 
   /**
-   * The contract state at one block on which a report depends.
+   * The contract state that a misbehaviour report depends on, read at a single block.
    *
    * @param sent the number of entries in the stream
-   * @param inbox the remote Inbox to which signatures are bound; zero until the connection names
-   *     it, or the remote chain has confirmed a validator set
+   * @param inbox the address of the destination's Inbox, which is part of the signed text; zero
+   *     until the Outbox learns it, when the connection is opened or when the destination first
+   *     confirms a validator set
    * @param owner the owner of the signer's bond
    * @param bondFreeAt the end of the signer's unbonding period, in seconds
    */
@@ -129,7 +138,8 @@ public final class RegistryReport implements LieReport {
     }
     ChainHeads now = heads.read();
     if (!heads.anchor().isAttached()) {
-      // After a reorg, honest validators may have signed entries that no longer exist.
+      // The chain's heads are not known to descend from the last finalized block that this node
+      // saw. After such a reorg, honest validators may have signed entries that no longer exist.
       return Stage.OPEN;
     }
     BlockHead finalized = now.finalized();
@@ -164,8 +174,9 @@ public final class RegistryReport implements LieReport {
   }
 
   /**
-   * Returns whether this node should produce a block with a heartbeat. Only a later block proves
-   * that a count was not reached, and an idle chain produces none.
+   * Returns whether this node should produce a block with a heartbeat. Proving that a validator
+   * signed more entries than the chain sent takes a block that is newer than the signature, and an
+   * idle chain produces no blocks.
    */
   private boolean isBlockDue(BlockHead latest, int turnsAhead) {
     long deadline = seenAt + SKEW_SECONDS;
@@ -214,7 +225,8 @@ public final class RegistryReport implements LieReport {
 
   private Stage submitEvidence(SignedStatement evidence, ChainHeads now)
       throws ChainUnavailableException {
-    // A Byzantine validator may sign any 64 bits.
+    // The numbers are converted as unsigned, because a Byzantine validator may sign any 64-bit
+    // value, including one that is negative as a long.
     StakeRegistry.Attestation attestation =
         new StakeRegistry.Attestation(
             id(evidence.stream().destination()),
@@ -241,12 +253,14 @@ public final class RegistryReport implements LieReport {
   }
 
   /**
-   * Sends the next step in proving the accumulator that contradicts the statement, because the
-   * registry has not recorded it yet.
+   * Sends the next of the transactions that prove to the registry which accumulator the stream
+   * really had at the entry count in {@code evidence}. The registry accepts the evidence only after
+   * it has recorded that accumulator.
    */
   private Stage prove(SignedStatement evidence, long block) throws ChainUnavailableException {
     if (!accs.containsKey(evidence.count())) {
-      // The stream has reached the count meanwhile, in a block that is not final yet.
+      // The signed entry count was beyond the finalized entries, but a newer block has reached it.
+      // Wait until that block is final.
       return Stage.OPEN;
     }
     Optional<String> step = recorder.nextCall(evidence.count(), block, calls.mined());

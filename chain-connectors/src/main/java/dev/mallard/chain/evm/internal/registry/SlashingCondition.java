@@ -8,24 +8,26 @@ import java.util.Optional;
 /**
  * The result of checking a validator's signed statement against its chain's finalized state:
  * whether the chain really sent what the validator signed ([EPOCH-7]). The rules are those of the
- * StakeRegistry, with one exception. A node may see blocks later than its peers, so a count that
- * the stream has not reached is misbehaviour only after a delay.
+ * StakeRegistry, with one exception. Signing more entries than the stream has counts as
+ * misbehaviour only after a delay, because the signer may have seen a block before this node did.
  */
 enum SlashingCondition {
   TRUE,
   LIE,
   /**
-   * The stream has not reached the signed count, but may do so in a block that is finalized soon.
+   * The statement covers more entries than the finalized blocks contain, but a block that is
+   * finalized soon may contain the rest.
    */
   TOO_EARLY,
   /**
-   * So many entries were sent since the signed count that its accumulator is no longer looked up.
+   * The statement cannot be checked: so many entries were sent after those it covers that the node
+   * no longer looks up the true accumulator.
    */
   TOO_LATE;
 
   /**
-   * Looks up the accumulator that a stream had at an earlier count. The result is empty for a count
-   * that is too far back.
+   * Looks up the accumulator that a stream had after the given number of entries. The result is
+   * empty for a count that is too far back.
    */
   @FunctionalInterface
   interface AccumulatorLookup {

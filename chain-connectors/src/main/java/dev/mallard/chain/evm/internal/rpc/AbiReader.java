@@ -46,7 +46,7 @@ public final class AbiReader {
   }
 
   public BridgeAddress address(int word) throws EndpointFaultException {
-    // This throws unless the padding is zero.
+    // Reading the word as a 160-bit number throws unless the 12 bytes before the address are zero.
     BigInteger _ = unsigned(word, BridgeAddress.ADDRESS_BYTES * Byte.SIZE);
     return BridgeAddress.of(bytes, positionOf(word + 1) - BridgeAddress.ADDRESS_BYTES);
   }

@@ -30,8 +30,8 @@ public final class BatchingWeb3jService extends EndpointWeb3jService {
   private final BlockingQueue<QueuedCall> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
 
   /**
-   * Runs one round of batches at a time and queues at most one more. Further tasks can be
-   * discarded, because the queued round sends every call that arrives before it starts.
+   * Runs the task that sends all queued calls. One such task runs at a time, and at most one waits.
+   * Further tasks are discarded, because the waiting task will send their calls too.
    */
   private final ExecutorService rounds =
       new ThreadPoolExecutor(

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The height of the newest block that this node has seen. Reads of the newest state compare their
  * own block with it, so that a lagging endpoint, or one lagging backend of a load balancer, cannot
- * take the node back in time. Thread-safe.
+ * give the node older state than it has already seen. Thread-safe.
  */
 public final class ChainTip {
 
@@ -31,7 +31,7 @@ public final class ChainTip {
 
   /**
    * Sends calls that read the newest state, and fails if the backend that serves them is behind the
-   * known height.
+   * highest block seen so far.
    */
   public List<RpcResponse> send(RpcEndpoint endpoint, List<RpcCall> calls)
       throws EndpointFaultException {
@@ -50,9 +50,9 @@ public final class ChainTip {
   }
 
   /**
-   * Runs a read that calls {@link #requireNotBehind}. If no endpoint reaches the known height, the
-   * chain has become shorter or the height was wrong, so the height is reset and the read is
-   * repeated.
+   * Runs a read that calls {@link #requireNotBehind}. If the read fails because the endpoints are
+   * behind the highest block seen so far, either the chain has become shorter or that block number
+   * was wrong. The number is then forgotten, and the read is repeated once.
    */
   public <T> T readFresh(Read<T> read) throws ChainUnavailableException {
     try {

@@ -6,8 +6,9 @@ import dev.mallard.chain.OutboxRead;
 import java.io.IOException;
 
 /**
- * Signals that one endpoint gave no usable response, although another endpoint may. It stays inside
- * this package: callers see a {@code ChainUnavailableException} that names all endpoints.
+ * Signals that one endpoint gave no usable response, although another endpoint may. {@link RpcPool}
+ * catches it and fails over; if no endpoint succeeds, the pool's callers get a {@code
+ * ChainUnavailableException} that names all endpoints.
  */
 public sealed class EndpointFaultException extends IOException {
   public EndpointFaultException(String message) {
@@ -30,7 +31,7 @@ public sealed class EndpointFaultException extends IOException {
     return this instanceof Unreachable || this instanceof WrongChain || this instanceof Forked;
   }
 
-  /** Returns the state of an endpoint that keeps showing this fault. */
+  /** Returns the health state that an endpoint is given once this fault is confirmed. */
   EndpointStatus.State state() {
     return switch (this) {
       case WrongChain _ -> EndpointStatus.State.WRONG_CHAIN;
@@ -86,7 +87,7 @@ public sealed class EndpointFaultException extends IOException {
     }
   }
 
-  /** The endpoint reports another chain id. */
+  /** The endpoint reports a chain id other than the configured one. */
   static final class WrongChain extends EndpointFaultException {
     WrongChain(String message) {
       super(message);

@@ -26,12 +26,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class EndpointState {
 
-  /** The time between two checks of a healthy endpoint. */
+  /** The time between two health checks of an endpoint that has no fault. */
   static final Duration CHECK_INTERVAL = Duration.ofSeconds(20);
 
   private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(5);
 
-  /** How long a fault that checks cannot reproduce stays in effect, unless it recurs. */
+  /**
+   * How long an endpoint counts as faulty after a quorum has contradicted it, or after it has
+   * refused a transaction that another endpoint accepted. Health checks cannot detect these faults,
+   * so passing a check does not end this time early.
+   */
   private static final Duration FAULT_HOLD_TIME = Duration.ofSeconds(30);
 
   /**
@@ -54,8 +58,8 @@ public final class EndpointState {
   private boolean isChecking;
 
   /**
-   * The number of faults since the endpoint last stayed healthy from one check to the next. It sets
-   * the back-off between checks.
+   * The number of recent faults, which sets the back-off between health checks. It is reset when an
+   * endpoint that is already healthy passes a check.
    */
   private int faultsInARow;
 
@@ -119,9 +123,10 @@ public final class EndpointState {
   }
 
   /**
-   * Records that the given endpoints have finalized a further block on the node's chain, which
-   * overrules a fork that this endpoint reports, unless it is one of them. Confirming an old block
-   * again would not be enough, because a stalled endpoint does that after a real reorg.
+   * Records that the {@code confirming} endpoints report a new finalized block on the chain that
+   * the node follows. If this endpoint reports a fork and is not among them, its report counts as
+   * overruled. Only a new block can overrule a fork, because after a real reorg a stalled endpoint
+   * would still confirm the old blocks.
    */
   public synchronized void onFinalityAdvanced(Set<RpcEndpoint> confirming) {
     isForkOverruled = !confirming.contains(endpoint) && (isForkOverruled || state == State.FORKED);
@@ -136,8 +141,9 @@ public final class EndpointState {
   }
 
   /**
-   * Records a reported fork. A different block at the same height is a new fork, which no endpoint
-   * has overruled yet.
+   * Records that this endpoint reports a finalized block as replaced. If it now names a different
+   * replacement for the same block, that is a new fork, so other endpoints' progress on the node's
+   * chain no longer counts as evidence against the report.
    */
   private synchronized void onFork(OutboxRead.FinalityBroken reported) {
     if (fork != null && fork.expected().equals(reported.expected()) && !fork.equals(reported)) {
@@ -166,13 +172,13 @@ public final class EndpointState {
     }
   }
 
-  /** Records that a read has failed at this endpoint and will not retry it. */
+  /** Records that a read has failed at this endpoint, after any retries. */
   synchronized void onFailure(EndpointFaultException fault) {
     isChainIdChecked = false;
     failures++;
     lastError = String.valueOf(fault.getMessage());
     if (!servesReads()) {
-      return; // Checks of a faulty endpoint are already scheduled, and diagnose it better.
+      return; // It is already marked as faulty, and its next health check updates the state.
     }
     if (fault.isConclusive()) {
       onFault(fault.state(), lastError);
@@ -181,7 +187,7 @@ public final class EndpointState {
     }
   }
 
-  /** Brings the next check forward, because a fault is suspected. */
+  /** Schedules the next health check early, because a fault is suspected. */
   public synchronized void checkSoon() {
     Instant soon = clock.instant().plus(limits.backoffMin());
     checkDueAt = soon.isBefore(checkDueAt) ? soon : checkDueAt;
@@ -209,7 +215,8 @@ public final class EndpointState {
   // --- checks ---
 
   /**
-   * Starts a check and returns true if one is due. The caller must then call {@link #onChecked}.
+   * If a health check is due and none is running, marks one as running and returns true. The caller
+   * must then perform the check and call {@link #onChecked}.
    */
   public synchronized boolean beginCheck() {
     if (isChecking || clock.instant().isBefore(checkDueAt)) {

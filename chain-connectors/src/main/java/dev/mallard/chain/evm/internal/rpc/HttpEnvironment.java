@@ -50,8 +50,8 @@ public final class HttpEnvironment implements RpcEnvironment {
   private final List<NewHeadSubscription> subscriptions = new CopyOnWriteArrayList<>();
 
   /**
-   * Creates an environment. A clock other than the system clock also serves as the steady clock, so
-   * that advancing it advances ages and deadlines.
+   * Creates an environment. If {@code clock} is not the system clock, as in tests, it also replaces
+   * the monotonic clock, so that advancing it makes deadlines pass.
    */
   public HttpEnvironment(RpcLimits limits, InstantSource clock) {
     this.limits = limits;

@@ -32,14 +32,15 @@ public final class JsonRpcWire {
   private static final int ERROR_CHARS_MAX = 300;
 
   /**
-   * The maximum number of JSON tokens in a response ([G-4]), because each token takes memory beyond
-   * its bytes. Honest responses have about a tenth as many.
+   * The maximum number of JSON tokens in a response ([G-4]), because a parsed token takes more
+   * memory than its text, so a limit on bytes is not enough. Honest responses stay at about a tenth
+   * of this limit.
    */
   private static final int TOKENS_MAX = 1 << 18;
 
   /**
-   * Fields that grow with a block's size and that a node never uses. The parser skips them, so they
-   * take no memory.
+   * Fields that grow with a block's size and that a bridge node never uses. The parser skips them,
+   * so they take no memory.
    */
   private static final Set<String> SKIPPED_FIELDS =
       Set.of("transactions", "withdrawals", "uncles", "logs", "logsBloom");
@@ -166,7 +167,7 @@ public final class JsonRpcWire {
   private static RpcResponse.Failure failure(JsonNode error) {
     JsonNode code = error.get("code");
     String message = (error.isString() ? error : error.path("message")).stringValue("");
-    // Nodes put revert data into "data" itself or one level deeper.
+    // Chain nodes put the revert data either in error.data or in error.data.data.
     JsonNode outer = error.path("data");
     String data = (outer.isObject() ? outer.path("data") : outer).stringValue("");
     // Nethermind writes "Reverted 0x…" into "data", and some nodes describe the cause there in
@@ -187,7 +188,10 @@ public final class JsonRpcWire {
     return Printable.cut(text, ERROR_CHARS_MAX).replaceAll("[\\p{Cc}\\p{Cf}]", " ").strip();
   }
 
-  /** A token filter that drops the skipped fields and keeps everything else. */
+  /**
+   * A token filter that drops the JSON fields named in {@code skippedFields}, and keeps everything
+   * else.
+   */
   private final class FieldFilter extends TokenFilter {
     @Override
     public @Nullable TokenFilter includeProperty(String name) {

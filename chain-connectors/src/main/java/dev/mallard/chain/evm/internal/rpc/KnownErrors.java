@@ -34,8 +34,8 @@ public final class KnownErrors {
   private static final Map<String, Known> BY_SELECTOR = new HashMap<>();
 
   /**
-   * An error with its sentence. In the sentence, {@code {0}} stands for the first argument, and
-   * {@code {0 time}} for that argument formatted as a time.
+   * A contract's custom error, with the sentence that explains it to users. In the sentence, {@code
+   * {0}} stands for the first argument, and {@code {0 time}} for that argument formatted as a time.
    */
   public record Known(CustomError error, String sentence) {}
 
@@ -350,7 +350,10 @@ public final class KnownErrors {
     add(SharedKeys.NOTHINGUNDERWAY_ERROR, "the contract has no pending message {1} to chain {0}");
   }
 
-  /** Registers an error that only nodes encounter, with its name in place of a sentence. */
+  /**
+   * Registers an error that only bridge nodes encounter, never users. Its name is shown in place of
+   * an explanation.
+   */
   private static void add(CustomError error) {
     add(error, error.getName());
   }
@@ -374,7 +377,10 @@ public final class KnownErrors {
     return name(selector).orElse("unknown error 0x" + selector);
   }
 
-  /** Returns the name of the error with the given selector, in lower-case hex without a prefix. */
+  /**
+   * Returns the name of the error with the given selector, or empty if it is unknown. The selector
+   * is eight lower-case hex digits, without {@code 0x}.
+   */
   public static Optional<String> name(String selector) {
     return ERROR_STRING_SELECTOR.equals(selector)
         ? Optional.of("Error")

@@ -23,8 +23,8 @@ public final class LogReader {
    * Creates a reader that starts with the widest allowed range.
    *
    * @param confirmsRefusals whether to retry a refused range once before it counts as too wide.
-   *     After a refusal the reader probes the endpoint with a single block, but the probe may also
-   *     succeed because an outage has just ended
+   *     Without the retry, a brief outage that ends just after the refusal would be mistaken for a
+   *     limit on the range
    */
   LogReader(int rangeBlocksMax, boolean confirmsRefusals) {
     this.rangeBlocks = new AdaptiveLimit(rangeBlocksMax);
@@ -93,7 +93,8 @@ public final class LogReader {
             continue;
           }
         }
-        // Missing blocks say nothing about the width of ranges.
+        // A refusal because of pruned or still unknown blocks does not show that the range was
+        // too wide, so it does not lower the limit for later queries.
 
         if (!(refusal instanceof EndpointFaultException.Pruned) && !refusal.isTransient()) {
           rangeBlocks.onRefused(size);

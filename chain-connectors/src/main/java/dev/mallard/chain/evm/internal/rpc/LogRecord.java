@@ -20,8 +20,8 @@ public record LogRecord(
 
   /**
    * Parses an {@code eth_getLogs} response and returns its logs in chain order. An endpoint that
-   * ignores the filter or returns removed logs is at fault. An unexplained refusal is reported as
-   * an exceeded limit, so that the caller requests less.
+   * ignores the filter or returns removed logs is at fault. An error response with no recognized
+   * cause is thrown as {@code LimitExceeded}, so that the caller tries a smaller block range.
    *
    * @param events the requested alternatives for the first topic
    * @param other the requested second topic

@@ -38,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class NewHeadSubscription implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NewHeadSubscription.class);
 
-  /** The length of silence, in request timeouts, after which the connection is pinged. */
+  /** The connection is pinged after it has been silent for this multiple of the request timeout. */
   private static final int SILENCE_FACTOR = 3;
 
   /**

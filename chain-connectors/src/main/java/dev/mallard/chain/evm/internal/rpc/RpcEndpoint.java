@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  */
 public final class RpcEndpoint {
 
-  /** The maximum number of calls in one HTTP request. Hosted nodes refuse more than 100. */
+  /**
+   * The maximum number of calls in one HTTP request. Hosted RPC providers commonly refuse more than
+   * 100.
+   */
   public static final int BATCH_CALLS_MAX = 64;
 
   private final String name;
@@ -114,8 +117,9 @@ public final class RpcEndpoint {
     if (!isFinalityInstant) {
       return sendInBatches(calls);
     }
-    // Duplicate calls are merged. If the newest block were requested twice, the results could
-    // differ, and the finalized block could appear to be ahead of it.
+    // With instant finality, "finalized" is sent as "latest", and equal calls are sent only once.
+    // Two calls for "latest" could return different blocks, and the finalized block could then
+    // appear to be newer than the latest one.
     List<RpcCall> atLatest = calls.stream().map(RpcCall::finalizedAsLatest).toList();
     List<RpcCall> distinct = atLatest.stream().distinct().toList();
     List<RpcResponse> responses = sendInBatches(distinct);
@@ -162,7 +166,8 @@ public final class RpcEndpoint {
       return all.get();
     }
     List<RpcResponse> first = sendPrefix(calls.subList(0, (calls.size() + 1) / 2));
-    // An outage may have ended between the two requests, which says nothing about batches.
+    // The whole batch failed and half of it succeeded, but the cause may have been a brief outage
+    // and not the size. So try the whole batch once more before lowering the size limit.
     if (exchange.retriesFailures() && 2 * first.size() >= calls.size()) {
       all = trySendBatch(calls);
     }
@@ -193,9 +198,9 @@ public final class RpcEndpoint {
   }
 
   /**
-   * Returns whether the endpoint truncated a batch. Some endpoints fail each call beyond their
-   * limit individually, which is detected by sending the last call alone and getting a different
-   * response.
+   * Returns whether the endpoint truncated a batch. Some endpoints return an error for each call
+   * beyond their batch size limit. To detect that, a failed last call is sent again alone: a
+   * different response means that the batch was truncated.
    */
   private boolean isTruncated(List<RpcCall> calls, List<RpcResponse> responses)
       throws EndpointFaultException {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends single HTTP requests to one endpoint, and waits out its rate limits. For a bridge node it
  * also retries requests that fail quickly, so that only a reproducible failure counts against the
- * endpoint or lowers a learned limit. Thread-safe.
+ * endpoint or makes the node reduce its batch size or log range. Thread-safe.
  */
 public final class RpcExchange {
 
@@ -36,9 +36,9 @@ public final class RpcExchange {
   private static final int UNKNOWN_BLOCK_ATTEMPTS = 3;
 
   /**
-   * Batches of up to this many calls are at first retried as a whole. Their callers compare the
-   * responses with each other, and behind a load balancer a partial retry could mix backends on
-   * different chains.
+   * If some calls fail in a batch of up to this size, the first two retries repeat the whole batch.
+   * The callers of small batches compare the responses with each other, and behind a load balancer
+   * a partial retry could mix responses from backends that follow different chains.
    */
   private static final int WHOLE_CALLS_MAX = 8;
 
@@ -55,10 +55,11 @@ public final class RpcExchange {
   private final RpcThrottle throttle;
 
   /**
-   * Creates an exchange; sends nothing yet.
+   * Creates the sender of one endpoint's requests, without contacting the endpoint.
    *
-   * @param throttledMax how long one request waits for a rate limit to pass; no retry of a failure
-   *     begins after a quarter of this time
+   * @param throttledMax the longest time that a request waits for a rate limit to pass. A request
+   *     that fails for another reason is retried only if less than a quarter of this time has
+   *     elapsed
    */
   public RpcExchange(
       String name,
@@ -80,8 +81,8 @@ public final class RpcExchange {
   }
 
   /**
-   * Sends the calls and returns one response for each. In a large batch, only the failed calls are
-   * retried.
+   * Sends the calls and returns one response for each. If retries are enabled and some calls fail,
+   * a batch of more than {@link #WHOLE_CALLS_MAX} calls repeats only those.
    */
   List<RpcResponse> send(List<RpcCall> calls) throws EndpointFaultException {
     long lastAttemptAt = timer.nanoTime() + throttledMax.toNanos() / 4;
@@ -142,7 +143,9 @@ public final class RpcExchange {
       if (responses.isPresent()) {
         return responses.get();
       }
-      if (attempt > 1 && calls.size() > 1) { // The rate limit may count calls instead of requests.
+      if (attempt > 1 && calls.size() > 1) {
+        // The batch was rate-limited twice. The limit may count calls instead of HTTP requests, so
+        // report a refusal, which makes the caller split the batch.
         throttle.await(deadline);
         throttle.resetBackoff();
         throw new EndpointFaultException.Refused("the batch exceeds a rate limit");

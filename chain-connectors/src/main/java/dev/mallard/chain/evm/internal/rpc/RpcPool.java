@@ -74,7 +74,10 @@ public final class RpcPool {
     this.inUse = this.endpoints.getFirst();
   }
 
-  /** Returns a pool with default limits and a quorum of one, for a reader that has no connector. */
+  /**
+   * Returns a pool with default limits and a quorum of one, for code that reads a chain without
+   * creating a {@code ChainConnector}.
+   */
   public static RpcPool of(RsmId chain, List<URI> rpcUrls, ChainProfile profile) {
     return of(chain, rpcUrls, profile, 1);
   }
@@ -124,8 +127,8 @@ public final class RpcPool {
     }
 
     /**
-     * Returns the endpoint whose response became the result. Empty stands for the first endpoint
-     * that responded.
+     * Returns the endpoint whose response became the result, which the pool then reports as being
+     * in use. If this returns empty, the pool reports the first endpoint that responded.
      */
     default Optional<EndpointState> source() {
       return Optional.empty();
@@ -133,8 +136,9 @@ public final class RpcPool {
   }
 
   /**
-   * Returns the first endpoint's result that passes the operation's own checks. Nothing that the
-   * node signs or prunes may depend on it: use {@link #confirmed} for that.
+   * Runs a read at one endpoint after another, and returns the first result that {@code reading}
+   * does not reject. The result rests on a single endpoint, so nothing that the node signs or
+   * prunes may depend on it: use {@link #confirmed} for that.
    *
    * @param description completes the error message "could not read …"
    * @throws ChainUnavailableException if no endpoint gives a result; its cause is the most severe
@@ -190,7 +194,7 @@ public final class RpcPool {
 
   /**
    * Runs a read like {@link #collect}, but as a last resort also tries the endpoints that appear to
-   * be on another chain.
+   * be on a fork or on another chain.
    */
   public <T, R> R collectAnywhere(String description, Reading<T> reading, Collector<T, R> collector)
       throws ChainUnavailableException {
@@ -218,8 +222,8 @@ public final class RpcPool {
           open = !open.isEmpty() && round < ROUNDS_MAX && pause(ROUND_PAUSE) ? open : List.of();
         }
       }
-      // With no alternative left, a previously healthy endpoint that was unreachable is tried once
-      // more.
+      // No group gave a result. As a last resort, retry the endpoints that were healthy before this
+      // read but unreachable during it.
       List<EndpointState> unreachable =
           groups.getFirst().stream().filter(responses::wasUnreachable).toList();
       return round(unreachable, reading, collector, responses)
@@ -252,9 +256,10 @@ public final class RpcPool {
   }
 
   /**
-   * Returns the endpoints in groups, in the order to try them: healthy, faulty, and faulty with a
-   * failed last read. Endpoints on another chain come last, and only on request or if the others
-   * are too few for a quorum.
+   * Returns the endpoints in groups, in the order to try them: healthy ones, faulty ones whose last
+   * read succeeded, and faulty ones whose last read failed. A fourth group holds the endpoints on a
+   * fork or on another chain. It is empty unless {@code withForeign} is set or the remaining
+   * endpoints are too few for a quorum.
    */
   private List<List<EndpointState>> groups(boolean withForeign) {
     List<EndpointState> sound = new ArrayList<>();
@@ -339,7 +344,9 @@ public final class RpcPool {
       if (suspect.isPresent()) {
         return suspect.get();
       }
-      // A backup endpoint on a fork says nothing about the chain of an endpoint that has failed.
+      // A fork is credible unless other endpoints have since finalized more blocks on the node's
+      // chain. Otherwise a backup endpoint stuck on a fork would be taken for a reorg whenever the
+      // good endpoint fails.
       Optional<EndpointFaultException> other =
           all.stream().filter(fault -> !forks.contains(fault)).findFirst();
       List<EndpointFaultException> credible =

@@ -61,8 +61,8 @@ public sealed interface RpcResponse {
     }
 
     /**
-     * Returns whether a contract reverted. A revert reason is free text, and says nothing about the
-     * endpoint.
+     * Returns whether this error reports that a contract reverted. Its message may then contain any
+     * text that the contract chose, and must not be interpreted as a fault of the endpoint.
      */
     public boolean isRevert() {
       return data.startsWith("0x") || message.toLowerCase(Locale.ROOT).contains("revert");
@@ -79,8 +79,8 @@ public sealed interface RpcResponse {
     }
 
     /**
-     * Returns whether the error matches no known cause, so that it may be a limit in unfamiliar
-     * wording.
+     * Returns whether the error is none of a revert, an unknown method, an unknown block and a
+     * pruned block. Such an error may be an endpoint's own way of reporting a size limit.
      */
     public boolean isUnexplained() {
       return !isRevert()

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 
 /**
  * Retries a command's requests with back-off if the failure may be transient, such as a gateway
- * error or a limit in unfamiliar wording. A running node does not need this, because its own loops
- * retry.
+ * error or an error message with no recognized cause. A running node does not need this, because
+ * its own loops retry.
  */
 public final class RpcRetry {
   private static final Duration BACKOFF_MIN = Duration.ofMillis(100);
@@ -42,7 +42,8 @@ public final class RpcRetry {
         }
       } catch (EndpointFaultException fault) {
         if (fault.getCause() != null) {
-          // The endpoint is unreachable, or the request has already waited for it.
+          // A fault with a cause means that the endpoint is unreachable, that a timeout has already
+          // passed, or that the thread was interrupted. None of these is retried.
           throw fault;
         }
       }

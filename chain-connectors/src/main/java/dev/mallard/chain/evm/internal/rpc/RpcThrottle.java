@@ -63,12 +63,13 @@ final class RpcThrottle {
   }
 
   /**
-   * Starts a pause of at least the time that the endpoint asks for, with exponential back-off for
-   * consecutive refusals.
+   * Pauses all requests after the endpoint has signalled a rate limit. The pause is {@code
+   * retryAfter} or an exponential back-off, whichever is longer, and at most an hour.
    */
   synchronized void onLimited(Duration retryAfter, String why) {
     long now = timer.nanoTime();
-    // Concurrent requests are refused together, and count only once.
+    // A refusal that arrives during a pause belongs to a request sent before the pause began, so it
+    // does not increase the back-off again.
     boolean isNew = now - openAtNanos >= 0;
     limitedInARow += isNew ? 1 : 0;
     long backoff = Backoff.delay(BACKOFF_MILLIS_MIN, Math.min(limitedInARow - 1, DOUBLINGS_MAX));

@@ -7,18 +7,19 @@ import java.util.regex.Pattern;
 /**
  * The classification of an endpoint's response to a signed transaction. Clients report the same
  * cases in different words. Phrases are matched in the order of the constants, ignoring case,
- * spaces and punctuation, because older Nethermind versions write them as one word.
+ * spaces and punctuation, because older Nethermind versions write a phrase as one word, such as
+ * {@code AlreadyKnown}.
  */
 public enum SendVerdict {
-  /** The pool has accepted the transaction, or already had it. */
+  /** The transaction pool has accepted the transaction, or already had it. */
   ACCEPTED(
       "already known|already imported|(?<!un)known transaction|already in mempool|already exists in"
           + "|existing txn? with same hash"),
-  /** A block holds a transaction with that nonce, possibly this one. */
+  /** The nonce is already used by a mined transaction, which may be the one that was sent. */
   NONCE_USED("nonce too low|old nonce|invalid nonce|internal error mined$"),
   /**
-   * The pool holds another transaction with that nonce, and this one does not pay enough to replace
-   * it.
+   * The pool holds another transaction with the same nonce, and the new one does not pay enough to
+   * replace it.
    */
   OUTBID("replacement|could not replace existing|replaced by transaction"),
   /** The pool asks for a higher fee. */
@@ -38,7 +39,10 @@ public enum SendVerdict {
   WRONG_TYPE(
       "transaction type not supported|(unsupported|invalid) transaction type|not supported tx type"
           + "|transaction type is not activated"),
-  /** Any other error. The pool may have accepted the transaction nevertheless. */
+  /**
+   * An error whose message is not recognized. The pool may have accepted the transaction
+   * nevertheless.
+   */
   UNKNOWN("");
 
   /**
@@ -70,8 +74,8 @@ public enum SendVerdict {
   /**
    * Returns whether the response proves that the transaction will never be mined. Not every
    * rejection does: geth 1.15.0 to 1.15.3 keep a transaction that their pool refuses, and offer it
-   * to the pool again every minute. The message decides, because forks and gateways hide the
-   * client's version.
+   * to the pool again every minute. Such rejections are recognized by their message, because geth's
+   * derivatives and RPC gateways do not reveal the geth version.
    */
   public static boolean isFinalRejection(RpcResponse response) {
     return response instanceof RpcResponse.Failure failure
@@ -84,8 +88,9 @@ public enum SendVerdict {
   }
 
   /**
-   * Returns whether the pool refused the transaction for one of the transaction's own properties,
-   * and so does not hold it now. See {@link #isFinalRejection} for whether it can still be mined.
+   * Returns whether the pool refused the transaction because of its fee, size or type, or the
+   * sender's balance, and so does not hold it now. See {@link #isFinalRejection} for whether it can
+   * still be mined.
    */
   public boolean isRejection() {
     return this != ACCEPTED && this != NONCE_USED && this != OUTBID && this != UNKNOWN;

@@ -17,8 +17,8 @@ import java.util.List;
  * The paying account's nonces and balance, and the gas price, as one endpoint reports them.
  *
  * @param mined the account's nonce in the latest block: the number of its mined transactions
- * @param pending the nonce after the account's gapless transactions in the pool; at most {@code
- *     mined} on chains that do not expose their pool
+ * @param pending the next nonce if the account's executable transactions in the pool are counted
+ *     too; at most {@code mined} on chains that do not expose their pool
  */
 record AccountState(GasPrice price, long mined, long pending, BigInteger balance) {
   /** Reads the state from an endpoint that does not lag behind the known chain tip. */
@@ -32,7 +32,8 @@ record AccountState(GasPrice price, long mined, long pending, BigInteger balance
         };
     AccountState state = tip.readFresh(() -> pool.read("the account " + account, reading));
     if (pool.quorum() == 1) {
-      // With a larger quorum, one endpoint must not raise the tip and make all others look stale.
+      // With a larger quorum, a single endpoint is not trusted to raise the known chain height,
+      // because a false height would make all other endpoints look stale.
       tip.raise(state.block());
     }
     return state;

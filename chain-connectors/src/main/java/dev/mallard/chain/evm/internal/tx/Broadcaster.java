@@ -29,8 +29,8 @@ import java.util.concurrent.Semaphore;
 final class Broadcaster {
 
   /**
-   * The number of transactions for which the responding endpoints are remembered. It exceeds the
-   * number that can be pending ([G-4]).
+   * For this many recent transactions, the broadcaster remembers which endpoints have responded
+   * ([G-4]). That is more transactions than can be pending at once.
    */
   private static final int REMEMBERED_MAX = 128;
 
@@ -60,9 +60,10 @@ final class Broadcaster {
    * Offers a transaction to the endpoints in turn until one accepts it, and to the rest in the
    * background.
    *
-   * @param isStrict whether to wait for all healthy endpoints, and to report a refusal that a
-   *     different fee or size would overcome even if another endpoint accepted. A stalled {@link
-   *     NonceQueue} sets this, because its transactions were accepted before and still not mined
+   * @param isStrict if set, waits for all healthy endpoints, and reports a refusal because of fee,
+   *     size or type even if another endpoint accepted the transaction. A stalled {@link
+   *     NonceQueue} sets this, because acceptance by one endpoint has not been enough to get its
+   *     transactions mined
    * @throws ChainUnavailableException if no endpoint responded
    */
   Outcome offer(SenderAccount.Signed signed, boolean isStrict) throws ChainUnavailableException {
@@ -122,7 +123,8 @@ final class Broadcaster {
     try {
       boolean isAccepted = isAccepted(endpoint.read(rpc -> send(rpc, signed)));
       if (isAccepted) {
-        // A refusal is not recorded: the endpoint may not have seen the preceding nonce yet.
+        // Only acceptance is recorded, so an endpoint that refuses gets the transaction again
+        // later. It may have refused only because it had not seen the preceding nonce yet.
         onResponse(signed, endpoint);
       }
       return isAccepted;
@@ -156,8 +158,8 @@ final class Broadcaster {
   }
 
   /**
-   * Returns the sort rank of a refusal. Refusals that the sender can act on come first, and
-   * unrecognized ones last.
+   * Ranks a refusal, to choose which one to report when all endpoints refuse. The lowest rank wins:
+   * refusals that another fee, size or type can overcome come first, and unrecognized ones last.
    */
   private static int rank(SendVerdict verdict) {
     if (verdict == SendVerdict.OUTBID || isCorrectable(verdict)) {

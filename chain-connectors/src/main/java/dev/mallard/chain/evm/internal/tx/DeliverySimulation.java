@@ -27,8 +27,9 @@ import java.util.Set;
 record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip) {
 
   /**
-   * A guessed gas limit is used only if the call fails with a fifth less. This bounds the excess,
-   * because some chains charge for unused gas.
+   * A guessed gas limit is used only if the simulation succeeds with it and fails with 1/5 less.
+   * That keeps the guess close to the real need, which matters because some chains charge for
+   * unused gas.
    */
   private static final int GUESS_EXCESS_DIVISOR = 5;
 
@@ -144,8 +145,8 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
     if (hasOverrides && name.equals(Inbox.WRONGEPOCH_ERROR.getName())) {
       return Verdict.refused(NEXT_EPOCH);
     }
-    // The bridge's contracts always revert with a reason, so a revert without one means that a
-    // nested call ran out of gas.
+    // Detect whether the call ran out of gas. The bridge's contracts always revert with a reason,
+    // so a revert without one means that a nested call ran out of gas.
     if (hasReason ? OUT_OF_GAS_ERRORS.contains(name) : isReverted || text.contains("gas")) {
       return new Verdict(Optional.empty(), gasMax + 1);
     }

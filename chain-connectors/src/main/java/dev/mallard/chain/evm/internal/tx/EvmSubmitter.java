@@ -36,7 +36,10 @@ public final class EvmSubmitter implements DeliverySubmitter {
   private final GasLimitPolicy gasLimitPolicy;
   private final RecoveryProbe probe;
 
-  /** The first entry index of the last delivery that no endpoint simulated in time, or -1. */
+  /**
+   * Identifies the last delivery whose simulation failed at all endpoints, by the index of its
+   * first entry; -1 if there is none. It is used to detect a second failure for the same delivery.
+   */
   private volatile long failedSimulationIndex = -1;
 
   private final DeliverySimulation simulation;
@@ -67,8 +70,9 @@ public final class EvmSubmitter implements DeliverySubmitter {
     String data = InboxCalls.deliver(delivery);
     long worstCaseGas = DeliveryCost.gas(delivery);
     long gasMax = queue.gasMax();
-    // A single bundle cannot be split, so it may use a transaction's full gas limit. It then still
-    // gets through if the chain has repriced its opcodes.
+    // A delivery of one bundle cannot be made smaller, so it may exceed the computed worst-case
+    // gas, up to a transaction's maximum. That lets it succeed even if the chain has made opcodes
+    // more expensive than the computation assumes.
     boolean isOneBundle = delivery.sequence() - delivery.previousSequence() == 1;
     long gasCap = isOneBundle ? gasMax : Math.min(worstCaseGas, gasMax);
     String refused = "";
@@ -112,8 +116,9 @@ public final class EvmSubmitter implements DeliverySubmitter {
   }
 
   /**
-   * Returns whether the endpoint caps simulations below the given gas. Such a cap may be lower than
-   * the block gas limit, and the cost model then sets the gas.
+   * Returns whether the endpoint limits simulated calls to less than the given gas. A delivery can
+   * then run out of gas in the simulation although it would fit into a block, so the caller uses
+   * the computed worst-case gas instead.
    */
   private boolean isSimulationCapped(long gas) throws ChainUnavailableException {
     return pool.read("the RPC's gas cap", endpoint -> EvmTrial.isGasCapped(endpoint, gas));
@@ -155,8 +160,9 @@ public final class EvmSubmitter implements DeliverySubmitter {
         failedSimulationIndex = delivery.firstIndex();
         throw unavailable;
       }
-      // The simulation has failed twice, but the worst-case gas fits. Using that value keeps a
-      // recipient that is slow to simulate from blocking the delivery.
+      // No endpoint could simulate this delivery, for the second time. Its worst-case gas fits into
+      // a transaction, so send it with that gas limit. Otherwise a recipient whose code makes
+      // simulations time out could block the stream.
       return new DeliverySimulation.Verdict(Optional.empty(), worstCaseGas);
     }
     if (verdict.refusal().isEmpty() && verdict.gas() != guess) {

@@ -15,12 +15,16 @@ public record FeePolicy(FeeOptions options) {
    */
   private static final BigInteger PRICE_MULTIPLE_MAX = BigInteger.TEN;
 
-  /** The smallest tip increase, 0.001 gwei, in the search for a pool's undisclosed minimum tip. */
+  /**
+   * The smallest amount, 0.001 gwei, by which the tip is raised after a pool has refused a
+   * transaction as underpriced.
+   */
   private static final BigInteger TIP_STEP_MIN = BigInteger.TEN.pow(6);
 
   /**
-   * A bump adds at least 1/32 of the suggested fee to the tip, because raising a tip of a few wei
-   * by 1/8 has no effect.
+   * A fee bump raises the tip by at least 1/32 of the suggested fee per gas, computed as a right
+   * shift by this many bits. A purely proportional increase would be negligible for a tip of a few
+   * wei.
    */
   private static final int TIP_STEP_SHIFT = 5;
 
@@ -39,7 +43,7 @@ public record FeePolicy(FeeOptions options) {
 
   /**
    * Returns fees with headroom for only one block's base fee increase. They suit legacy
-   * transactions, which pay the full offer, and endpoints that cap the total fee.
+   * transactions, which pay their full gas price, and endpoints that cap the total fee.
    */
   Fees suggestMinimal(BigInteger baseFee, BigInteger tipSuggested) {
     return offer(baseFee.multiply(NINE).divide(EIGHT), tipSuggested);
@@ -70,8 +74,9 @@ public record FeePolicy(FeeOptions options) {
   }
 
   /**
-   * Returns fees with the tip at least doubled, up to the maximum fee, for a pool whose minimum tip
-   * is above its own suggestion. Returns empty if the fees cannot rise further.
+   * Returns fees with the tip at least doubled, up to the maximum fee, for a pool that has refused
+   * a transaction as underpriced: its minimum tip may be higher than the tip that its endpoint
+   * suggests. Returns empty if the fees cannot rise further.
    */
   Optional<Fees> doubleTip(Fees refused, Fees suggested) {
     BigInteger step =

@@ -9,7 +9,10 @@ import java.math.BigInteger;
  * @param feePerGas the cap on the sum of base fee and priority fee
  */
 public record Fees(BigInteger priorityFee, BigInteger feePerGas) {
-  /** Returns the component-wise maximum, which a transaction must exceed to replace both offers. */
+  /**
+   * Returns the higher priority fee and the higher fee cap of these fees and {@code other}. A
+   * replacement that outbids the result outbids both.
+   */
   Fees max(Fees other) {
     return new Fees(priorityFee.max(other.priorityFee), feePerGas.max(other.feePerGas));
   }

@@ -5,18 +5,20 @@ import dev.mallard.chain.OutboxEntry;
 
 /**
  * Chooses the gas limit of one stream's delivery transactions ([DLV-2]). The limit is normally the
- * simulated gas plus 1/8. It is kept that tight because blocks are filled by gas limit, not by gas
- * used.
+ * simulated gas plus 1/8. It is kept that tight because block producers allocate block space by a
+ * transaction's gas limit, not by the gas it uses.
  *
  * <p>The margin covers state changes before the transaction is mined. A token transfer uses 14,000
  * to 35,000 gas, and 17,100 more if its recipient's balance has dropped to zero meanwhile; the
- * margin allows that for one transfer in five. In addition, the simulation always leaves the last
- * recipient its full gas limit, which few recipients use.
+ * margin is enough if that happens to one transfer in five. There is usually more to spare, because
+ * the simulated gas includes the full gas limit of the last recipient, and few recipients use all
+ * of theirs.
  *
- * <p>A recipient can tell a simulation from a block, and may deliberately use more gas in the
- * block. So if a delivery passes simulation and still fails, it and a number of later deliveries
- * get the worst-case gas, the sum of their entries' gas limits. That number doubles if another
- * failure follows soon. These deliveries carry fewer entries, but no recipient can make them fail.
+ * <p>A recipient contract can detect that it is being simulated, and deliberately use more gas when
+ * it is mined. So if a delivery passes simulation and still fails, the next 16 deliveries, starting
+ * with its retry, get the worst-case gas, which includes the full gas limit of every entry. If
+ * another failure follows soon, the number of such deliveries doubles, up to 4096. They carry fewer
+ * entries, but no recipient can make them fail.
  */
 final class GasLimitPolicy {
   private static final int MARGIN_DIVISOR = 8;
@@ -33,14 +35,14 @@ final class GasLimitPolicy {
   private long failedFirstIndex = -1;
   private long highestSentIndex;
 
-  // These count deliveries: how many still get the worst-case gas, how many got it after the last
-  // failure, and how many were sent normally since.
+  // After a delivery fails, a run of deliveries gets the worst-case gas limit. These fields hold
+  // how many deliveries remain in that run, its total length, and how many were sent after it.
   private int worstCaseRemaining;
   private int worstCaseRunLength;
   private int sentSinceWorstCase;
 
-  // These describe the last estimate: its gas beyond the largest gas limit of an entry, and the
-  // worst-case gas of that delivery.
+  // The basis for extrapolating gas limits: the last gas estimate minus the largest gas limit among
+  // that delivery's entries, that delivery's worst-case gas, and the number of guesses since then.
   private long lastEstimatedGas;
   private long lastWorstCaseGas = 1;
   private int guesses = GUESSES_MAX;
@@ -73,8 +75,9 @@ final class GasLimitPolicy {
   }
 
   /**
-   * Returns a gas limit extrapolated from the last estimate, or 0 if a new estimate is due. Testing
-   * one value costs the chain node about a tenth as much as searching for the minimum.
+   * Returns a gas limit extrapolated from the last estimate, or 0 if a new estimate is due.
+   * Checking a guess with {@code eth_call} costs the chain node about a tenth as much as {@code
+   * eth_estimateGas}, which searches for the lowest sufficient limit.
    */
   synchronized long guess(Delivery delivery, long worstCaseGas) {
     guesses++;
@@ -97,8 +100,8 @@ final class GasLimitPolicy {
    * @param worstCaseGas the worst-case gas, which includes the full gas limit of every entry
    */
   synchronized long limit(long firstIndex, long needed, long worstCaseGas) {
-    // A third party may have delivered the first entries of the failed delivery, so the retry can
-    // begin at a later entry.
+    // If this delivery retries one that failed, start a run of deliveries with worst-case gas. The
+    // retry can begin at a later index, because a third party may have delivered the first entries.
     if (failedFirstIndex >= 0 && firstIndex >= failedFirstIndex && firstIndex <= highestSentIndex) {
       failedFirstIndex = -1;
       boolean isSoon = sentSinceWorstCase < worstCaseRunLength;

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds out which transaction used one nonce of an account. A missing receipt proves nothing,
- * because an index may lag and a gateway may use a different backend each time. Only finalized
- * blocks are conclusive.
+ * Finds out which transaction used one nonce of an account. A missing receipt does not prove that a
+ * transaction was not mined, because the chain node's transaction index may lag, and a gateway may
+ * use a different backend for each request. Only finalized blocks are conclusive.
  *
  * <p>The check searches the blocks' transactions, so it needs no historical state: geth keeps the
  * state of only 128 blocks, and Ethereum's finalized block is already 64 to 95 blocks old. Not
@@ -33,7 +33,7 @@ public final class NonceCheck {
   /** The highest block that has been searched. Later searches read only newer blocks. */
   private long searchedUpTo;
 
-  /** The finalized transaction with the nonce, once it is found. */
+  /** The hash of the finalized transaction that used {@link #nonce}; empty until it is found. */
   private Optional<Hash32> finalized = Optional.empty();
 
   public NonceCheck(RpcPool pool, BridgeAddress account, long nonce) {
@@ -43,9 +43,9 @@ public final class NonceCheck {
   }
 
   /**
-   * Returns whether a recent finalized block holds a transaction with the nonce that is not in
-   * {@code own}. Newer blocks do not count, because a reorg may replace them with a block that
-   * holds one of the caller's transactions.
+   * Returns whether a transaction other than those in {@code own} used the checked nonce in a
+   * recent finalized block. Blocks that are not final do not count, because a reorg may replace
+   * them with a block that holds one of the caller's transactions.
    */
   boolean isTakenByAnother(Set<Hash32> own) throws ChainUnavailableException {
     if (finalized.isEmpty()) {
@@ -71,8 +71,9 @@ public final class NonceCheck {
   }
 
   /**
-   * Returns whether the nonce may have been used by the given block, to avoid a search that would
-   * find nothing. If that block's state is pruned, the newest state is used instead.
+   * Returns whether the checked nonce may have been used in or before the given block. If not,
+   * searching the blocks is pointless. If that block's state is pruned, the newest state is used
+   * instead.
    */
   private boolean mayBeUsed(RpcEndpoint endpoint, long block) throws EndpointFaultException {
     RpcResponse count = endpoint.send(RpcCall.nonce(account, RpcCall.quantity(block)));

@@ -34,7 +34,7 @@ import org.slf4j.event.Level;
 
 /**
  * Manages the paying account's transactions in nonce order. All streams into one chain share the
- * queue. Only blocks are authoritative: a transaction is never considered lost while its nonce is
+ * queue. A transaction that is missing from the pool does not count as dropped while its nonce is
  * unused, because some chains do not expose their pool.
  *
  * <p>If the queue stalls, its transactions are sent again with bumped fees, starting at the first
@@ -46,13 +46,14 @@ public final class NonceQueue {
   private static final int UNMINED_MAX = 32;
 
   /**
-   * If a used nonce has no receipt for this many blocks, another transaction is assumed to have
-   * used it.
+   * If a delivery's nonce has been used but no receipt for the delivery appears within this many
+   * blocks, another transaction is assumed to have used the nonce.
    */
   private static final int RECEIPT_WAIT_BLOCKS = 2;
 
   /**
-   * The time limit on every wait that is counted in blocks, because some chains produce no block
+   * The longest wait for new blocks before a pending transaction is resent, or one without a
+   * receipt is given up. Counting blocks alone is not enough, because some chains produce no block
    * unless a transaction arrives.
    */
   static final Duration BLOCKS_TIMEOUT = Duration.ofSeconds(20);
@@ -78,8 +79,9 @@ public final class NonceQueue {
   private final List<PendingDelivery> deliveries = new ArrayList<>();
 
   /**
-   * The transaction last broadcast under each nonce, which transaction pools may still hold. A
-   * nonce without a pending delivery is free for reuse, because its delivery was abandoned.
+   * The transaction last broadcast under each nonce, which transaction pools may still hold. If a
+   * nonce in this map belongs to no tracked delivery, its delivery was abandoned or not accepted,
+   * and the nonce can be reused.
    */
   private final NavigableMap<Long, Offer> offers = new TreeMap<>();
 
@@ -102,8 +104,9 @@ public final class NonceQueue {
   /**
    * A call with its fees, as last broadcast under a nonce.
    *
-   * @param isTooLow whether the next transaction with this nonce must outbid this one, normally
-   *     because a pool has refused it as an underpriced replacement
+   * @param isTooLow whether the next transaction with the same nonce must pay higher fees than
+   *     these, normally because a pool has refused these fees as too low to replace the transaction
+   *     that it holds
    */
   private record Offer(DeliveryCall call, Fees fees, boolean isTooLow) {}
 
@@ -151,9 +154,10 @@ public final class NonceQueue {
   }
 
   /**
-   * Broadcasts a refused delivery again under the same nonce, so that at most one version is mined.
-   * The queue does not track it, and the next delivery may replace it. Returns empty if the nonce
-   * has been used meanwhile.
+   * Broadcasts a refused delivery again, to test whether the pool accepts it now. It keeps its
+   * nonce, so that at most one of the two broadcasts is mined. The queue does not track the
+   * transaction, and the next delivery may replace it. Returns empty if the nonce has meanwhile
+   * been mined or assigned to another delivery.
    */
   synchronized Optional<TransactionSender.Broadcast> offerAgain(DeliveryCall call, long nonce)
       throws ChainUnavailableException {
@@ -166,8 +170,9 @@ public final class NonceQueue {
   }
 
   /**
-   * Returns the highest gas limit of a transaction. While the block gas limit keeps it below the
-   * configured maximum, each call reads it from the chain again.
+   * Returns the highest gas limit that a transaction may have: the configured maximum, or slightly
+   * less than the block gas limit if that is lower. In the latter case every call reads the block
+   * gas limit from the chain, because it may have risen.
    */
   public long gasMax() throws ChainUnavailableException {
     if (gasMax < options.gasMax()) {
@@ -179,6 +184,8 @@ public final class NonceQueue {
   /**
    * Returns an account's balance, together with the cost of the largest delivery at the current gas
    * price.
+   *
+   * @param chains the number of source chains whose deliveries the account pays for
    */
   public Funds funds(BridgeAddress payer, int chains) throws ChainUnavailableException {
     List<RpcCall> calls = new ArrayList<>(GasPrice.calls());
@@ -283,7 +290,8 @@ public final class NonceQueue {
   synchronized Attempt send(DeliveryCall call, LongConsumer beforeOffer)
       throws ChainUnavailableException {
     AccountState state = refreshAccount();
-    // Callers may no longer be checking the transactions that block the queue.
+    // Stalled transactions are normally resent by check(), but their senders may have stopped
+    // calling it. They would then block this new transaction forever.
     resendIfStalled(state);
     List<PendingDelivery> before = unmined();
     if (before.size() >= UNMINED_MAX) {
@@ -335,8 +343,9 @@ public final class NonceQueue {
             beforeSending.andThen(
                 signed -> offers.put(nonce, new Offer(call, signed.fees(), false))),
             isStalled);
-    // An offer that got no response and now proves too large may be in another pool, so it must be
-    // outbid too.
+    // The next transaction with this nonce needs a higher fee in two cases: the pool holds one that
+    // pays more, or a repeated call is refused as too large. In the second case, the earlier
+    // broadcast of that call may have reached another endpoint's pool.
     boolean isRepeat = last != null && last.call().equals(call) && !last.isTooLow();
     if (sent.verdict() == SendVerdict.OUTBID || (isRepeat && sent.verdict().isTooLarge())) {
       offers.put(nonce, new Offer(call, sent.signed().fees(), true));
@@ -347,8 +356,10 @@ public final class NonceQueue {
   }
 
   /**
-   * Returns the lowest free nonce after those of the stream's other deliveries, so that no gap
-   * remains. A nonce that a pool may hold is reused only if its fee can still be outbid.
+   * Chooses the nonce for a call: the lowest free one that is above the nonces of the same stream's
+   * pending deliveries. Taking the lowest fills the gaps that abandoned deliveries leave. If a pool
+   * may still hold an abandoned transaction, its nonce is reused only if the fee limit allows
+   * outbidding it.
    */
   private long nonceFor(DeliveryCall call, AccountState state) {
     OptionalLong last = call.stream().map(this::lastNonce).orElse(OptionalLong.empty());
@@ -367,9 +378,10 @@ public final class NonceQueue {
   }
 
   /**
-   * Returns the call and fees to broadcast under a nonce. Where possible, the fees outbid {@code
-   * last}, the previous broadcast under that nonce. A delivery whose last broadcast got no response
-   * is repeated unchanged.
+   * Returns the call and fees to broadcast under a nonce. {@code last} is the previous broadcast
+   * under that nonce, if any. It is repeated unchanged if it has the same call data, and its gas
+   * limit and fees are still acceptable. Otherwise the fees outbid it, as far as the fee limits
+   * allow.
    */
   private Offer offer(DeliveryCall call, @Nullable Offer last, GasPrice price) {
     if (last == null) {
@@ -380,8 +392,8 @@ public final class NonceQueue {
             && !last.isTooLow()
             && last.call().gas() <= gasMax
             && last.fees().feePerGas().compareTo(price.total()) >= 0;
-    // Failures alone must not drive the fee up, so the bump is capped unless a pool has reported
-    // that it holds the last offer.
+    // Repeated send failures must not drive the fee up. So the bump is capped at twice the current
+    // suggestion, unless a pool is known to require a higher fee for this nonce.
     Optional<Fees> raised =
         last.isTooLow()
             ? sender.raise(last.fees(), price)
@@ -390,7 +402,7 @@ public final class NonceQueue {
   }
 
   private Submission add(PendingDelivery delivery) {
-    // No caller checks such old transactions any longer.
+    // Forget deliveries whose nonce was mined long ago: no caller asks for their status any longer.
     deliveries.removeIf(old -> old.nonce() < minedCount - UNMINED_MAX);
     deliveries.add(delivery);
     deliveries.sort(Comparator.comparingLong(PendingDelivery::nonce));
@@ -398,8 +410,8 @@ public final class NonceQueue {
   }
 
   /**
-   * Returns why the account cannot pay for a transaction, from its balance or from the stream's
-   * share of it, or empty if it can.
+   * Returns empty if the account can pay for a transaction. Otherwise returns the reason: the
+   * balance is too low, or the transaction's stream has used up its share of the balance.
    */
   private Optional<Submission> refusal(
       Offer offer, List<PendingDelivery> before, AccountState state) {
@@ -429,7 +441,8 @@ public final class NonceQueue {
 
   /**
    * Returns the result for an insufficient balance. It is {@code NotYet} while transactions are
-   * pending, because they cost less than they reserve and so release funds when mined.
+   * pending, because each is counted at its maximum cost and usually costs less, so the balance may
+   * suffice once they are mined.
    */
   private Submission cannotPay(String cause, List<PendingDelivery> inFlight) {
     String reason =
@@ -474,7 +487,7 @@ public final class NonceQueue {
     }
     resendIfStalled(state);
     if (delivery.isTooLarge()) {
-      deliveries.remove(delivery); // A smaller delivery will reuse its nonce.
+      deliveries.remove(delivery); // A smaller delivery will reuse the nonce.
       return new SubmissionStatus.Dropped();
     }
     return new SubmissionStatus.Pending(delivery.current());
@@ -522,7 +535,7 @@ public final class NonceQueue {
       isNewlyAccepted |= sender.offerToRemaining(delivery.signed());
     }
     if (isNewlyAccepted) {
-      return; // fees rise only after every usable endpoint has had the transactions
+      return; // An endpoint got a transaction for the first time, so a fee bump may be needless.
     }
     LOG.atLevel(minedCount == loggedStalledNonce ? Level.DEBUG : Level.INFO)
         .log(

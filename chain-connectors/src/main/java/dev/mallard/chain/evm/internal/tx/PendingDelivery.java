@@ -42,8 +42,8 @@ final class PendingDelivery {
   void onOffered(SenderAccount.Signed signed) {
     hashes.add(signed.hash());
     if (hashes.size() > TRANSACTIONS_MAX) {
-      // Never evict the current hash, or the first one, because callers may still identify the
-      // delivery by it.
+      // Evict the oldest hash, except for the first one and the one that a pool accepted last.
+      // Callers may still use those two to ask for the delivery's status.
       hashes.stream()
           .skip(1)
           .filter(hash -> !hash.equals(current.transaction()))
@@ -59,8 +59,8 @@ final class PendingDelivery {
   }
 
   /**
-   * Records that the nonce is used but no receipt was found, and returns the number of blocks since
-   * that was first observed.
+   * Records that, at the given block, this delivery's nonce is used but none of its transactions
+   * has a receipt. Returns the number of blocks since that was first observed.
    */
   long onReceiptMissing(long block) {
     receiptMissingSinceBlock = Math.min(receiptMissingSinceBlock, block);
@@ -68,8 +68,8 @@ final class PendingDelivery {
   }
 
   /**
-   * Records that the nonce is used but no receipt was found, and returns the time since that was
-   * first observed.
+   * Records that this delivery's nonce is used but none of its transactions has a receipt. Returns
+   * the time since that was first observed.
    */
   Duration onReceiptMissing(Instant now) {
     receiptMissingSince = now.isBefore(receiptMissingSince) ? now : receiptMissingSince;
@@ -77,8 +77,8 @@ final class PendingDelivery {
   }
 
   /**
-   * Records that pools now refuse the transaction as too large, because a limit has fallen or the
-   * gas price has risen.
+   * Records that pools now refuse the transaction as too large, because their gas or size limit was
+   * lowered, or because a higher gas price puts its total fee above an endpoint's cap.
    */
   void onTooLarge() {
     isTooLarge = true;

@@ -28,7 +28,9 @@ public final class PendingTransaction {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
   /**
-   * The number of refusals after which the wait ends, if no pool is known to hold the transaction.
+   * The number of refused broadcasts after which a command stops waiting for its transaction. It
+   * keeps waiting if a pool has accepted the transaction, or has reported a conflict over its
+   * nonce.
    */
   private static final int REFUSALS_MAX = 5;
 
@@ -38,7 +40,10 @@ public final class PendingTransaction {
   private final TransactionTemplate template;
   private final Consumer<Hash32> beforeSending;
 
-  /** The hashes of all versions of the transaction. The timeout bounds their number. */
+  /**
+   * The hashes of all signed versions of the transaction; each fee change makes a new version. The
+   * set stays small, because resending ends at the command's timeout.
+   */
   private final Set<Hash32> hashes = new LinkedHashSet<>();
 
   private GasPrice price;
@@ -47,15 +52,18 @@ public final class PendingTransaction {
   private int refusals;
   private String status = "";
 
-  /** The chain node's refusal, once it has reported another transaction with the same nonce. */
+  /**
+   * The error message of the last broadcast that was refused because the nonce was already mined or
+   * in the pool; null if there was none.
+   */
   private @Nullable String nonceRefusal;
 
   private enum State {
-    /** No version has been sent yet. */
+    /** The transaction has not been broadcast yet. */
     UNSENT,
-    /** A version has been sent, but no pool is known to hold it. */
+    /** The transaction has been broadcast, but no pool is known to hold it. */
     IN_DOUBT,
-    /** A pool has accepted one of the versions. */
+    /** A pool has accepted the transaction, with its original or a bumped fee. */
     ACCEPTED
   }
 
@@ -112,8 +120,10 @@ public final class PendingTransaction {
   }
 
   /**
-   * Returns the exception for a refused broadcast: an {@link UnconfirmedException} unless the
-   * refusal is final. A refusal of the last version says nothing about earlier versions.
+   * Returns the exception for a refused broadcast: an {@link UnconfirmedException} if the
+   * transaction may still be mined, and otherwise a plain {@code IOException}. It may still be
+   * mined if the chain node retries refused transactions, or if an earlier version with other fees
+   * was broadcast.
    *
    * @param versions the hashes of all versions that were broadcast
    */

@@ -20,9 +20,9 @@ final class RecoveryProbe {
   private Optional<Refused> refused = Optional.empty();
 
   /**
-   * The last delivery that was offered to the endpoints and not accepted.
+   * The last delivery that was broadcast and not accepted.
    *
-   * @param gasMin the gas limit without its margin
+   * @param gasMin the gas that the simulation found necessary, without the safety margin
    * @param isSplittable whether a delivery of fewer bundles can take its place
    */
   private record Refused(DeliveryCall call, long nonce, long gasMin, boolean isSplittable) {
@@ -42,7 +42,10 @@ final class RecoveryProbe {
     simulation = Optional.of(reading);
   }
 
-  /** Sends a delivery, and remembers it if it is offered to the endpoints but not accepted. */
+  /**
+   * Sends a delivery through the nonce queue. If it is broadcast but not accepted, it is kept so
+   * that {@link #run} can broadcast it again.
+   */
   NonceQueue.Attempt send(DeliveryCall call, long gasMin, boolean isSplittable)
       throws ChainUnavailableException {
     NonceQueue.Attempt attempt =
@@ -55,9 +58,9 @@ final class RecoveryProbe {
   }
 
   /**
-   * Repeats the last simulation, and offers a refused delivery again. If another validator has made
-   * that delivery meanwhile, the accepted transaction reverts, so a recovery costs at most one
-   * duplicate.
+   * Tests whether deliveries can be submitted again: repeats the last simulation, and rebroadcasts
+   * the last refused delivery, if any. If another validator has made that delivery meanwhile, the
+   * rebroadcast transaction reverts, so a recovery wastes at most one transaction's fee.
    *
    * @throws ChainUnavailableException with the current reason, if a step still fails
    */

@@ -19,8 +19,9 @@ public final class SendingHealth {
   private static final int REFUSALS_MIN = 4;
 
   /**
-   * How long a problem is reported. It must expire, because once another validator has delivered,
-   * this node sends no transaction that could clear it.
+   * How long a refused or stalled transaction is reported as a health problem. The report must
+   * expire by itself: once another validator has made the delivery, this node may send no further
+   * transaction whose success would clear it.
    */
   private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(5);
 
@@ -40,7 +41,7 @@ public final class SendingHealth {
   }
 
   /**
-   * Records whether the latest gas price exceeds the configured maximum fee.
+   * Records whether the latest base fee exceeds the configured maximum fee.
    *
    * @param boundProblem the resulting problem, or empty if the price is within the maximum
    */
@@ -48,11 +49,15 @@ public final class SendingHealth {
     feeBoundProblem = boundProblem;
   }
 
-  /** Records the response to a new transaction. */
+  /**
+   * Records the response to the broadcast of a new transaction, and reports a problem after {@link
+   * #REFUSALS_MIN} consecutive rejections.
+   */
   synchronized void onBroadcast(TransactionSender.Broadcast broadcast) {
     switch (broadcast.verdict()) {
       case ACCEPTED -> onAccepted();
-      // Nonce races are normal, and the balance has its own check.
+      // These do not count: nonce conflicts are normal, and another health check covers the
+      // balance.
       case NONCE_USED, OUTBID, CANNOT_PAY -> {}
       default -> {
         refusals = Math.min(REFUSALS_MIN, refusals + 1);
@@ -99,8 +104,9 @@ public final class SendingHealth {
   }
 
   /**
-   * Clears the last problem because a block has included a transaction. Persistent rejections stay
-   * on record: inclusion does not show that the pool accepts new transactions.
+   * Clears the reported problem, because one of the account's transactions was mined. A problem
+   * caused by repeated rejections is kept, because an older transaction being mined does not show
+   * that the pool accepts new ones.
    */
   synchronized void onProgress() {
     if (refusals < REFUSALS_MIN) {

@@ -7,34 +7,38 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits how much each incoming stream may spend from the account that pays for all deliveries.
- * While the balance is sufficient for all streams, any stream may spend it. Below that level, the
- * remainder is divided equally among the streams until the balance is sufficient again. So a
- * Byzantine source chain, whose validators can certify anything, cannot block other chains'
- * messages by draining the account.
+ * Limits how much each incoming stream may spend from the account that pays for all deliveries. Any
+ * stream may spend freely while the balance covers a reserve of {@link Funds#DELIVERIES_MIN}
+ * maximum-size deliveries per stream. Below that level, each stream may spend only an equal share
+ * of the rest, until the account is topped up. So a Byzantine source chain, whose validators can
+ * certify anything, cannot block other chains' messages by draining the account.
  *
- * <p>The fees that entries declare are ignored, because such a chain can declare any fee, in a
+ * <p>The fees that entries declare are ignored, because a Byzantine chain can declare any fee, in a
  * native token that it mints itself.
  */
 final class StreamBudgets {
-  /** The wei that each connected stream has spent since the balance was last sufficient for all. */
+  /**
+   * The wei that each connected stream has spent since the balance last covered the reserve of
+   * {@link Funds#DELIVERIES_MIN} maximum-size deliveries per stream.
+   */
   private final Map<StreamId, BigInteger> spent = new HashMap<>();
 
-  /** Registers a stream, which has a share from now on. */
+  /** Registers a stream, which from now on gets a share of the account's balance. */
   void connect(StreamId stream) {
     spent.putIfAbsent(stream, BigInteger.ZERO);
   }
 
   /**
-   * Charges a mined delivery to its stream. The cost is the maximum that the transaction offered,
-   * which exceeds the fee actually paid.
+   * Charges a mined delivery to its stream. {@code cost} is the transaction's gas limit times its
+   * fee cap, in wei, which is at least the fee actually paid.
    */
   void onMined(StreamId stream, BigInteger cost) {
     spent.merge(stream, cost, BigInteger::add);
   }
 
   /**
-   * Returns whether the stream may send one more transaction.
+   * Returns whether the stream may send a new transaction without exceeding its share of the
+   * account's balance.
    *
    * @param pendingCost the maximum cost of the stream's pending transactions, including the new one
    * @param remainingBalance the balance that remains after paying for all pending transactions,

@@ -25,8 +25,8 @@ public final class TransactionSender {
   private static final int ATTEMPTS_MAX = 22;
 
   /**
-   * A transaction stays 1/128 below the block gas limit, because validators can move that limit by
-   * up to 1/1024 in each block.
+   * A transaction's gas limit stays at least 1/128 below the block gas limit, because validators
+   * can move that limit by up to 1/1024 in each block.
    */
   private static final int GAS_LIMIT_MARGIN_DIVISOR = 128;
 
@@ -104,8 +104,9 @@ public final class TransactionSender {
   }
 
   /**
-   * Returns bumped fees as {@link #raise} does, but only up to twice the fee of a new transaction,
-   * because no fee helps on a halted chain.
+   * Returns bumped fees as {@link #raise} does, or empty if they would exceed twice the fee of a
+   * new transaction. This is for a transaction that is pending while no blocks appear: the chain
+   * may have halted, and then a higher fee does not help.
    */
   Optional<Fees> raiseAfterTimeout(Fees before, GasPrice price) {
     BigInteger max = suggest(price).feePerGas().shiftLeft(1);
@@ -152,8 +153,8 @@ public final class TransactionSender {
    * Signs and broadcasts a transaction, and retries with another fee or transaction type after a
    * rejection.
    *
-   * @param isStrict whether to wait for all healthy endpoints, and to act on a recoverable
-   *     rejection even if another endpoint accepted; see {@link Broadcaster#offer}
+   * @param isStrict if set, waits for all healthy endpoints, and retries after a rejection even if
+   *     another endpoint accepted the transaction; see {@link Broadcaster#offer}
    */
   Broadcast send(
       SenderAccount account,

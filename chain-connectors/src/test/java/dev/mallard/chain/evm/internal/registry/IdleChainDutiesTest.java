@@ -33,14 +33,17 @@ import org.web3j.crypto.Credentials;
 import org.web3j.crypto.ECKeyPair;
 
 /**
- * Tests validator duties on a chain where only the node's own transactions produce blocks. The node
- * is not configured to expect such a chain.
+ * Tests validator duties on a chain where only the node's own transactions produce blocks. The
+ * node's configuration does not say that the chain stops producing blocks when idle.
  */
 @Tag("EPOCH-2")
 final class IdleChainDutiesTest {
   private static final long HOUR = 3_600;
 
-  /** Extra seconds that cover the chain clock's grace period. */
+  /**
+   * Extra seconds to wait past a deadline, because the node's estimate of the chain's time starts
+   * to advance only after a minute without a new block.
+   */
   private static final long MARGIN = 300;
 
   private final AtomicLong clockOffsetSeconds = new AtomicLong();

@@ -138,8 +138,8 @@ final class RegistryDutiesTest {
 
   /**
    * Another account ends the epoch first, perhaps to make this node's call revert. The node must
-   * back off, because a validator that provokes reverts by resigning and rejoining pays less than
-   * the caller does.
+   * then wait before its next attempt. Otherwise a validator could drain its balance cheaply, by
+   * resigning and rejoining to provoke reverts.
    */
   @Test
   void aNodeBacksOffAfterItsCallReverts() throws Exception {
@@ -173,7 +173,9 @@ final class RegistryDutiesTest {
     waitFor("the third epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 2));
   }
 
-  /** Otherwise a resigned validator would pay for useless heartbeats as long as its node runs. */
+  /**
+   * Heartbeats are useless after a resignation, and would cost fees for as long as the node runs.
+   */
   @Test
   void aResignedValidatorSendsNoHeartbeat() throws Exception {
     contracts.activate(TestBridge.KEY);
@@ -284,7 +286,8 @@ final class RegistryDutiesTest {
   }
 
   /**
-   * A node waits for the validators ahead of it; otherwise all of them would pay for the same call.
+   * Validators try to end an epoch one after another, so that they do not all pay for the same
+   * call.
    */
   @Test
   void aNodeWaitsForItsTurnToEndAnEpoch() throws Exception {

@@ -193,8 +193,8 @@ final class RegistryReportTest {
   }
 
   /**
-   * The stream has grown since the disputed count, so the report must trace the accumulator back
-   * through entry hashes.
+   * The stream has more entries than the false statement covers, so the reporter must first prove
+   * the true accumulator at that earlier position from the hashes of the later entries.
    */
   @Test
   void aValidatorThatSignsTwoAccumulatorsIsSlashed() throws Exception {
@@ -216,8 +216,8 @@ final class RegistryReportTest {
   }
 
   /**
-   * A small step size simulates a stream that has sent thousands of entries since the disputed
-   * count.
+   * Each proof transaction is limited to two entry hashes, so that a short stream needs several
+   * transactions, as one with thousands of entries would in production.
    */
   @Test
   void anOldAccumulatorIsRecordedInSeveralSteps() throws Exception {
@@ -238,7 +238,10 @@ final class RegistryReportTest {
     assertEquals(accs.get(2), contracts.recordedAcc(2));
   }
 
-  /** The two statements are evidence under [CERT-3], but both match entries that the chain sent. */
+  /**
+   * The validator signs two different statements for the same bundle number, which is equivocation
+   * ([CERT-3]). It is not slashable, because both match entries that the chain sent.
+   */
   @Test
   void aValidatorThatSignedOnlySentEntriesIsNeverReported() throws Exception {
     contracts.confirm(SECOND, REMOTE_INBOX);
@@ -248,7 +251,10 @@ final class RegistryReportTest {
     assertTrue(registry.isBonded(SIGNER_KEY));
   }
 
-  /** An honest signer may see a block before the reporting node does. */
+  /**
+   * Signing more entries than the chain has sent is not reported at once, because an honest signer
+   * may have seen a block before the reporting node did.
+   */
   @Test
   void aCountBeyondTheChainIsReportedOnceLaterBlocksAreFinal() throws Exception {
     contracts.confirm(SECOND, REMOTE_INBOX);
@@ -278,10 +284,7 @@ final class RegistryReportTest {
     assertEquals(calls + 2, calls());
   }
 
-  /**
-   * A node waits for the validators ahead of it; otherwise all of them would pay for the same
-   * calls.
-   */
+  /** Validators try to report one after another, so that they do not all pay for the same calls. */
   @Test
   void aNodeWaitsForItsTurnToReport() throws Exception {
     contracts.confirm(SECOND, REMOTE_INBOX);
@@ -311,8 +314,8 @@ final class RegistryReportTest {
   }
 
   /**
-   * Signatures are bound to the remote Inbox, whose address this chain learns only from the
-   * confirmation.
+   * The signed text includes the address of the remote Inbox. In this test, the local chain learns
+   * that address only when the remote chain confirms a validator set.
    */
   @Test
   void nothingIsReportedBeforeTheOtherChainHasConfirmedATable() throws Exception {

@@ -37,7 +37,10 @@ final class SlashingConditionTest {
         statement, SENT, isOld, at -> at < 3 ? Optional.empty() : Optional.of(acc(at)));
   }
 
-  /** An honest node may sign sent entries under any bundle number, epoch and header. */
+  /**
+   * A statement that matches entries which the chain sent is not slashable, however the signer has
+   * divided those entries into bundles.
+   */
   @Test
   void attestingToSentEntriesIsNotSlashable() throws Exception {
     for (long count = 3; count <= SENT; count++) {
@@ -54,7 +57,10 @@ final class SlashingConditionTest {
     assertEquals(SlashingCondition.LIE, evaluate(1, 3, acc(4), false));
   }
 
-  /** This node may see a block later than an honest signer does. */
+  /**
+   * An honest signer may have seen a block before this node, and so may sign more entries than this
+   * node knows of.
+   */
   @Test
   void anUnreachedCountIsSlashableOnlyAfterLaterBlocksAreFinal() throws Exception {
     for (long count : new long[] {SENT + 1, Long.MAX_VALUE, -1}) {

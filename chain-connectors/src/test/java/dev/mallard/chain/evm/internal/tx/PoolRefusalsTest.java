@@ -263,7 +263,10 @@ final class PoolRefusalsTest {
     assertEquals(Optional.empty(), chain.sendingProblem());
   }
 
-  /** A gateway that retries a request returns the response to the second attempt. */
+  /**
+   * An endpoint can report an error for a transaction that it did accept, for example when a
+   * gateway sends the request twice and returns the second response.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"nonce too low", "insufficient funds", "upstream timed out"})
   void aCommandFindsItsMinedTransactionDespiteAnError(String error) throws Exception {
@@ -299,7 +302,10 @@ final class PoolRefusalsTest {
     assertThrows(NonceTakenException.class, this::pay);
   }
 
-  /** Geth keeps the state of only 128 blocks, and the finalized block may be older than that. */
+  /**
+   * Detecting that another transaction used the nonce must not depend on historical state: geth
+   * keeps the state of only the last 128 blocks, and the finalized block may be older.
+   */
   @ParameterizedTest
   @ValueSource(ints = {0, 8})
   void aTakenNonceIsFoundWithoutOldState(int statesKept) {
@@ -355,7 +361,10 @@ final class PoolRefusalsTest {
     assertEquals("0x1", anvil.rpc("eth_getBalance", PAYMENT.to(), "latest").stringValue());
   }
 
-  /** Another backend of a gateway may have accepted the transaction. */
+  /**
+   * Even if the endpoint answers "replacement transaction underpriced", another backend behind the
+   * same gateway may have accepted the transaction.
+   */
   @Test
   void anOutbidTransactionMayStillBeMined() {
     anvil.stopMining();

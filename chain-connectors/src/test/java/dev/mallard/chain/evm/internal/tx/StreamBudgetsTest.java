@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests how streams share the submitter's balance. A Byzantine source chain can certify any number
- * of expensive messages, but must leave enough funds for the other streams. Blocks are mined only
- * on request.
+ * of expensive messages, but the node must keep enough funds for the other streams. Blocks are
+ * mined only on request.
  */
 @Tag("DLV-2")
 final class StreamBudgetsTest {
@@ -43,8 +43,9 @@ final class StreamBudgetsTest {
       new FeeOptions(GWEI, GWEI, GWEI.multiply(BigInteger.valueOf(500)), 3, GAS_MAX);
 
   /**
-   * The balance required for the largest delivery: its gas times twice the base fee plus the tip.
-   * The actual cost is 2/3 of that.
+   * The balance, in wei, needed to send the largest delivery: its gas limit times a fee cap of 3
+   * gwei (twice the 1 gwei base fee, plus a 1 gwei tip). The mined transaction pays only 2 gwei per
+   * gas.
    */
   private static final BigInteger DELIVERY_RESERVE = GWEI.multiply(BigInteger.valueOf(3 * GAS_MAX));
 
