@@ -12,11 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Minimizes a failing plan. It applies reductions as long as the same clause is still violated,
- * until no reduction succeeds or the run budget is exhausted.
+ * Minimizes a simulation plan that violates a protocol clause. It keeps simplifying the plan, for
+ * example by removing faults or replicas, as long as the same clause is still violated. It stops
+ * when no simplification succeeds or the maximum number of runs is reached.
  *
- * <p>A reduction also shifts all later random choices, so each smaller plan is tried with several
- * seeds.
+ * <p>Changing a plan also changes the run's later random choices, which can hide the violation, so
+ * each smaller plan is tried with several seeds.
  */
 public final class Shrinker {
   private static final int SEEDS_PER_PROPOSAL = 3;
@@ -57,7 +58,8 @@ public final class Shrinker {
   public record Shrunk(SimPlan plan, Violation violation, int runs, boolean isMinimal) {}
 
   /**
-   * Returns a smaller plan that violates the same clause, or empty if the given plan violates none.
+   * Runs the given plan, and returns the smallest plan found that violates the same protocol
+   * clause, which may be the given plan itself. Returns empty if the given plan violates no clause.
    */
   public Optional<Shrunk> shrink(SimPlan failing) {
     runs = 1;
@@ -79,8 +81,9 @@ public final class Shrinker {
   }
 
   /**
-   * Tries each proposal of one reduction. After a success, recomputes the proposals and continues
-   * at the same position.
+   * Tries each smaller plan that one kind of reduction proposes, and returns the smallest that
+   * still violates the same clause. After a success, the proposals are recomputed from the new
+   * plan, and the search continues at the same list index.
    */
   private Shrunk reduce(Shrunk start, Reduction reduction) {
     Shrunk smallest = start;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The entry point for running simulation plans. */
+/** Runs simulations. Each is described by a {@link SimPlan}: its chains, traffic and faults. */
 public final class Simulation {
   private Simulation() {}
 
@@ -45,7 +45,7 @@ public final class Simulation {
     }
   }
 
-  /** Generates a plan from the seed, and runs it. */
+  /** Generates a random simulation plan (chains, traffic and faults) from the seed, and runs it. */
   public static Result run(long seed) {
     return run(PlanGenerator.draw(seed), Mutant.NONE, false);
   }
@@ -73,7 +73,8 @@ public final class Simulation {
   }
 
   /**
-   * Runs a plan.
+   * Runs a simulation plan with the given mutant, which may be {@link Mutant#NONE}. A violated
+   * guarantee is reported in the result, not thrown.
    *
    * @param isTraced whether to keep every event, so that the trace can be printed
    */

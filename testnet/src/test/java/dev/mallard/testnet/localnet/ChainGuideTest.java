@@ -162,7 +162,10 @@ final class ChainGuideTest {
         codes(service.quote(transfer(UNUSED_ADDRESS, UNITS, FUNDED_ACCOUNT, 0))));
   }
 
-  /** Checks a message's details. They come from a receipt's logs, which batched requests drop. */
+  /**
+   * Checks the details that the service reports for a sent message. It reads them from the logs of
+   * the transaction receipt, so it must not use the batching RPC client, which drops those logs.
+   */
   private static void checkDetails(QuoteService service, List<ChainFile> files, ChainClient source)
       throws IOException {
     Transfer transfer =
@@ -216,8 +219,8 @@ final class ChainGuideTest {
   }
 
   /**
-   * Checks the service while the second chain is unreachable. The first chain still supplies its
-   * ERC-20 token's name, but the name of its native token is unknown.
+   * Checks that, while the destination chain is unreachable, quotes fail and the directory is
+   * incomplete: its token list lacks the source chain's native token.
    */
   private static void checkUnreachableChain(ChainFile source, ChainFile unreachable) {
     try (QuoteService service = QuoteService.open(List.of(source, unreachable))) {

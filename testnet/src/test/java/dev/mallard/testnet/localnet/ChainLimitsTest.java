@@ -63,8 +63,9 @@ final class ChainLimitsTest {
       transfer(a, b, BURNER);
       transfer(b, a, BURNER);
       if (source.equals("cancun")) {
-        // The Cancun and Istanbul builds cannot predict each other's token addresses, so the
-        // destination refunds this transfer.
+        // The chains run different builds of the contracts (Cancun and Istanbul), so the source
+        // cannot tell that this recipient is a wrapped token. The destination rejects the
+        // transfer, and the source refunds it.
         transfer(a, b, wrapped(b, a).getContractAddress());
       }
       sendFourLargeMessages(a, b);

@@ -141,8 +141,9 @@ public final class NodelessNetwork implements AutoCloseable {
   }
 
   /**
-   * Makes the other chain adopt the current validator set of chain {@code side}, and confirms the
-   * adoption on that chain. Requires a notice period of 0.
+   * Makes the remote Inbox adopt the current validator set of the chain with index {@code side} (0
+   * or 1), then confirms the adoption to that chain's own Outbox. The network must have been
+   * created with a notice period of 0.
    */
   public void adoptValidatorSet(int side) throws IOException {
     int other = 1 - side;
@@ -154,7 +155,7 @@ public final class NodelessNetwork implements AutoCloseable {
       StakeRegistry registry = registry(side, client);
       BigInteger epoch = registry.epoch().send();
       String inbox = state.sides().get(other).contracts().orElseThrow().inbox();
-      // No node delivers the validator set, so the council installs it.
+      // This network has no bridge nodes to deliver the validator set, so the council installs it.
       Inbox contract = Inbox.load(inbox, remoteClient.web3j(), remoteClient.reader(), UNUSED);
       String council = contract.admin().send();
       String outbox = contract.outbox().send();
@@ -169,7 +170,7 @@ public final class NodelessNetwork implements AutoCloseable {
       sendAs(local.inbox(), side, local.outbox(), confirmation);
     } catch (IOException e) {
       throw e;
-    } catch (Exception refused) { // web3j declares a plain Exception.
+    } catch (Exception refused) { // web3j's send() is declared to throw Exception.
       throw new IOException(refused);
     }
   }
@@ -185,7 +186,7 @@ public final class NodelessNetwork implements AutoCloseable {
     }
   }
 
-  /** Advances a chain's clock and mines a block. */
+  /** Advances the clock of the chain with index {@code side} (0 or 1), and mines a block. */
   public void advanceTime(int side, Duration time) throws IOException {
     EvmNode node = new EvmNode(chains.get(side).rpcUrl());
     node.order("evm_increaseTime", time.toSeconds());

@@ -22,8 +22,8 @@ import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
 
 /**
- * Deploys the contracts of releases 1b2c32ae (version 1) and 46f7d67f (version 2.0) from their
- * committed jars.
+ * Deploys released versions of the contracts from jars in the test fixtures: version 1 (commit
+ * 1b2c32ae) and version 2.0 (commit 46f7d67f). It can also deploy the current version.
  */
 public final class ReleasedContracts {
   /** The contracts version that release 0.2.0 deploys. */
@@ -39,9 +39,12 @@ public final class ReleasedContracts {
   private ReleasedContracts() {}
 
   /**
-   * Deploys the first {@code count} of the four contracts in a planned chain file, without
-   * configuring them. Major version 1 selects the first release, and any other the current
-   * contracts.
+   * Deploys the first {@code count} of Outbox, Inbox, StakeRegistry and TokenBridge, without
+   * configuring them.
+   *
+   * @param major 1 for the contracts of the first release; any other value for the current
+   *     contracts
+   * @param file a chain file with the addresses that the contracts will get
    */
   public static void deploy(
       int major, ChainFile file, ChainClient chain, Wallet admin, RegistryRules rules, int count)
@@ -50,8 +53,10 @@ public final class ReleasedContracts {
   }
 
   /**
-   * Deploys the first {@code count} of the four contracts in a planned chain file, in the given
+   * Deploys the first {@code count} of Outbox, Inbox, StakeRegistry and TokenBridge in the given
    * version, without configuring them.
+   *
+   * @param file a chain file with the addresses that the contracts will get
    */
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public static void deploy(

@@ -37,7 +37,8 @@ final class KubeApiServer implements AutoCloseable {
   KubeApiServer(NetworkFolder folder, int port) throws IOException, GeneralSecurityException {
     assertTrue(
         CommandResult.run(List.of(PROGRAM, "--version")).isSuccess(),
-        "kube-apiserver is not on the PATH: see CONTRIBUTING.md, or run .ci/run, which installs it");
+        "kube-apiserver is not on the PATH: see CONTRIBUTING.md, or run .ci/run, which installs"
+            + " it");
     this.folder = folder;
     this.port = port;
     this.authority = new CertificateAuthority(folder.chains().resolve("kubernetes-ca"));
@@ -58,7 +59,7 @@ final class KubeApiServer implements AutoCloseable {
                 "--bind-address=127.0.0.1",
                 "--advertise-address=127.0.0.1",
                 "--secure-port=" + port,
-                "--endpoint-reconciler-type=none", // Endpoints must not be loopback addresses.
+                "--endpoint-reconciler-type=none", // The reconciler rejects a loopback address.
                 "--tls-cert-file=" + identity.certificateFile(),
                 "--tls-private-key-file=" + identity.keyFile(),
                 "--client-ca-file=" + authority.file(),

@@ -52,10 +52,16 @@ final class KubernetesFailoverTest {
   private static final Pattern BUMP = Pattern.compile("--bump-revision \\d+ --mark-compacted");
   private static final String BUMP_WARNING = "revision bump";
 
-  /** The number of revisions by which the lost writes put the primary ahead of the copy. */
+  /**
+   * How many etcd revisions the primary advances beyond the copy before the failover. These writes
+   * are never replicated.
+   */
   private static final int LOST_REVISIONS = 300;
 
-  /** The state of a key without its revisions, which differ between clusters. */
+  /**
+   * The properties of an etcd key that must be equal on the primary and the copy. Revision numbers
+   * are left out, because they differ between clusters.
+   */
   private record Stored(int valueHash, long lease, long leaseSeconds) {}
 
   @Test
@@ -100,8 +106,8 @@ final class KubernetesFailoverTest {
   }
 
   /**
-   * Mirrors a workload in which some objects reach the copy in the snapshot, and others as later
-   * changes.
+   * Starts the mirror, and creates Kubernetes objects both before and after the start. The copy
+   * thus gets some in the initial snapshot, and the rest as live changes.
    */
   private static void mirrorWorkload(KubeApiServer api, Site primary, Site copy) throws Exception {
     api.create("/api/v1/namespaces", "{\"metadata\": {\"name\": \"shop\"}}");
@@ -150,7 +156,12 @@ final class KubernetesFailoverTest {
     return seen;
   }
 
-  /** Performs the runbook's steps between stopping and restarting the API servers. */
+  /**
+   * Promotes the copy to primary and restores it from its own snapshot with a higher revision, as
+   * docs/ETCD.md prescribes while the API servers are stopped.
+   *
+   * @param lost a revision of the old primary that the copy never reached
+   */
   private static void failOver(Site copy, long lost) throws Exception {
     String promoted = mallard("mirror", "promote", copy.ledger());
     Matcher bump = BUMP.matcher(promoted);
@@ -178,8 +189,9 @@ final class KubernetesFailoverTest {
   }
 
   /**
-   * Asserts that a watch from the given version fails as "too old". Sending further events would
-   * not suffice, because the client's cache may hold objects that were lost.
+   * Asserts that a watch from a resource version of the old primary fails as "too old", which makes
+   * a client list all objects again. If the watch continued instead, the client's cache could keep
+   * objects that the failover lost.
    */
   private static void assertWatchExpires(KubeApiServer api, long version) throws Exception {
     try (Stream<JsonNode> events = api.watch(CONFIG_MAPS, version)) {
@@ -190,8 +202,8 @@ final class KubernetesFailoverTest {
   }
 
   /**
-   * Asserts that an informer's recovery from "too old" works: a paged list, then a watch from the
-   * list's version.
+   * Asserts that a client can do what a Kubernetes informer does after its watch has expired: list
+   * the objects page by page, then watch from the list's resource version.
    */
   private static void assertListAndWatchWork(KubeApiServer api) throws Exception {
     List<JsonNode> expected = api.get(CONFIG_MAPS).path("items").valueStream().toList();

@@ -35,13 +35,16 @@ final class MirrorUpgradeTest {
   private static final String SWITCH = "digestsFromBlock";
 
   /**
-   * The number of writes to await in each state. They span several of the leader's rounds, in any
-   * of which it could switch the format too early.
+   * The number of further writes that must reach the copy after each step of a test. They take long
+   * enough for the leader to write several ledger blocks, so a premature switch of the block format
+   * would show.
    */
   private static final int WRITES_PER_STATE = 12;
 
   /**
-   * After the upgrade, the primary loses its leader, then one node's payloads, then all payloads.
+   * Ledger blocks must switch from containing payloads to containing their digests only once the
+   * last node is upgraded. The mirror must then survive three faults on the primary: a killed
+   * leader, one wiped data folder, and the wiping of all data folders.
    */
   @Test
   void theFormatSwitchesAfterTheLastNodeAndLostPayloadsAreRecovered(@TempDir Path temp)
@@ -63,8 +66,9 @@ final class MirrorUpgradeTest {
   }
 
   /**
-   * The primary has two nodes, so each payload must reach the disks of both the released and the
-   * current version.
+   * The ledger holds only digests, and the nodes keep the payloads on their disks. With two nodes
+   * on the primary, both must store each payload, so the released and the current version have to
+   * exchange payloads.
    */
   @Test
   void releasedAndCurrentNodesShareALedgerOfDigests(@TempDir Path temp) throws Exception {
@@ -142,8 +146,9 @@ final class MirrorUpgradeTest {
   }
 
   /**
-   * Asserts that blocks after the format switch no longer contain values. Pruned blocks are read
-   * from etcd's history.
+   * Asserts that the written values appear in ledger blocks of format 1, but in no block since the
+   * switch to format 2, which holds only digests. Blocks are read from etcd's history, to include
+   * pruned ones.
    */
   private static void assertValuesLeaveTheLedger(Site primary) throws IOException {
     long switchedAt = link(primary).path(SWITCH).asLong();
@@ -250,8 +255,8 @@ final class MirrorUpgradeTest {
   }
 
   /**
-   * Returns a block's format version. A block begins with a JSON header and a tab; release 0.1.0
-   * writes no version, which means 1.
+   * Returns a block's format version. It is read from the JSON header before the block's first tab.
+   * Release 0.1.0 writes headers without a version, which count as version 1.
    */
   private static int versionOf(KeyValue block) {
     return JsonMapper.shared().readTree(block.text().split("\t", 2)[0]).path("version").asInt(1);

@@ -21,7 +21,10 @@ final class Operator {
     return CommandResult.mallard((Object[]) arguments).orThrow();
   }
 
-  /** Returns the report of {@code mirror status --json} on a site's only link. */
+  /**
+   * Returns the part of {@code mirror status --json} that describes the connection from the given
+   * etcd cluster to its only remote cluster.
+   */
   static JsonNode link(Site site) {
     String status = CommandResult.mallard("mirror", "status", "--json", site.ledger()).output();
     return JsonMapper.shared().readTree(status).requiredAt("/chains/0/links/0");

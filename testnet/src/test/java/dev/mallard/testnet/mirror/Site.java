@@ -92,8 +92,9 @@ final class Site implements AutoCloseable {
     }
 
     /**
-     * Returns the arguments of {@code mallard ledger init}, after writing a key that is cheap to
-     * decrypt.
+     * Returns the {@code mallard ledger init} arguments that set up this host's node and connect it
+     * to {@code other}. First writes the node's keystore with a low scrypt cost, so that the node
+     * starts quickly.
      */
     String[] initCommand(Site other) throws IOException {
       SecureRandom random = new SecureRandom();
@@ -135,7 +136,7 @@ final class Site implements AutoCloseable {
           () -> assertEquals("", api.notReadyReason(), processes.get(node)::logTail));
     }
 
-    /** Returns the node's {@code data-folder}. */
+    /** Returns the folder in which this host's bridge node stores its data. */
     Path nodeData() {
       return folder.node(node).resolve("data");
     }
@@ -151,7 +152,8 @@ final class Site implements AutoCloseable {
       command.add("--name=" + member);
       command.add("--initial-advertise-peer-urls=" + peerUrl());
       command.add("--initial-cluster=" + initialCluster());
-      // The members get new ids, as members that joined a running cluster always do.
+      // A new cluster token changes the member ids. A real restore changes them too, for any member
+      // that was added to a running cluster.
       command.add("--initial-cluster-token=restored");
       CommandResult.runOrThrow(command.toArray(String[]::new));
     }
@@ -252,7 +254,10 @@ final class Site implements AutoCloseable {
         "cluster " + id + " has a block", () -> assertTrue(get("mallard/newest").isPresent()));
   }
 
-  /** Returns the host whose node holds the leader's lease. */
+  /**
+   * Returns the host whose bridge node is the leader of this cluster's bridge nodes, or empty if
+   * none holds the etcd lease for that role.
+   */
   Optional<Host> leader() throws IOException {
     String holder = get("mallard/clerk").map(KeyValue::text).orElse("");
     return hosts.stream().filter(host -> host.endpoint().equals(holder)).findAny();

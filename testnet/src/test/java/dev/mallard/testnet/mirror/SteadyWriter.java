@@ -10,14 +10,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes up to four transactions a second. Each creates a key and overwrites a counter. On a copy,
- * a key's version therefore reveals a repeated write, and the counter's version a skipped write.
+ * Commits up to four etcd transactions a second. Each creates a new key and overwrites one counter
+ * key. etcd's version of a key counts the writes to it, so comparing versions on the primary and
+ * the copy reveals a transaction that the mirror repeated or skipped.
  */
 final class SteadyWriter implements AutoCloseable {
   static final String PREFIX = "app/";
   static final String COUNTER = PREFIX + "counter";
 
-  /** Text that the value of every created key contains. */
+  /**
+   * The prefix of the value of every numbered key. Tests search for it to find out where values are
+   * stored.
+   */
   static final String MARKER = "confidential value";
 
   private final EtcdClient client;

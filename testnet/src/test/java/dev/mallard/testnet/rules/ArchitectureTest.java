@@ -104,8 +104,8 @@ final class ArchitectureTest {
   }
 
   /**
-   * This rule lets the simulator run all of a replica's code
-   * (docs/adr/0008-a-replica-behind-ports.md).
+   * Because a replica gets its threads, time and randomness from outside, the simulator can run all
+   * of its code deterministically (docs/adr/0008-a-replica-behind-ports.md).
    */
   @Test
   void aReplicaHasNoThreadClockOrRandomnessOfItsOwn() {
@@ -169,8 +169,9 @@ final class ArchitectureTest {
   }
 
   /**
-   * Code addresses a column family by its constant, so the index cannot reach the journal's columns
-   * if it cannot refer to their constants.
+   * The message index must not touch the journal's RocksDB column families. Access to one requires
+   * its constant, so it is enough that the index cannot use the journal's package, use RocksDB
+   * directly or open the database.
    */
   @Test
   void theMessageIndexCannotReachTheJournal() {
@@ -235,8 +236,8 @@ final class ArchitectureTest {
   }
 
   /**
-   * These packages reach a chain family only through the providers of {@code chain.spi}, as they
-   * reach a plug-in.
+   * The node, configuration and API packages must use a built-in chain family just as they use a
+   * plug-in: only through the provider interfaces of {@code chain.spi}.
    */
   @Test
   void nodeConfigAndRestImportNoChainFamily() {
@@ -291,7 +292,10 @@ final class ArchitectureTest {
         .check(all);
   }
 
-  /** Public types of the library modules do not count, because releases fix their packages. */
+  /**
+   * Public types of the library modules are not counted: they are released API, so they cannot be
+   * moved to another package.
+   */
   @Test
   void noPackageHasMoreThanThirtyFiles() {
     Map<String, Long> crowded =
@@ -313,9 +317,10 @@ final class ArchitectureTest {
   }
 
   /**
-   * Every package is a slice, so a package and its sub-packages form no cycle either. The exception
-   * is {@code chain.evm}: releases fix its public types there, both the entry points that use the
-   * internal packages and the options that those packages read.
+   * Each sub-package counts separately, so a cycle between a package and its sub-package fails too.
+   * Generated code is exempt. The internal packages of {@code chain.evm} may also depend on {@code
+   * chain.evm} itself: it holds both the entry points that call them and the options that they
+   * read, and these released types cannot be moved.
    */
   @Test
   void packagesHaveNoCycles() {

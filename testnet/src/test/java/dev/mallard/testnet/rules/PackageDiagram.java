@@ -41,15 +41,19 @@ record PackageDiagram(Set<String> packages, List<Arrow> arrows) {
   }
 
   /**
-   * Returns the package that a flowchart node names. A label that differs from the id is kept in
-   * the result, which then matches no package.
+   * Returns the package name for a Mermaid node written as {@code a_b} or {@code a_b[a.b]}. If the
+   * label in brackets does not match the id, it stays in the result, so that the node is reported
+   * as an unknown package.
    */
   private static String name(String node) {
     String text = node.strip().replace('_', '.');
     return text.replaceFirst("^(.+)\\[\\1]$", "$1");
   }
 
-  /** Returns the differences between the diagram and the code. */
+  /**
+   * Returns a message for each top-level package that the diagram omits, and for each drawn package
+   * or arrow that the code does not have. Dependencies without an arrow are allowed.
+   */
   List<String> errors(JavaClasses code) {
     Set<String> errors = new TreeSet<>();
     Set<String> found = new HashSet<>();

@@ -15,7 +15,10 @@ import org.w3c.dom.NodeList;
 
 /** Tests that the documentation's SVG images render the same in every browser. */
 final class PicturesTest {
-  /** Browsers collapse consecutive spaces, and current browsers ignore {@code xml:space}. */
+  /**
+   * SVG text must not have leading or consecutive spaces, because browsers collapse them even if
+   * {@code xml:space} says to preserve them.
+   */
   @Test
   void textHasNoSpacesThatBrowsersCollapse() throws Exception {
     List<Path> pictures = pictures();

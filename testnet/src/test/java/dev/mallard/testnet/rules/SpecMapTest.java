@@ -28,7 +28,10 @@ final class SpecMapTest {
   private static final Pattern TEST_TAG = Pattern.compile("@Tag\\(\"([A-Z]+[0-9]*-[0-9]+)\"\\)");
   static final Path ROOT = findRoot();
 
-  /** The number of clauses in each group. A group's clauses are numbered from 1, without gaps. */
+  /**
+   * The number of clauses in docs/PROTOCOL.md for each tag prefix. The clauses with one prefix are
+   * numbered from 1, without gaps.
+   */
   private static final Map<String, Integer> CLAUSES_BY_GROUP =
       Map.ofEntries(
           Map.entry("G", 7),
@@ -86,7 +89,7 @@ final class SpecMapTest {
     return new TreeSet<>(definitions());
   }
 
-  /** A clause that is defined twice appears twice. */
+  /** Returns the tags of the clauses that docs/PROTOCOL.md defines, including duplicates. */
   private static List<String> definitions() {
     List<String> tags = new ArrayList<>();
     for (String line : read(ROOT.resolve("docs/PROTOCOL.md")).split("\n", -1)) {
@@ -115,7 +118,10 @@ final class SpecMapTest {
     return tags;
   }
 
-  /** Main and test code of every module. */
+  /**
+   * Returns whether the path is a Java, Solidity or Go source file, in the main or test code of any
+   * module.
+   */
   private static boolean isSource(String path) {
     return path.contains("/src/")
         && !isBuildOutput(path)

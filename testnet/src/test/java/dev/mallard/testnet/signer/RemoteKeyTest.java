@@ -61,7 +61,7 @@ final class RemoteKeyTest {
     StreamId stream = new StreamId(new RsmId(1), new RsmId(2));
     AckDigest acks = new AckDigest(stream.source());
     for (long cumulative = 0; cumulative < 20; cumulative++) {
-      // Twenty signatures cover both y parities.
+      // Twenty signatures are enough to include both values of the recovery id (v).
       assertEquals(
           Optional.of(key.address()),
           scheme.recover(

@@ -52,8 +52,8 @@ class DownReplicasTest {
   }
 
   /**
-   * A partition drops the stream's last bundle. The loss must be detected although no other
-   * traffic, such as a Byzantine replica's announcements, keeps the receivers active.
+   * A partition drops the stream's last bundle. The loss must be detected even though no later
+   * message, such as an announcement from a Byzantine replica, prompts the receivers to send acks.
    */
   @Test
   @Tag("LOSS-1")

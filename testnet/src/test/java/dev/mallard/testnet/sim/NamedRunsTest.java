@@ -29,18 +29,22 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class NamedRunsTest {
   private static final int TRANSFERS = 400;
 
-  /** The fraction of a stream after which the senders must have learned the delays. */
+  /**
+   * Only this first fraction of a stream's bundles may be resent. By then, the senders must have
+   * adapted their loss timeouts to the network delays.
+   */
   private static final double SETTLED_FRACTION = 0.6;
 
   /**
-   * The resends allowed on both streams together. Each sender learns separately, and may resend
-   * bundles that are in flight or are sent before it learns of the first late arrival.
+   * The maximum number of needless resends, in both directions together, while the senders adapt
+   * their loss timeouts to a long delay. Each sender adapts separately, and until it sees a bundle
+   * arrive late, it may take any delayed bundle for lost.
    */
   private static final int LEARNING_RESENDS_MAX = 50;
 
   /**
-   * Runs the scenario and returns, for each resend, the bundle's position in its stream as a
-   * fraction.
+   * Runs the plan {@code calm.json} with the given changes. Returns one value per resend: the
+   * resent bundle's number divided by the number of its stream's last bundle.
    */
   private static List<Double> resends(Consumer<PlanBuilder> customizer) {
     SimPlan plan = PlanFileTest.plan("calm.json").with(customizer);
@@ -104,7 +108,10 @@ final class NamedRunsTest {
     }
   }
 
-  /** Senders learn a replica's delay from its arrivals, even late ones, and then stop resending. */
+  /**
+   * Senders measure how long bundles take to reach each replica, including bundles that arrive
+   * after the loss timeout. They then lengthen the timeout and stop resending.
+   */
   @ParameterizedTest
   @EnumSource
   @Tag("LOSS-1")
@@ -123,8 +130,8 @@ final class NamedRunsTest {
   }
 
   /**
-   * Returns the longest time, in milliseconds, without a delivery between the first two of three
-   * chains.
+   * Simulates three chains with the given faults, and returns the longest gap, in milliseconds,
+   * between deliveries on the streams that connect the first two.
    */
   private static long longestPause(List<Fault> faults) {
     SimPlan plan =

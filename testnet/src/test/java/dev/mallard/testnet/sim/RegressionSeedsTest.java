@@ -17,15 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Regression tests that replay the plans of seeds that once failed. Each test describes its
- * failure.
- */
+/** Regression tests that replay randomly generated simulation plans which exposed a bug. */
 @Tag("compute")
 class RegressionSeedsTest {
   /**
-   * Two validators paid for one bundle, because the takeover timeout expired before the bundle
-   * reached the validator whose turn it was to deliver.
+   * In this plan, the next replica takes over the deliveries before a bundle can reach the replica
+   * whose turn it is. Both then pay to submit the bundle, which is not a violation because the
+   * takeover timeout is configured too short.
    */
   @Test
   @Tag("DLV-2")
@@ -36,8 +34,9 @@ class RegressionSeedsTest {
   }
 
   /**
-   * A replica lacked a bundle that the Inbox had already executed, and submitted the bundles after
-   * it. Its disk still showed the gap, so it submitted them again after a restart.
+   * A replica never receives a bundle that the Inbox has already executed, and submits the bundles
+   * after it. After a restart, it must not submit them again, although the executed bundle is still
+   * missing on its disk.
    */
   @Test
   @Tag("DLV-2")
@@ -47,8 +46,8 @@ class RegressionSeedsTest {
   }
 
   /**
-   * A replica had no capacity for the next bundle while it verified a bundle that its peers already
-   * held.
+   * A replica is still verifying a bundle that its peers already hold when the next bundle arrives.
+   * It must not drop that next bundle for lack of capacity.
    */
   @Test
   @Tag("LOSS-1")
@@ -58,8 +57,9 @@ class RegressionSeedsTest {
   }
 
   /**
-   * Replicas with a full window had not yet read the validator set change. The replicas that had
-   * read it scheduled resends by the new set alone, so each group left the resend to the other.
+   * After a validator set change, the replicas that built a lost bundle must still resend it. In
+   * this plan, some replicas have not read the change yet because their send window is full. If the
+   * rest scheduled resends by the new set alone, each group would wait for the other to resend.
    */
   @Test
   @Tag("EPOCH-3")
@@ -69,7 +69,8 @@ class RegressionSeedsTest {
   }
 
   /**
-   * An exited validator kept sending forever, or was the only holder of a bundle or of its
+   * In each plan, a validator exits while bundles are pending. It must not keep sending forever for
+   * lack of acks, and the bundles must arrive even if only that validator holds a bundle or its
    * certificate.
    */
   @ParameterizedTest
@@ -82,8 +83,8 @@ class RegressionSeedsTest {
   }
 
   /**
-   * Too few of the validators that built a bundle remained to certify it, so the current validators
-   * must re-sign it.
+   * Too few validators of a bundle's epoch remain to certify it, so the current validators must
+   * re-sign it.
    */
   @Test
   @Tag("EPOCH-8")

@@ -52,7 +52,10 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
     this.accounts = accounts;
   }
 
-  /** Starts a standalone chain with its log under the given folder, and waits until it responds. */
+  /**
+   * Starts a chain that is not part of a local network, and waits until it responds. Its log is
+   * written under {@code parent}.
+   */
   public static AnvilChain start(RsmId id, int port, int slotsInAnEpoch, int accounts, Path parent)
       throws IOException {
     NetworkFolder folder = new NetworkFolder(parent.resolve("anvil"));
@@ -127,8 +130,8 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
   }
 
   /**
-   * Returns the path of the anvil binary that npm installed for the contracts. The launcher
-   * provides the repository's location.
+   * Returns the path of the anvil binary that npm installed for the contracts. It is under {@code
+   * contracts-abi/node_modules} in the repository.
    */
   static Path binary() throws StartFailedException {
     boolean isMac = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("mac");

@@ -45,7 +45,10 @@ public final class AvalancheChain extends ContractChain {
     this.programs = programs;
   }
 
-  /** Creates the L1, then restarts the nodes so that they track it. Does not wait for the L1. */
+  /**
+   * Starts the nodes, creates the Avalanche L1, and restarts the nodes so that they run the L1.
+   * Returns without waiting for the restarted nodes to respond.
+   */
   @Override
   public void launch() throws IOException {
     int port = FreePorts.range(PORTS_PER_NODE * VALIDATORS);
@@ -73,7 +76,7 @@ public final class AvalancheChain extends ContractChain {
     }
   }
 
-  /** Creates the L1 and returns its blockchain id, which is part of its URLs. */
+  /** Creates the L1 and returns its blockchain id, which is part of the L1's RPC URLs. */
   private String createL1() throws IOException {
     String accounts =
         IntStream.range(0, ACCOUNTS)
@@ -105,9 +108,12 @@ public final class AvalancheChain extends ContractChain {
   }
 
   /**
-   * Funds the accounts, the first in a block of its own. An L1's first block has no designated
-   * proposer, so every validator builds one, and four validators that are all polled never resolve
-   * a 2:2 split. A single transaction, sent early in a second, makes them all build the same block.
+   * Funds the first account in a block of its own, and then the remaining accounts.
+   *
+   * <p>An L1's first block has no designated proposer, so every validator builds one. If the four
+   * validators split 2:2 between two blocks, consensus never decides. They all build an identical
+   * block if there is only one transaction and they use the same timestamp, so that transaction is
+   * sent just after a new second begins.
    */
   @Override
   public void fund(List<String> accounts) throws IOException {

@@ -35,7 +35,8 @@ public final class BftNodeJoiner {
   private BftNodeJoiner() {}
 
   /**
-   * Starts the node and waits until it has synced all blocks.
+   * Adds a chain node to the running BFT chain {@code side}, and waits until it has synced all
+   * blocks.
    *
    * @param onStarted notified of the process before the node responds
    */
@@ -49,7 +50,8 @@ public final class BftNodeJoiner {
     BftChain singleValidatorChain =
         new BftChain(program, side.id(), List.of(BigInteger.ONE), folder, onStarted);
     int port = FreePorts.range(BftChain.PORTS_PER_NODE);
-    // The node takes its keys from a single-validator chain that is generated but never started.
+    // To get a folder with fresh keys, generate the files of a throwaway one-validator chain. Its
+    // genesis file is replaced below.
     Path draft = home.resolveSibling(home.getFileName() + "-new");
     singleValidatorChain.writeFolders(draft, port);
     Files.move(draft.resolve("node0"), home);

@@ -87,8 +87,8 @@ public final class CometChain extends LocalChain {
   }
 
   /**
-   * Runs a voting command for one validator after another, until more than 2/3 of the initial stake
-   * has voted.
+   * Runs the given client command, which casts a vote, with the key of one validator after another,
+   * until more than 2/3 of the initial stake has voted.
    */
   public static void vote(Side side, String... arguments) throws IOException {
     List<Long> stakes = side.nodes().stream().map(node -> Long.valueOf(node.stake())).toList();

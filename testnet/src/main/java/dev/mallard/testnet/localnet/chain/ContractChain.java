@@ -49,7 +49,7 @@ public abstract class ContractChain extends LocalChain {
    */
   public void startClock() throws IOException {}
 
-  /** Returns the RPC URL for clients that have no chain node of their own. */
+  /** Returns the RPC URL of the chain's first node. */
   public URI rpcUrl() {
     return URI.create(nodes.getFirst().rpcUrl());
   }

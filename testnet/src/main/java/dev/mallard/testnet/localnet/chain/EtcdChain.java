@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A local etcd cluster. Each member is a chain node, whose URL is the ledger's URL. */
+/**
+ * A local etcd cluster. Each member is recorded as a chain node, with the URL at which that member
+ * serves the ledger as its RPC URL.
+ */
 public final class EtcdChain extends LocalChain {
   /**
    * The build recipe of the etcd server. With {@code ctl} as its first argument, the executable
@@ -26,7 +29,10 @@ public final class EtcdChain extends LocalChain {
   public static final GoProgram.Recipe PROGRAM =
       new GoProgram.Recipe("etcd", "etcd", "1 to 3 minutes");
 
-  /** The backend quota. A benchmark writes more than etcd's default of 2 GiB. */
+  /**
+   * The size limit of etcd's database. It is raised because benchmarks write more than the default
+   * of 2 GiB.
+   */
   private static final long QUOTA_BYTES = 8L << 30;
 
   private final Path program;

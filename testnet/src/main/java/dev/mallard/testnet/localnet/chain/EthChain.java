@@ -22,8 +22,8 @@ import java.util.Locale;
  * with half of the validators each. If one validator process is down, blocks are still produced but
  * none is finalized.
  *
- * <p>geth and the beacon node can be halted but not killed, because they have no peer from which to
- * recover their newest blocks.
+ * <p>geth and the beacon node can be suspended, but cannot be restarted after a kill, because they
+ * have no peer from which to recover their newest blocks.
  */
 public final class EthChain extends ContractChain {
   /**
@@ -54,8 +54,8 @@ public final class EthChain extends ContractChain {
   }
 
   /**
-   * Starts all processes. Waits only for geth, because the beacon node needs the hash of its first
-   * block.
+   * Starts geth and waits until it responds, because the beacon node needs the hash of geth's
+   * genesis block. Then starts the Lodestar processes without waiting for them.
    */
   @Override
   public void launch() throws IOException {
@@ -67,7 +67,7 @@ public final class EthChain extends ContractChain {
   private void startGeth(int rpcPort, int enginePort) throws IOException {
     Path home = Files.createDirectories(home());
     Path genesis = Files.writeString(home.resolve("genesis.json"), EthGenesis.json(id()));
-    // geth has no flag that stops it from listening for peers on all addresses.
+    // Only a configuration file, not a flag, can stop geth from listening for peers.
     Files.writeString(home.resolve("geth.toml"), "[Node.P2P]\nListenAddr = \"\"\n");
     String program = programs.geth().toString();
     CommandResult.runOrThrow(
@@ -155,8 +155,8 @@ public final class EthChain extends ContractChain {
   }
 
   /**
-   * Waits until the contracts are finalized, because bridge nodes see them only then. The block
-   * interval does not change.
+   * Waits until the blocks that deployed the contracts are final, because bridge nodes read only
+   * finalized blocks. This chain has a fixed block interval, so there is no clock to start.
    */
   @Override
   public void startClock() throws IOException {

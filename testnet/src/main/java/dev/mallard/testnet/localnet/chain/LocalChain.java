@@ -34,7 +34,10 @@ public abstract class LocalChain {
     this.onStarted = onStarted;
   }
 
-  /** Starts the chain's processes, and waits only where one process depends on another. */
+  /**
+   * Starts the chain's processes. They may not respond yet when this method returns; {@link
+   * #awaitUp} waits for that.
+   */
   public abstract void launch() throws IOException;
 
   /** Waits until every process responds. */

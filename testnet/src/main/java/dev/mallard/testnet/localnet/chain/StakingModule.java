@@ -34,7 +34,10 @@ public final class StakingModule {
   /** A fixed gas limit, because the chain's estimate for staking calls can be too low. */
   private static final long GAS = 1_000_000;
 
-  /** The offset, in hex digits, of the stake in the module's response to {@code validator}. */
+  /**
+   * The position of the stake in the hex result of the staking module's {@code validator} function:
+   * after "0x" and five 32-byte words.
+   */
   private static final int TOKENS_OFFSET = 2 + 5 * 64;
 
   private final ChainClient chain;

@@ -19,7 +19,10 @@ public final class JavaCommand {
   /** The main class of a local network's nodes. */
   public static final String MAIN = LocalNode.class.getName();
 
-  /** The main class that operators run. It gets only the JVM options of the installed launcher. */
+  /**
+   * The main class that operators run. A node started with it gets the JVM options of an operator's
+   * installation, without the tuning for local networks.
+   */
   public static final String INSTALLED = Mallard.class.getName();
 
   private JavaCommand() {}
@@ -69,14 +72,16 @@ public final class JavaCommand {
     }
     command.addAll(nodeOptions());
     command.add("-Djava.io.tmpdir=" + temporary);
-    // This selects the node's logging configuration even on a test class path.
+    // Without this option, Logback would prefer a logback-test.xml on a test class path.
     command.add("-Dlogback.configurationFile=logback.xml");
     return command;
   }
 
   /**
-   * Returns whether the main class must start without the launcher's argument file. The checkout's
-   * launcher lacks the test classes, and an installed launcher lacks the checkout's AOT cache.
+   * Returns whether to start the main class without the JVM argument file of the repository's
+   * {@code ./mallard} script. Only {@link #MAIN} uses that file: its class path lacks the test
+   * classes, and it enables an ahead-of-time (AOT) cache that an operator's installation does not
+   * have.
    */
   private static boolean skipsLauncherArguments(String main) {
     return !main.equals(MAIN);

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Generates the configuration file of a local network's node, with only the keys that differ from
- * the defaults.
+ * Generates the configuration file of a local network's node, leaving most settings at their
+ * defaults.
  */
 public final class NodeConfigText {
   private NodeConfigText() {}
@@ -71,7 +71,7 @@ public final class NodeConfigText {
         + remotes.stream().map(NodeConfigText::of).collect(Collectors.joining());
   }
 
-  /** Returns the keys that tell the node how to read its own chain. */
+  /** Returns the TOML settings that tell the node how to read its own chain. */
   private static String chainSettings(NetworkState.Side local, NetworkState.ChainNode chainNode)
       throws IOException {
     if (local.isComet()) {
@@ -103,8 +103,8 @@ public final class NodeConfigText {
   }
 
   /**
-   * Returns the API keys for dapps. All origins are allowed, because a dapp's development server
-   * has another origin than the node.
+   * Returns the {@code [api]} settings that dapps need. CORS allows all origins, because a dapp's
+   * development server and the node have different origins.
    */
   private static String dappSettings(List<Path> chainFiles) {
     return chainFiles.stream()

@@ -41,9 +41,10 @@ public record NodeFiles(NetworkFolder folder, SecureRandom random) {
   }
 
   /**
-   * Writes the folder of a node whose chain is not a ledger.
+   * Writes the key and configuration of a bridge node of an EVM or CometBFT chain.
    *
-   * @param contact the index, on each other chain, of the node to use as the bootstrap contact
+   * @param contact the index, on each other chain, of the node to use as the bootstrap contact; it
+   *     wraps around if that chain has fewer nodes
    */
   public void write(Side side, List<Side> others, Node node, ValidatorKeys keys, int contact)
       throws IOException {
@@ -55,7 +56,7 @@ public record NodeFiles(NetworkFolder folder, SecureRandom random) {
     }
     List<Path> chainFiles =
         side.hasContracts()
-                // Dapps need contracts on every chain.
+                // The node serves dapps only if every chain has contracts.
                 && others.stream().allMatch(Side::hasContracts)
             ? Stream.concat(Stream.of(side), others.stream())
                 .map(each -> folder.chainFile(each.chainId()))

@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes the key and configuration of a node that runs without a network. */
+/**
+ * Writes the key and configuration of a single bridge node that needs no running chain and no
+ * peers.
+ */
 public final class StandaloneNode {
   private StandaloneNode() {}
 

@@ -7,7 +7,10 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waits for a condition with a deadline. */
 public final class Await {
-  /** The default pause between two polls. A slow condition extends the pause up to 400 ms. */
+  /**
+   * The default pause between two polls. If a poll is slow, the pause grows to four times the
+   * poll's duration, but at most 400 ms.
+   */
   public static final Duration POLL = Duration.ofMillis(50);
 
   private static final Duration PAUSE_MAX = Duration.ofMillis(400);
@@ -42,9 +45,10 @@ public final class Await {
   }
 
   /**
-   * Polls until the condition holds, and then returns empty. On a timeout or an interrupt, returns
-   * a suffix for an error message: {@code ": "} and the last poll's error, or an empty string if
-   * that poll did not fail.
+   * Polls until the condition holds, the timeout expires or the thread is interrupted.
+   *
+   * @return empty if the condition held. Otherwise, text to append to an error message: {@code ":
+   *     "} and the exception's message if the last poll threw one, or else an empty string
    */
   public static Optional<String> failure(Duration timeout, Duration poll, Condition condition) {
     long deadline = System.nanoTime() + timeout.toNanos();
@@ -61,7 +65,7 @@ public final class Await {
       if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
         return Optional.of(error);
       }
-      // An expensive condition pauses longer, to leave CPU time to the work that it waits for.
+      // Pause longer after a slow poll, to leave CPU time for the work that is being awaited.
       long pause = Math.min(4 * (System.nanoTime() - pollStart), PAUSE_MAX.toNanos());
       LockSupport.parkNanos(Math.max(poll.toNanos(), pause));
     }

@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
  * Hands out loopback ports for servers that start later.
  *
  * <p>A port is unused until its server starts, and again while the server restarts. Two rules keep
- * others from taking it meanwhile. The ports lie below those that the operating system assigns by
- * itself. And a user's processes share a cursor file in the temporary folder, so a port is handed
- * out again only after the whole range has been used. If that file cannot be opened, the search
- * starts at a random port.
+ * other programs from taking it meanwhile. First, the ports lie below the operating system's
+ * ephemeral range. Second, all processes of a user record the next port to try in one shared
+ * temporary file, so a port is handed out again only after the whole range has been used. If that
+ * file cannot be opened, the search starts at a random port.
  */
 public final class FreePorts {
   private static final int FIRST = 20_000;
@@ -53,8 +53,9 @@ public final class FreePorts {
   }
 
   /**
-   * Returns the first of {@code count} consecutive free ports, and advances the given cursor file.
-   * The file lock excludes other processes, and the monitor excludes other threads.
+   * Returns the first of {@code count} consecutive free ports, searching from the port stored in
+   * the file {@code cursor}, and stores the port after them there. A file lock excludes other
+   * processes, and {@code synchronized} excludes other threads.
    */
   static synchronized int range(int count, Path cursor) throws IOException {
     FileChannel file;

@@ -3,8 +3,8 @@ package dev.mallard.testnet.localnet.process;
 import java.io.IOException;
 
 /**
- * A callback that receives each process before it responds, so that the process can be stopped even
- * if the start fails.
+ * A callback that receives each child process as soon as it is launched, so that the process can be
+ * stopped even if it never becomes ready.
  */
 @FunctionalInterface
 public interface OnStarted {

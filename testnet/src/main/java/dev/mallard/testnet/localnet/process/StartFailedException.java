@@ -3,8 +3,8 @@ package dev.mallard.testnet.localnet.process;
 import java.io.IOException;
 
 /**
- * Thrown when a part of the network fails to start. The message names the part, the reason and the
- * log file.
+ * Thrown when a part of the network fails to start. The message is meant for the user, and says
+ * which part failed and why.
  */
 public final class StartFailedException extends IOException {
   private static final long serialVersionUID = 1L;

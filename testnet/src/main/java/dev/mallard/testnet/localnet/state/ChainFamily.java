@@ -67,7 +67,8 @@ public enum ChainFamily {
 
   /**
    * Returns the display names of a local chain and its native token. They end with a letter for the
-   * chain's index: A, B and so on.
+   * chain's index: A, B and so on. Returns {@link ChainListing#NONE} for an unknown chain id or a
+   * chain without contracts.
    */
   public static ChainListing listing(long chainId) {
     for (ChainFamily family : values()) {

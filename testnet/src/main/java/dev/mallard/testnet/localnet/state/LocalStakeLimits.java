@@ -15,8 +15,8 @@ final class LocalStakeLimits {
   private static final BigInteger TOTAL_POWER_MAX = BigInteger.valueOf(Long.MAX_VALUE / 8);
 
   /**
-   * The maximum initial power of a CometBFT validator. The chain's application accepts twice as
-   * much, so that the power can still be raised.
+   * The maximum initial power of a CometBFT validator. It is half of the limit in the chain's
+   * application, which leaves room to raise a validator's power later.
    */
   private static final BigInteger VALIDATOR_POWER_MAX = BigInteger.TWO.pow(39);
 

@@ -99,7 +99,7 @@ public record NetworkFolder(Path root) {
     return root.resolve(USER_PASSWORD);
   }
 
-  /** Returns the working directory of the chain processes. */
+  /** Returns the folder under which the chain nodes run and keep their data. */
   public Path chains() {
     return root.resolve("chains");
   }

@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param chains the family of each chain
  * @param notice the notice period before a remote validator set is replaced
- * @param ledgers the options for chains without contracts
+ * @param ledgers the options for etcd clusters
  */
 public record NetworkPlan(
     NetworkFolder folder,
@@ -28,10 +28,11 @@ public record NetworkPlan(
   public static final int USER = 1;
 
   /**
-   * The options for chains without contracts.
+   * The options for the etcd clusters of a local network.
    *
-   * @param protection how the bridge nodes of these chains protect their streams
-   * @param hasLogin whether clients of these chains must authenticate
+   * @param protection whether the clusters' bridge nodes sign their statements and encrypt their
+   *     connections
+   * @param hasLogin whether etcd clients must authenticate with a user name and password
    */
   public record LedgerOptions(Protection protection, boolean hasLogin) {
     /** The defaults of {@code mallard testnet up}. */
@@ -73,7 +74,7 @@ public record NetworkPlan(
     return new NetworkPlan(folder, stakes, chains, other, ledgers);
   }
 
-  /** Returns a copy with the given options for chains without contracts. */
+  /** Returns a copy with the given options for etcd clusters. */
   public NetworkPlan with(LedgerOptions other) {
     return new NetworkPlan(folder, stakes, chains, notice, other);
   }
@@ -94,13 +95,16 @@ public record NetworkPlan(
     return new NetworkPlan(folder, stakes, chains);
   }
 
-  /** Returns a plan for two EVM chains, with stakes in the form {@code 1,1/1}. */
+  /**
+   * Returns a plan for two EVM chains, with stakes written as in {@code 40,30,30/1,1}: commas
+   * separate validators, and the slash separates the chains.
+   */
   public static NetworkPlan of(NetworkFolder folder, String stakes) {
     List<ChainFamily> chains = List.of(ChainFamily.EVM, ChainFamily.EVM);
     return new NetworkPlan(folder, StakeSpec.parse(stakes, chains.size()), chains);
   }
 
-  /** Returns the stakes of one chain's validators, in index order. */
+  /** Returns the validators' stakes, in validator order, for the chain with index {@code side}. */
   public List<BigInteger> stakes(int side) {
     return stakes.chains().get(side);
   }

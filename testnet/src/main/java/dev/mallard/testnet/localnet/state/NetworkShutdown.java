@@ -19,8 +19,8 @@ public final class NetworkShutdown {
   }
 
   /**
-   * Stops a network's processes. The nodes of chains without contracts are killed first, because an
-   * etcd leader that shuts down gracefully would wait 7 s for a successor.
+   * Stops a network's processes. The chain nodes of etcd and CometBFT chains are killed outright,
+   * because an etcd leader that shuts down gracefully would wait 7 s for a successor.
    */
   public static void stop(NetworkState state, List<ChildProcess> processes) {
     state.ledgers().stream()

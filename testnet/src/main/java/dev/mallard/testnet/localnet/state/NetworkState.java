@@ -41,7 +41,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
   /**
    * One chain with its contracts and nodes.
    *
-   * @param chainNodes the chain's processes: one shared by all validators, or one per validator
+   * @param chainNodes the processes that run the chain; several validators may share one
    * @param contracts the contract addresses; empty before deployment and for a chain without
    *     contracts
    * @param nodes the bridge nodes
@@ -72,7 +72,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       return chainNodes.getFirst().home().isPresent();
     }
 
-    /** Returns the RPC URL for clients that have no chain node of their own. */
+    /** Returns the RPC URL of the chain's first node. */
     public String rpcUrl() {
       return chainNodes.getFirst().rpcUrl();
     }
@@ -107,8 +107,8 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     }
 
     /**
-     * Returns whether a validator's chain node serves no other bridge node, so that the two can be
-     * failed together.
+     * Returns whether a validator's chain node serves no other bridge node, so that killing it
+     * affects only that validator. Always false unless this is a BFT or Avalanche chain.
      */
     public boolean hasOwnChainNode(int validator) {
       if (validator >= chainNodes.size()) {
@@ -135,8 +135,8 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
   /**
    * One process of a chain.
    *
-   * @param command the command that restarts the process with all its blocks; empty if the blocks
-   *     are lost when the process ends
+   * @param command the command line that restarts the process; empty if it cannot be restarted
+   *     because it would lose blocks
    */
   public record ChainNode(
       String rpcUrl, String webSocketUrl, List<String> command, Running process) {
@@ -145,8 +145,8 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     }
 
     /**
-     * Returns the home folder of a validator's own chain node, which holds the operator's key, or
-     * empty if the process is shared by all validators.
+     * Returns the home folder of a BFT chain's node, which holds its validator operator's key, or
+     * empty for a node of any other chain family.
      */
     public Optional<Path> home() {
       return command.contains("--home")
@@ -215,7 +215,8 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     /**
      * Returns an exception for a failed start, which quotes the end of the process's log.
      *
-     * @param problem the failure, phrased to follow the process's name, as in "chain-7 …"
+     * @param problem the text that follows the process's name in the message, such as "exited
+     *     during start-up"
      */
     public StartFailedException startFailure(String problem) {
       return new StartFailedException(

@@ -16,10 +16,16 @@ public record StakeSpec(List<List<BigInteger>> chains) {
   /** The maximum number of validators per chain, limited because each runs as a local process. */
   public static final int VALIDATORS_MAX = 19;
 
-  /** The default stakes of the first chains. Further chains repeat the last entry. */
+  /**
+   * The default validator stakes, one string per chain. A network with more chains uses the last
+   * string for the rest.
+   */
   private static final List<String> DEFAULTS = List.of("40,30,20,10", "25,25,25,25", "40,30,30");
 
-  /** The maximum bit length of a stake. The registry contract stores stakes in 96 bits. */
+  /**
+   * The maximum bit length of a stake. It stays below the 96 bits in which the StakeRegistry stores
+   * a stake.
+   */
   private static final int STAKE_BITS_MAX = 90;
 
   public StakeSpec {

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A cache folder that commands fill on first use. Its name includes the hash of their source files.
+ * A folder in the user's cache that is filled on first use by running a list of commands. Its name
+ * includes a hash of the source files, so changed sources get a new folder.
  *
  * @param name the prefix of the folder's name
  * @param description a description for progress messages, such as "installing Lodestar"
@@ -31,7 +32,10 @@ record CachedFolder(
     commands = List.copyOf(commands);
   }
 
-  /** Returns the folder, after filling it unless an earlier run has completed that. */
+  /**
+   * Returns the folder's path. First runs the commands that fill it, unless they have already
+   * succeeded for the current sources.
+   */
   Path ensureFilled(Path cache, Progress progress, OnStarted onStarted) throws IOException {
     Path folder = cache.resolve(name + "-" + GoProgram.hash(sources));
     Path done = folder.resolve("done");

@@ -40,8 +40,8 @@ public record EthPrograms(Path geth, List<String> lodestar) {
   }
 
   /**
-   * Describes the npm installation of Lodestar. Only two packages may run their install scripts,
-   * because Lodestar needs their native code.
+   * Describes the npm installation of Lodestar. Install scripts are disabled, except for the two
+   * packages whose native code Lodestar needs.
    */
   private static CachedFolder installation(Path sources) {
     return new CachedFolder(

@@ -185,7 +185,9 @@ public final class GoProgram {
     return cache.resolve(recipe.folder() + "-" + hash()).resolve(recipe.name());
   }
 
-  /** Returns the hash of all source files of the program's module. */
+  /**
+   * Returns a hash of the module's {@code go.mod}, {@code go.sum} and Go files, excluding tests.
+   */
   private String hash() throws IOException {
     try (Stream<Path> all = Files.walk(sources)) {
       return hash(all.filter(GoProgram::isSource).sorted().toList());

@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks for the tools that are needed to build Go programs that use C. */
+/**
+ * Checks that the tools for building Go programs with cgo are installed: a recent enough Go and a C
+ * compiler.
+ */
 final class GoTools {
   private static final String GO_VERSION_MIN = "1.25.9";
   private static final Pattern VERSION = Pattern.compile("go(\\d+(?:\\.\\d+)+)");

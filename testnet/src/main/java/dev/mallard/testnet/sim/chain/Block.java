@@ -8,10 +8,11 @@ import java.nio.ByteOrder;
 import java.util.List;
 
 /**
- * A simulated block, with the position of the contracts' state at its end.
+ * A block of a simulated chain.
  *
  * @param hashSeed the 64-bit seed of the block's hash, from which its children's seeds are derived
- * @param marks the position of the contracts' state for each remote chain
+ * @param marks for each remote chain, a snapshot of its contracts on this chain at the end of the
+ *     block, which a reorg can restore
  */
 record Block(
     BlockHead head,
@@ -26,8 +27,8 @@ record Block(
   /**
    * Returns the header of a child block.
    *
-   * @param hashSeed the seed of the child's hash; its salt distinguishes the child from a block
-   *     that it replaces in a reorg
+   * @param hashSeed the seed of the child's hash, from {@link #childSeed}; a block that replaces
+   *     another in a reorg needs a different seed
    */
   static BlockHead childHead(BlockHead parent, long hashSeed, long timestampSeconds) {
     return new BlockHead(

@@ -6,6 +6,9 @@ public enum BlockProduction {
   REGULAR,
   /** A block is produced only while an executable transaction is pending, as on Avalanche. */
   ON_DEMAND,
-  /** Blocks are produced as in {@link #ON_DEMAND}, but the bridge nodes expect empty blocks. */
+  /**
+   * Blocks are produced as in {@link #ON_DEMAND}, but the bridge nodes are not told so: they assume
+   * that the chain also produces empty blocks.
+   */
   ON_DEMAND_UNDETECTED
 }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachingAccumulator implements Accumulator {
   /**
-   * How far an index may exceed the cached range. A higher index, such as one that a Byzantine
-   * replica invented, is hashed but not cached.
+   * How far an entry's index may lie beyond the end of the cache and still be cached. The limit
+   * keeps a huge index, which a Byzantine replica could invent, from exhausting memory.
    */
   private static final int AHEAD_MAX = 4096;
 

@@ -61,8 +61,8 @@ public record ChainProfile(
   }
 
   /**
-   * Returns a copy whose pool drops, holds back and delays transactions with the given
-   * probabilities.
+   * Returns a copy with the given probabilities, in thousandths, that a delivery transaction is
+   * dropped, is stuck until it is replaced, or is delayed by up to {@code delayedBlocksMax} blocks.
    */
   public ChainProfile withPoolFaults(int dropped, int stuck, int delayed, int delayedBlocksMax) {
     return new ChainProfile(

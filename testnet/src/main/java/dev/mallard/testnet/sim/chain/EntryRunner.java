@@ -80,7 +80,7 @@ final class EntryRunner {
    */
   private Outcome runSystem(OutboxEntry entry) {
     if (TableUpdate.isIn(entry)) {
-      return Outcome.EXECUTED; // The Inbox has already adopted the set.
+      return Outcome.EXECUTED; // VirtualInbox.accept has already applied the update.
     }
     Optional<Receipt> receipt = Receipt.decode(entry.payload());
     if (receipt.isEmpty()) {

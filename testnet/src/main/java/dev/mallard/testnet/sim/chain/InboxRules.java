@@ -11,8 +11,8 @@ import dev.mallard.stake.Epoch;
  */
 public interface InboxRules {
   /**
-   * Returns how many of a delivery's leading entries are skipped because the Inbox has already
-   * accepted them.
+   * Returns how many of a delivery's leading entries are skipped because the Inbox, which has
+   * accepted {@code count} entries so far, already has them.
    */
   default int skip(long count, Delivery delivery) {
     long accepted = count + 1 - delivery.firstIndex();
@@ -29,7 +29,10 @@ public interface InboxRules {
     return current.equals(found);
   }
 
-  /** Returns whether a delivery may continue past the last entry of an epoch ([EPOCH-1]). */
+  /**
+   * Returns whether a delivery may have further entries after a validator set update, which ends an
+   * epoch ([EPOCH-1]).
+   */
   default boolean canCrossEpochEnd() {
     return false;
   }

@@ -7,8 +7,8 @@ import java.util.Objects;
 
 /**
  * The active faults of one replica's RPC endpoint. They belong to the endpoint, so they survive a
- * restart of the replica. If two faults of the same kind overlap, the later one's strength applies
- * until both have ended.
+ * restart of the replica. If two faults of the same kind overlap, the later one's strength (its lag
+ * or probability) applies until both have ended.
  */
 public final class RpcFaults {
   private final Timeline time;
@@ -22,7 +22,12 @@ public final class RpcFaults {
     this.random = random;
   }
 
-  /** Activates a fault for the given time. {@link RpcFault} defines the meaning of the strength. */
+  /**
+   * Activates a fault for the given time.
+   *
+   * @param strength the lag in blocks for {@code STALE}, or a probability in thousandths for {@code
+   *     DROPS_LOGS} and {@code ERRORS}; other faults ignore it
+   */
   public void inject(RpcFault fault, int strength, long millis) {
     long until = time.now() + Math.min(millis, Long.MAX_VALUE - time.now());
     Active before = faults.get(fault);
@@ -45,7 +50,10 @@ public final class RpcFaults {
     return active != null && time.now() < active.until();
   }
 
-  /** Returns the fault's strength, or 0 if it is inactive. */
+  /**
+   * Returns the lag or probability with which the fault was injected, or 0 if the fault is
+   * inactive.
+   */
   int strength(RpcFault fault) {
     return has(fault) ? Objects.requireNonNull(faults.get(fault)).strength() : 0;
   }
@@ -55,7 +63,10 @@ public final class RpcFaults {
     return random.happens(strength(fault));
   }
 
-  /** Decides at random whether a failing call took effect nevertheless. */
+  /**
+   * Decides, with probability 1/2, whether a submitted transaction reaches the pool although the
+   * RPC call reports an error.
+   */
   boolean isAppliedDespiteError() {
     return random.nextInt(2) == 1;
   }

@@ -4,9 +4,10 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * A seeded random source for probabilities in thousandths. A probability of 0 consumes no random
- * number. Each component of a chain has its own instance, so that the number of a replica's RPC
- * calls does not affect which blocks are reorged.
+ * A seeded source of random decisions, with probabilities given in thousandths. A decision with
+ * probability 0 draws no random number. Each component of a simulated chain has its own instance,
+ * so that the components do not affect each other: for example, more RPC calls do not change which
+ * blocks are reorged.
  */
 public final class SeededRandom {
   private static final int PER_MILLE = 1000;

@@ -19,10 +19,10 @@ public record SendRequest(
     long deadlineSeconds,
     BigInteger fee,
     Bytes payload) {
-  /** The contract's maximum payload size. */
+  /** The largest payload that Outbox.sol accepts. */
   public static final int PAYLOAD_BYTES_MAX = 8192;
 
-  /** The contract's maximum gas limit. */
+  /** The highest gas limit that Outbox.sol accepts for a message. */
   public static final long GAS_LIMIT_MAX = 2_000_000;
 
   public SendRequest {

@@ -79,7 +79,10 @@ final class StreamTransfers {
     count(row, 1);
   }
 
-  /** Adds a transfer to the totals if {@code by} is 1, or removes it if {@code by} is -1. */
+  /**
+   * Adds one transfer's contribution to the amount in flight and to the violation counters if
+   * {@code by} is 1, or subtracts it if {@code by} is -1.
+   */
   private void count(Row row, int by) {
     if (row.mints == 0 && row.refunds == 0) {
       inFlight += by * row.locked;

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * Checks that the token supply is conserved across two chains, as of their latest blocks. It
- * updates its totals as the two ledgers change, so a check takes constant time and can run at any
- * instant.
+ * updates its totals whenever a token balance changes on either chain, so a check takes constant
+ * time and can run at any instant.
  */
 public final class SupplyInvariant {
   private final VirtualContracts left;
@@ -13,7 +13,10 @@ public final class SupplyInvariant {
   private final StreamTransfers leftToRight;
   private final StreamTransfers rightToLeft;
 
-  /** Tracks the contracts that two chains have for each other. */
+  /**
+   * Starts tracking the token transfers between two chains, given each chain's contracts for the
+   * other.
+   */
   public SupplyInvariant(VirtualContracts left, VirtualContracts right) {
     this.left = left;
     this.right = right;

@@ -5,14 +5,14 @@ import java.util.List;
 
 /**
  * The token balances on one chain: the total in accounts, the amount locked by outgoing transfers,
- * and the amount minted for incoming transfers. Changes are kept as a journal of postings, so that
- * a reorg can undo them exactly.
+ * and the amount minted for incoming transfers. Every change is recorded as a {@link Posting}, so
+ * that a reorg can undo them exactly.
  */
 public final class TokenLedger {
   /** The total account balance before any transfer. */
   public static final long INITIAL_BALANCE = 1L << 60;
 
-  /** The kind of a posting. */
+  /** The kind of a balance change. */
   public enum Kind {
     /** Tokens are locked from an account for an outgoing entry. */
     LOCKED,
@@ -30,9 +30,9 @@ public final class TokenLedger {
    */
   public record Posting(Kind kind, long index, long amount) {}
 
-  /** Receives a ledger's postings. */
+  /** Receives the balance changes of a {@link TokenLedger}. */
   public interface Listener {
-    /** Called when a posting is applied or undone. */
+    /** Called when a balance change is applied, or is undone by a reorg or a revert. */
     void onPosting(Posting posting, boolean isUndone);
   }
 

@@ -26,7 +26,10 @@ final class Transaction {
 
   /** The contract call that a transaction makes. */
   sealed interface Call {
-    /** Returns the contracts that are called. */
+    /**
+     * Returns the set of simulated contracts (Outbox, Inbox and application) that executes this
+     * call.
+     */
     VirtualContracts contracts();
 
     /** A client's call to the Outbox that sends a message. */

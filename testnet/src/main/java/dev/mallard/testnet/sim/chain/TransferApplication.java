@@ -56,8 +56,8 @@ public class TransferApplication {
   }
 
   /**
-   * Executes an incoming entry. Returns false if it reverts, in which case the caller undoes its
-   * postings.
+   * Executes an incoming entry. Returns false if it reverts, in which case the caller undoes any
+   * balance changes that it made.
    */
   public boolean onMessage(OutboxEntry entry, TokenLedger ledger) {
     if (entry.recipient().equals(REVERTING)) {

@@ -24,12 +24,15 @@ final class VirtualAccount {
   private final int replica;
 
   /**
-   * The tracked deliveries, in nonce order. Some may be mined already, if their status has not been
-   * checked since.
+   * The submitted deliveries, in nonce order. A mined delivery stays in the list until a status
+   * check finds that it was mined.
    */
   private final List<PendingDelivery> pending = new ArrayList<>();
 
-  /** The nonces of abandoned deliveries that have pending deliveries after them. */
+  /**
+   * Nonces that became free when a delivery was abandoned, and that lie below the nonce of a
+   * delivery that is still pending. New deliveries reuse them.
+   */
   private final TreeSet<Long> nonceGaps = new TreeSet<>();
 
   private long nextNonce;
@@ -112,7 +115,10 @@ final class VirtualAccount {
     return current(sent);
   }
 
-  /** Returns the lowest free nonce after the stream's previous pending delivery. */
+  /**
+   * Returns the lowest free nonce that is higher than that of {@code before}, the stream's last
+   * pending delivery, if there is one.
+   */
   private long nextFreeNonce(Optional<Transaction> before) {
     nonceGaps.headSet(mined).clear();
     Long gap = nonceGaps.ceiling(before.map(tracked -> tracked.nonce() + 1).orElse(0L));

@@ -23,8 +23,8 @@ import java.util.Optional;
 /**
  * The contracts that one chain has for one remote chain: an Outbox, an Inbox and the application
  * that uses both. The chain executes blocks against them, and undoes blocks in a reorg. Clients
- * call {@link #send}. Checkers read the actual state here, as of the latest block unless stated
- * otherwise.
+ * call {@link #send}. The simulator's checkers read the state directly, without RPC faults; it is
+ * that of the latest block unless a method says otherwise.
  */
 public final class VirtualContracts {
   private static final int ARRIVALS_MAX = 256;
@@ -57,8 +57,9 @@ public final class VirtualContracts {
       List<Outcome> outcomes) {}
 
   /**
-   * The position of the contracts' state at the end of a block, to which a reorg can roll back.
-   * Entries, executions and postings are kept in lists, so their counts suffice.
+   * A snapshot of the contracts at the end of a block, which a reorg can restore. Sent entries,
+   * executions and token balance changes are only ever appended to lists, so the snapshot stores
+   * just the lengths of those lists.
    */
   record Mark(InboxState inbox, int sent, int executions, int postings) {}
 
@@ -66,7 +67,8 @@ public final class VirtualContracts {
    * Deploys the contracts in the genesis block.
    *
    * @param remote the remote chain's first validator set
-   * @param markIndex the index of these contracts in each block's list of marks
+   * @param markIndex the index in {@link Block#marks} at which each block stores its snapshot of
+   *     these contracts
    */
   VirtualContracts(
       VirtualChain chain,
@@ -227,8 +229,8 @@ public final class VirtualContracts {
   }
 
   /**
-   * Ends the execution of a block, and returns the position of the contracts' state, to which a
-   * reorg can roll back.
+   * Ends the execution of a block, and returns a snapshot of the contracts that a reorg can
+   * restore.
    */
   Mark endBlock(long hashSeed) {
     mixIntoDigest(hashSeed);
@@ -261,8 +263,9 @@ public final class VirtualContracts {
   }
 
   /**
-   * Appends a validator set update, or returns false unless it is for the next epoch. A reorg may
-   * have removed the preceding epoch's update.
+   * Appends a validator set update to the Outbox and returns true if the set is for the Outbox's
+   * next epoch. Otherwise returns false, which can happen when a reorg has removed the preceding
+   * epoch's update.
    */
   private boolean announce(StakeTable next, Hash32 transaction, BlockHead block) {
     if (!next.epoch().equals(outbox.epoch().next())) {

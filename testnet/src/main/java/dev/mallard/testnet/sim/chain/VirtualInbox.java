@@ -44,11 +44,15 @@ final class VirtualInbox {
 
   private InboxState state;
 
-  /** The time, in Unix seconds, at which all validator sets adopted before it expire. */
+  /**
+   * The time, in Unix seconds, at which the trusting period ends for every validator set adopted up
+   * to then; {@code Long.MAX_VALUE} if no set expires.
+   */
   private long expirySeconds = Long.MAX_VALUE;
 
   /**
-   * The first epoch adopted after the expiry. Its validator set and all later ones never expire.
+   * The epoch of the first validator set adopted at or after {@link #expirySeconds}, if any. That
+   * set and all later ones never expire.
    */
   private Optional<Epoch> firstUnexpiringEpoch = Optional.empty();
 
@@ -84,7 +88,7 @@ final class VirtualInbox {
     state = before;
   }
 
-  /** Assigns the current state to a new block. */
+  /** Begins a new block: the Inbox's state stays the same, but now refers to that block. */
   void onBlock(BlockRef ref) {
     state = new InboxState(ref, state.count(), state.sequence(), state.epoch(), state.acc());
   }
@@ -162,8 +166,9 @@ final class VirtualInbox {
   }
 
   /**
-   * Returns the accumulator that the entry with the given index extends. Only mutant rules ask for
-   * an entry that was already accepted.
+   * Returns the accumulator into which the entry with the given index is hashed. Normally that is
+   * the Inbox's current accumulator. If a mutant lets an accepted entry run again, it is the stored
+   * value from just before that entry.
    */
   private Hash32 accBefore(InboxState inbox, long index) {
     boolean isAlreadyAccepted = index >= 1 && index <= inbox.count();
@@ -212,8 +217,9 @@ final class VirtualInbox {
   }
 
   /**
-   * Stores the accumulator after an entry. Mutant rules may skip indices, which are filled with the
-   * zero hash; if the gap is too large, nothing is stored.
+   * Stores the accumulator after an entry. A mutant Inbox may accept an entry that leaves a gap in
+   * the indices. The gap is filled with zero hashes, unless it exceeds {@link #GAP_MAX}, in which
+   * case nothing is stored.
    */
   private void storeAccumulator(long index, Hash32 acc) {
     if (index > accs.size() + GAP_MAX) {

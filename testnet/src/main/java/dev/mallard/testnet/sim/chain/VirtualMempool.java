@@ -17,13 +17,14 @@ final class VirtualMempool {
   private final long salt;
 
   /**
-   * Delivery transactions by every hash they have had. It is never iterated, so its order cannot
-   * affect a run.
+   * Delivery transactions by hash, including the hashes that they had before a resubmission. The
+   * map is never iterated, so its order cannot make a run nondeterministic.
    */
   private final Map<Hash32, Transaction> byHash = new HashMap<>();
 
   /**
-   * The number of mined nonces, by replica. It is never iterated, so its order cannot affect a run.
+   * The number of mined transactions, by replica. The map is never iterated, so its order cannot
+   * make a run nondeterministic.
    */
   private final Map<Integer, Long> mined = new HashMap<>();
 
@@ -40,17 +41,20 @@ final class VirtualMempool {
     return waiting.size();
   }
 
-  /** Adds a transaction of a client or of the chain itself. The next block always includes it. */
+  /**
+   * Adds a transaction of a client or of the chain itself. Unlike a delivery, it is never dropped,
+   * delayed or stuck on entering the pool.
+   */
   void send(Transaction.Call call) {
     waiting.add(new Transaction(call, nextHash(), 0, Transaction.State.POOLED, 0));
   }
 
-  /** Returns the number of a replica's nonces that have been mined. */
+  /** Returns the number of a replica's transactions that have been mined. */
   long minedCount(int replica) {
     return mined.getOrDefault(replica, 0L);
   }
 
-  /** Returns the number of a replica's nonces that are mined or pending without a gap. */
+  /** Returns a replica's lowest nonce that is neither mined nor in the pool. */
   long pendingCount(int replica) {
     long count = minedCount(replica);
     while (waiting(replica, count).isPresent()) {

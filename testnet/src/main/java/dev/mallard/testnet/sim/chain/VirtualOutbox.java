@@ -52,8 +52,9 @@ public final class VirtualOutbox {
   }
 
   /**
-   * Returns the last validator set announced in a finalized block, which is the set that the
-   * registry reports; empty in the first epoch.
+   * Returns this chain's validator set as last announced in a finalized block, or empty if no
+   * finalized block announces one. The simulator uses it in place of the StakeRegistry's current
+   * set.
    */
   public Optional<StakeTable> finalizedTable() {
     return lastTable(finalizedCount());
@@ -94,8 +95,8 @@ public final class VirtualOutbox {
   }
 
   /**
-   * Records a finalized block, which holds the entries after the previously finalized ones, up to
-   * {@code count}.
+   * Records that the next block has become final. {@code count} is the total number of entries sent
+   * up to the end of that block.
    */
   void onFinalized(BlockHead head, int count) {
     int from = blockOfEntry.size();
@@ -117,8 +118,9 @@ public final class VirtualOutbox {
   }
 
   /**
-   * Returns a view of up to {@code blocksMax} finalized blocks that hold the entries after the
-   * cursor, up to {@code count}.
+   * Returns the finalized blocks that contain the entries from just after the cursor up to entry
+   * number {@code count}. The result is a view, limited to the first {@code blocksMax} of these
+   * blocks.
    */
   List<BlockEntries> after(OutboxCursor cursor, long count, int blocksMax) {
     if (cursor.count() >= count) {

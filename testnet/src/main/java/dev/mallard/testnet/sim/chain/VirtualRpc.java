@@ -69,8 +69,9 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   /**
-   * Confirms continuity unless the endpoint is on a wrong fork, so that a halted stream resumes by
-   * itself, as with the EVM connector.
+   * Confirms that the chain still contains the blocks reported as final, unless the endpoint is on
+   * a wrong fork. As with the EVM connector, a stream that halted because of such a fork can then
+   * resume without an operator.
    */
   @Override
   public Continuity continuity() {
@@ -121,8 +122,9 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   /**
-   * Returns the Outbox's actual cursor after the given blocks, or at the finalized head if nothing
-   * is left to read.
+   * Returns the cursor that follows a read of the given blocks. It points at the finalized block
+   * {@code head} if the read reached entry number {@code target}, and otherwise at the last block
+   * read.
    */
   private static OutboxCursor nextCursor(
       VirtualOutbox outbox, List<BlockEntries> blocks, BlockRef head, long target) {
@@ -136,8 +138,9 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   /**
-   * Reports a read with missing logs as suspect, unless this is a mutant's trusting connector. A
-   * real connector detects them from the indices and the accumulator ([OUT-2]).
+   * Returns {@code Suspect} if entries are missing between the two cursors, and {@code Progress}
+   * otherwise. A real connector detects missing entries from their indices and the accumulator
+   * ([OUT-2]). The check is skipped if {@link #isTrusting} is set, which only mutants do.
    */
   private OutboxRead checkComplete(
       OutboxCursor cursor, List<BlockEntries> read, OutboxCursor claimed) {
@@ -178,8 +181,9 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   /**
-   * Returns only delivery events, each with its submitter's account. The other events serve only
-   * for display, and are not modelled.
+   * Returns the Inbox's delivery events in the block range, each with its submitter's account. Only
+   * the most recent deliveries are kept. Other kinds of event are not modelled, because nodes only
+   * display them.
    */
   @Override
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
@@ -277,7 +281,10 @@ public final class VirtualRpc implements ChainConnector {
     return faults;
   }
 
-  /** Returns the chain heads as this endpoint sees them, which lag while it is stale. */
+  /**
+   * Returns the chain heads as this endpoint sees them, which lag behind the chain during a {@link
+   * RpcFault#STALE} fault.
+   */
   ChainHeads visibleHeads() {
     int stale = faults.strength(RpcFault.STALE);
     if (stale == 0) {

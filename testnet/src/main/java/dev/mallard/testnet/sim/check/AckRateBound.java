@@ -4,15 +4,17 @@ import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 
 /**
- * An upper bound on the acks that one destination replica may send to each source replica
- * ([ACK-2]), derived from the run's history. Acks rotate over the source replicas in sweeps, each
- * of which reaches every source replica once. So each of them gets:
+ * An upper bound on the number of acks that one destination replica may send to each source replica
+ * ([ACK-2]), derived from the run's history. A sweep is a series of acks that reaches every source
+ * replica once. Each source replica may get:
  *
  * <ul>
- *   <li>one at the start, and one each time the cumulative ack p grows;
- *   <li>one when a bundle is first missing, and then one per sweep, which takes at most eight steps
- *       an ack interval apart and then pauses for two intervals;
- *   <li>one in response when it shows that it lacks an ack ({@link #responsesMax});
+ *   <li>one ack at the start, and one each time the cumulative ack grows;
+ *   <li>one when a bundle is first missing, and one per sweep while it stays missing. A sweep is
+ *       sent in at most eight batches, one ack interval apart, and is followed by a pause of two
+ *       intervals;
+ *   <li>one in response to a message which shows that the source replica has missed an ack, up to
+ *       {@link #responsesMax};
  *   <li>its share of the heartbeats.
  * </ul>
  *
@@ -21,8 +23,8 @@ import dev.mallard.testnet.sim.world.FinalizedBundles;
  */
 final class AckRateBound {
   /**
-   * The maximum number of steps in a sweep (one ack to every source replica), as in {@code
-   * AckSchedule}.
+   * The maximum number of batches in which a replica sends one ack to every source replica, as in
+   * {@code AckSchedule}.
    */
   private static final int SWEEP_STEPS_MAX = 8;
 
@@ -45,7 +47,7 @@ final class AckRateBound {
   }
 
   /**
-   * Updates the bound after a step of the replica.
+   * Updates the bound after the destination replica has handled an event.
    *
    * @param nowHeld the bundle up to which the replica now holds all bundles
    */
@@ -55,7 +57,7 @@ final class AckRateBound {
     }
     long since = source.finalizedAt(held + 1);
     if (since > grownAt) {
-      sweeps++; // The first sweep starts as soon as the replica learns of the missing bundle.
+      sweeps++; // A newly missing bundle triggers an ack to every source replica.
     }
     sweeps += (now - Math.max(since, grownAt)) / sweepMillis;
     growths++;
@@ -66,7 +68,8 @@ final class AckRateBound {
   /**
    * Returns the maximum number of acks to one source replica up to the given time.
    *
-   * @param requests the number of that replica's messages that may have shown that it lacks an ack
+   * @param requests the number of bundles and announcements received from that source replica, each
+   *     of which may prompt an ack in response
    */
   long acksMax(long requests, long now) {
     long heartbeats = now / heartbeatMillis / sources + 1;
@@ -74,8 +77,9 @@ final class AckRateBound {
   }
 
   /**
-   * Returns the maximum number of acks sent in response. The pause between responses doubles from
-   * two ack intervals up to the heartbeat interval, and resets when the cumulative ack grows.
+   * Returns the maximum number of acks, up to the given time, that respond to one source replica's
+   * bundles and announcements. The minimum pause between such acks starts at two ack intervals and
+   * doubles up to the heartbeat interval. It resets whenever the cumulative ack grows.
    */
   private long responsesMax(long now) {
     long doublings = 64L - Long.numberOfLeadingZeros(heartbeatMillis / (2 * ackIntervalMillis));

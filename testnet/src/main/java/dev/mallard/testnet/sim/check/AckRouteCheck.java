@@ -12,8 +12,10 @@ import java.util.stream.LongStream;
 
 /**
  * Checks that acks go to collectors ([ACK-3]), and that each quack is shared once, with a valid
- * proof ([QUACK-3]). In a fault-free run, the acks that a source replica gets from a replica that
- * never falls behind are bounded by the bundles it collects and the requests it sends.
+ * proof ([QUACK-3]). In a fault-free run, it also limits the acks that each source replica
+ * receives. The limit grows with the number of bundles for which that replica is a collector, and
+ * with the number of bundles and announcements that it sends. Acks from a destination replica that
+ * ever fell behind are exempt.
  */
 final class AckRouteCheck extends PairCheck {
   private final int nodes;
@@ -90,9 +92,16 @@ final class AckRouteCheck extends PairCheck {
   }
 
   /**
-   * Checks the number of acks to one source replica. The bound is two at the start, two per bundle
-   * that it collects (when the bundle is durable, and when the cumulative ack reaches it), one per
-   * request, and the heartbeats.
+   * Checks how many acks each destination replica sent to source replica {@code to}, except for
+   * replicas that fell behind or use an older wire version. The limit is the sum of:
+   *
+   * <ul>
+   *   <li>two at the start;
+   *   <li>two per bundle for which {@code to} is a collector: when the bundle is on disk, and when
+   *       the cumulative ack reaches it;
+   *   <li>one per bundle or announcement received from {@code to};
+   *   <li>one per heartbeat interval.
+   * </ul>
    */
   private void checkAcksTo(int to) {
     int side = plan.sideOf(to);

@@ -14,9 +14,11 @@ import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.SimReplica;
 
 /**
- * Checks that windows stay within their limits ([G-4], [SEND-2]), that the quacked, held and
- * executed bundle numbers never decrease, and that executed never exceeds held ([G-7]). Also checks
- * that an honest replica halts a stream only after a disk failure or a reorg of a finalized block.
+ * Checks that the bundles a replica has in flight, and those it stores ahead of execution, stay
+ * within the configured limits ([G-4], [SEND-2]). Between restarts, its highest quacked, stored and
+ * executed bundle numbers must never decrease, and the executed number must not exceed the stored
+ * one ([G-7]). An honest replica may halt a stream only after a disk failure, or when its RPC
+ * endpoint contradicts a finalized block.
  */
 final class BoundsCheck extends PairCheck {
   private final long[] quacked;
@@ -68,8 +70,8 @@ final class BoundsCheck extends PairCheck {
   }
 
   /**
-   * Returns whether the replica's RPC is, or recently was, on a wrong fork. A lagging event loop
-   * may process the fork only after the RPC has recovered.
+   * Returns whether the replica's RPC is, or recently was, on a wrong fork. The recent past counts
+   * because a slow event loop may handle a response from that fork after the RPC has recovered.
    */
   private boolean wasOnWrongFork(SimReplica replica) {
     long now = now();

@@ -21,10 +21,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks certification through collectors ([CERT-4]). An attestation must go at once to the
- * scheduled sender and to nodes of older releases, and to only a few collectors before a timeout.
- * Collectors must share the certificates that they assemble, and only valid certificates may be
- * stored. Applies to chains that use collectors, in runs without stake changes.
+ * Checks certification through collectors ([CERT-4]). A replica must send its attestation at once
+ * to the bundle's scheduled sender and to peers with an older wire version. Until a timeout
+ * expires, it may send it to at most two collectors. Collectors must share the certificates that
+ * they assemble, and only valid certificates may be stored. Applies to chains that use collectors,
+ * in runs without stake changes.
  */
 final class CollectorCheck extends PairCheck {
   private record Key(int node, int life, long sequence) {
@@ -40,8 +41,8 @@ final class CollectorCheck extends PairCheck {
   private final boolean hasFixedValidators;
 
   /**
-   * Whether all connections stay up. Otherwise, a peer that reconnects gets the attestation
-   * separately from the others.
+   * Whether the plan keeps all connections up. Only then can an attestation's first recipients be
+   * checked, because a disconnected peer gets the attestation later, when it reconnects.
    */
   private final boolean isConnected;
 
@@ -49,7 +50,10 @@ final class CollectorCheck extends PairCheck {
   private final Map<Key, BitSet> shared = new HashMap<>();
   private final Set<Key> received = new HashSet<>();
 
-  /** The attestations that were first sent during the current step. */
+  /**
+   * The attestations that were first sent while handling the current simulator event. Their
+   * recipients are checked when that event ends.
+   */
   private final Set<Key> fresh = new HashSet<>();
 
   /**
@@ -68,7 +72,10 @@ final class CollectorCheck extends PairCheck {
                 .noneMatch(misbehaviours -> misbehaviours.contains(Misbehaviour.HANGS_UP));
   }
 
-  /** Returns the collector order of each chain's first validator set. */
+  /**
+   * Returns, for each chain, the order in which the validators of its first epoch act as a bundle's
+   * collectors.
+   */
   static List<CollectorOrder> orders(SimPlan plan) {
     return plan.sides().stream()
         .map(side -> new CollectorOrder(side.table(), plan.c3b().quantum()))

@@ -13,9 +13,10 @@ import java.util.BitSet;
 
 /**
  * Checks that control traffic does not grow with time ([G-5]), measured in bytes of the node's own
- * encoding. In every run, each message must fit the size that the parameters allow ({@link
- * ControlSizes}). In a fault-free run, the total from one node to another must not exceed that size
- * times the message count that {@link AckRateBound} and {@link SourceRateBound} derive.
+ * encoding. In every run, each message must fit the maximum size for its type ({@link
+ * ControlSizes}). In a fault-free run, the bytes of each type that one node sends to another are
+ * limited too: to that size times a maximum number of messages, such as the one from {@link
+ * AckRateBound} or {@link SourceRateBound}.
  */
 final class ControlTrafficCheck extends PairCheck {
   /**
@@ -84,7 +85,10 @@ final class ControlTrafficCheck extends PairCheck {
     }
   }
 
-  /** Checks a message's size without its payload, and returns that size. */
+  /**
+   * Checks that a message's encoded size, minus {@code payloadBytes}, is at most {@code bytesMax},
+   * and returns that reduced size.
+   */
   private int checkSize(SimReplica from, PeerMessage message, int bytesMax, int payloadBytes) {
     int bytes = MessageSize.bytes(message) - payloadBytes;
     check(

@@ -17,9 +17,10 @@ import java.util.Set;
 /**
  * Checks the bundles that cross between the chains. They must follow the schedule ([SEND-1],
  * [SCHED-2]), stay within the window ([SEND-2]), carry a valid certificate ([CERT-2]), and in a
- * fault-free run cross only once ([G-5], [LOSS-1]). On a slow network a peer may fetch a bundle
- * that is already in flight, so each fetch allows one more local copy. {@link ServingCheck}
- * verifies that the recipient requested each such copy.
+ * fault-free run cross only once ([G-5], [LOSS-1]). In a fault-free run, the receiver must also
+ * forward each bundle once to each of its local peers. One extra copy is allowed per fetch request,
+ * because on a slow network a peer may fetch a bundle that is already on its way. {@link
+ * ServingCheck} verifies that the recipient requested each extra copy.
  */
 final class CrossingCheck extends PairCheck {
   private record SourceFetch(int by, int of, long sequence) {}

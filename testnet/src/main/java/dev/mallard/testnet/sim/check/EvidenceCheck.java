@@ -62,8 +62,8 @@ final class EvidenceCheck extends PairCheck {
   }
 
   /**
-   * Returns whether the replica's certifier tracks the bundle. It keeps statements only for bundles
-   * near its highest certified bundle.
+   * Returns whether the replica is running and keeps its peers' attestations of the given bundle in
+   * memory. It does so only for bundles near its highest certified bundle.
    */
   private boolean isInMemory(SimReplica replica, long sequence) {
     BridgeReplica running = replica.replica();
@@ -76,7 +76,8 @@ final class EvidenceCheck extends PairCheck {
 
   /**
    * Checks that every replica that saw an equivocation has stored the evidence. Runs with faults
-   * are exempt, because a restart may lose a statement.
+   * are exempt, because a replica that restarts may forget the first of the two conflicting
+   * attestations.
    */
   @Override
   public void onEnd() {

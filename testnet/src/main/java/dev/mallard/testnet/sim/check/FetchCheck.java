@@ -14,9 +14,9 @@ import java.util.List;
 
 /**
  * Checks the requests of a replica that is catching up. It may fetch only bundles that an honest
- * sender has announced as quacked ([GC-2]). Only a few requests may be outstanding, each to a
- * different peer and for different bundles, until they are served or time out ([CATCH-1]). So one
- * replica's outage causes no burst of traffic for the others.
+ * sender has announced as quacked ([GC-2]). It may have only a few requests outstanding, each to a
+ * different peer and for different bundles; a request is outstanding until it is served or times
+ * out ([CATCH-1]). These limits keep a replica that returns from an outage from flooding its peers.
  */
 final class FetchCheck extends PairCheck {
   private record Request(int peer, long from, long to, long at) {

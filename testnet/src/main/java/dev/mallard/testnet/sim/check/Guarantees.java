@@ -4,7 +4,7 @@ import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.Checker;
 import java.util.List;
 
-/** The standard set of checkers, which every run uses. */
+/** The standard set of checkers, which verify the protocol's guarantees during a simulation. */
 public final class Guarantees {
   private Guarantees() {}
 

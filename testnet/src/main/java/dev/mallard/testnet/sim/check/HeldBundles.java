@@ -2,7 +2,10 @@ package dev.mallard.testnet.sim.check;
 
 import java.util.BitSet;
 
-/** The incoming bundles that one replica holds durably, as observed by the checkers. */
+/**
+ * A checker's record of which incoming bundles one replica has stored on disk. Bundles that the
+ * local chain has executed count as stored.
+ */
 final class HeldBundles {
   private final BitSet bundles = new BitSet();
   private long executed;

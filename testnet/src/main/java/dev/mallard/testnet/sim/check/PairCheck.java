@@ -15,8 +15,8 @@ abstract class PairCheck implements Checker {
   final SimPlan plan;
 
   /**
-   * The virtual time, in milliseconds, by which every node of a fault-free run knows of all its
-   * connections.
+   * The virtual time, in milliseconds, by which every node of a fault-free run has started and is
+   * connected to all its peers.
    */
   final long connectedBy;
 
@@ -32,7 +32,8 @@ abstract class PairCheck implements Checker {
   }
 
   /**
-   * Checks a condition, and counts the clause as covered.
+   * Checks a condition that a protocol clause requires, and records in the run's coverage
+   * statistics that the clause was exercised.
    *
    * @throws Violation unless {@code holds}
    */
@@ -40,7 +41,10 @@ abstract class PairCheck implements Checker {
     pair.coverage().check(clause, holds, message);
   }
 
-  /** Counts the clause as covered, because an event occurred that it applies to. */
+  /**
+   * Records in the run's coverage statistics that the protocol clause was exercised, without
+   * checking anything.
+   */
   final void count(Clause clause) {
     pair.coverage().count(clause);
   }
@@ -49,7 +53,7 @@ abstract class PairCheck implements Checker {
    * Formats a violation message. Callers use it inside a supplier, so that the text is built only
    * on a violation.
    */
-  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not among our dependencies.
+  @SuppressWarnings("AnnotateFormatMethod") // @FormatMethod is not on the class path.
   static String text(String format, Object... values) {
     return String.format(Locale.ROOT, format, values);
   }

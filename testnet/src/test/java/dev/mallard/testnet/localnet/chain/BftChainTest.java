@@ -46,7 +46,7 @@ public final class BftChainTest {
   /** Runs the Go tests that are kept with the chain's sources. */
   @Test
   void goTestsPass() throws IOException {
-    program(); // Building first shows progress, as it can take minutes.
+    program(); // Compiling can take minutes, and only this call prints progress.
     String sources = Checkout.find(BftChain.PROGRAM.sources()).orElseThrow().toString();
     CommandResult tests =
         CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));

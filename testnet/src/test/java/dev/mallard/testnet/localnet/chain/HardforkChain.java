@@ -136,7 +136,8 @@ public final class HardforkChain implements AutoCloseable {
   }
 
   /**
-   * Connects the two chains, running their connection stages in turn until neither has any left.
+   * Connects this chain and the given one in both directions. Each sends its connection
+   * transactions in turn, until neither has any left to send.
    */
   public void connect(HardforkChain other) throws IOException {
     while (!connection(other).steps().isEmpty() || !other.connection(this).steps().isEmpty()) {
@@ -145,7 +146,10 @@ public final class HardforkChain implements AutoCloseable {
     }
   }
 
-  /** Returns this chain's next stage of the connection to the other chain. */
+  /**
+   * Returns the transactions that this chain can send now to connect to {@code other}. More may
+   * become possible once {@code other} has sent its own.
+   */
   public TransactionPlan connection(HardforkChain other) throws IOException {
     return new ChainConnection(end, other.end.file().id())
         .plan(other.end, BigInteger.ZERO)

@@ -130,8 +130,8 @@ final class StakingModuleTest {
                 call(client, admin, registry, registry.endEpoch());
                 return stakes(file, client).equals(changed);
               } catch (IOException tooEarly) {
-                // New stake counts only after the other validators have had a few seconds to
-                // respond.
+                // The registry counts new stake only after a delay, a few seconds in this test,
+                // so endEpoch may revert until then.
                 return false;
               }
             }));

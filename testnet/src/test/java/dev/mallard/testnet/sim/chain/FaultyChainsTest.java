@@ -14,8 +14,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests chains with reorgs and all pool faults, served by a careless relayer. The supply invariant
- * is checked after every event.
+ * Tests chains with reorgs and all pool faults, while a relayer submits overlapping and duplicate
+ * deliveries. The supply invariant is checked after every event.
  */
 final class FaultyChainsTest {
   private static final ChainProfile FAULTY =
@@ -95,8 +95,8 @@ final class FaultyChainsTest {
   }
 
   /**
-   * Relays until every transfer is minted or refunded. This ends because receipts request no
-   * receipts themselves.
+   * Produces blocks and relays in both directions until every transfer is minted or refunded, for
+   * at most {@link #ROUNDS} blocks.
    */
   private static void settle(TwoChains world, Relayer right, Relayer left)
       throws ChainUnavailableException {
