@@ -2,7 +2,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes each fuzz target's {@code seeds()} into FOLDER/TARGET. Arguments: FOLDER TARGET... */
+/**
+ * Writes the seed corpus of each fuzz target, as its {@code seeds()} method returns it, to a
+ * subfolder named after the target. The arguments are the output folder and the class names of the
+ * targets.
+ */
 final class Seeds {
   private Seeds() {}
 

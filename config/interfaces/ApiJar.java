@@ -42,7 +42,7 @@ final class ApiJar {
     Map<String, ClassModel> byName = new HashMap<>();
     classes.forEach(model -> byName.put(model.thisClass().asInternalName(), model));
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
-      // Compressing the whole jar afterwards beats compressing each entry.
+      // The jar is gzipped as a whole later, which gives a smaller file than compressing entries.
       out.setLevel(Deflater.NO_COMPRESSION);
       for (ClassModel model : classes) {
         String name = model.thisClass().asInternalName();

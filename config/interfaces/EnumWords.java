@@ -17,7 +17,10 @@ final class EnumWords {
     this.program = program;
   }
 
-  /** Returns the enum constant names that a string value can hold, in the spelling that the code gives them. */
+  /**
+   * Traces a string value back to conversions from an enum, and returns the constant names that it
+   * can hold, as converted (for example, in lower case).
+   */
   static Set<String> of(Program program, Value value) {
     EnumWords search = new EnumWords(program);
     search.follow(value);
@@ -38,7 +41,8 @@ final class EnumWords {
       case Value.Call call when call.isCallOf(Stream.class, "toList") ->
           follow(call.arguments().getFirst());
       case Value.Lambda lambda -> follow(lambda.body());
-      // A shared helper's parameter would bring in the values of unrelated callers.
+      // Only constructor parameters are traced to their arguments. Tracing a parameter of a shared
+      // helper method would add the values that unrelated callers pass.
       case Value.Parameter parameter when !parameter.method().name().equals("<init>") -> {}
       default -> program.originsOf(value).forEach(this::follow);
     }
@@ -47,7 +51,8 @@ final class EnumWords {
   private void addWords(Value.Call call) {
     for (Object constant : sourceOf(call).orElseThrow().getEnumConstants()) {
       String name = ((Enum<?>) constant).name();
-      // Any other text, such as a description, may be reworded.
+      // Record the string only if it spells the constant's name. Other text, such as a
+      // description, is not a stable interface and may be reworded.
       if (apply(call, constant) instanceof String word
           && word.replaceAll("[- ]", "_").equalsIgnoreCase(name)) {
         words.add(word);

@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * Writes snapshots of the interfaces that Java code defines (commands, exit codes, configuration
  * keys, metrics and the Java API); the text files have one fact per line. The arguments are a built
  * checkout, whose classes must be on the class path, and the output folder. It uses reflection so
- * that it can also read released builds.
+ * that it also works on builds of earlier releases.
  */
 final class JavaSnapshot {
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
@@ -106,7 +106,7 @@ final class JavaSnapshot {
     Class<?> node = type("app.cli.ExitCode");
     Class<?> testnet;
     try {
-      testnet = type("testnet.app.Exit"); // Only released builds have this class.
+      testnet = type("testnet.app.Exit"); // Only earlier releases have this class.
     } catch (ClassNotFoundException shared) {
       testnet = node;
     }
@@ -125,7 +125,7 @@ final class JavaSnapshot {
   private static List<String> configurationKeys() throws ReflectiveOperationException {
     List<String> facts = new ArrayList<>();
     Class<?> keys = type("config.ConfigKey");
-    if (keys.isEnum()) { // In released builds, ConfigKey is an enum.
+    if (keys.isEnum()) { // ConfigKey is an enum only in builds of earlier releases.
       for (Object key : keys.getEnumConstants()) {
         facts.add("node.toml " + open(keys.getDeclaredMethod("key")).invoke(key));
         if (!(boolean) open(keys.getDeclaredMethod("isOfRemote")).invoke(key)) {

@@ -14,9 +14,10 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectWriter;
 
 /**
- * Lists the fields of every JSON document. It finds the documents by following each value that
- * Jackson is asked to write back to its type, and names each one by matching its fields against {@code json-documents.txt}. No step
- * depends on the name of one of the project's classes or methods.
+ * Lists the fields of every kind of JSON document that the project writes. It finds each call that
+ * makes Jackson serialize a value, and traces that value back to its Java type. It then names the
+ * document by matching its fields against {@code json-documents.txt}. Renaming one of the project's
+ * classes or methods therefore does not change the result.
  */
 final class JsonDocuments {
   private static final Path TABLE = Path.of("config/interfaces/json-documents.txt");
@@ -61,7 +62,10 @@ final class JsonDocuments {
         : (ObjectMapper) evaluate(receiver);
   }
 
-  /** Evaluates the expression that yields a mapper: a static field, or a chain of builder calls. */
+  /**
+   * Evaluates a symbolic expression by reflection, to obtain the Jackson mapper that the analysed
+   * code uses. The expression is typically a static field or a chain of builder calls.
+   */
   private static Object evaluate(Value value) {
     try {
       return switch (value) {
@@ -109,7 +113,11 @@ final class JsonDocuments {
     }
   }
 
-  /** Records a method that writes a value of unknown type. Each such method counts as a separate document, so that a line of {@code json-documents.txt} exempts only one. */
+  /**
+   * Records that a method serializes a value of unknown type, whose fields cannot be listed. Each
+   * such method counts as a separate document, so each needs its own line in {@code
+   * json-documents.txt}.
+   */
   private void addUntyped(Value.Call write) {
     String writer = write.caller().toString();
     documents.put(Set.of(UNTYPED, writer), "a value of unknown type in " + writer);

@@ -21,9 +21,9 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.util.Converter;
 
 /**
- * The paths that a mapper can write for a type: {@code .nodes[].name} for a field, {@code
- * .state=executed} for an enum value, and {@code .*} for any key of a map. The mapper's own
- * serializers supply the names, so its annotations, mix-ins and getters count.
+ * Collects the JSON paths that a Jackson mapper can write for a Java type: {@code .nodes[].name}
+ * for a field, {@code .state=executed} for an enum value, and {@code .*} for any key of a map. The
+ * names come from the mapper's own serializers, so they reflect annotations, mix-ins and getters.
  */
 final class JsonFields {
   final Set<String> paths = new TreeSet<>();
@@ -48,7 +48,7 @@ final class JsonFields {
 
   void addValue(String path, JavaType type) {
     if (!enclosing.add(type)) {
-      return; // A recursive type is listed once.
+      return; // The type contains itself, so stop the recursion.
     }
     Class<?> raw = type.getRawClass();
     if (raw.isEnum()) {
@@ -110,7 +110,10 @@ final class JsonFields {
     }
   }
 
-  /** Follows a value that is declared as {@code Object} or {@code Record} to its possible types. */
+  /**
+   * Returns the types that a value can have. A value declared as {@code Object} or {@code Record}
+   * is traced back through the code to find more specific types.
+   */
   private Stream<JavaType> typesOf(Value value) {
     if (value instanceof Value.Constant) {
       return Stream.empty(); // Null and other constants have no fields.
@@ -140,7 +143,10 @@ final class JsonFields {
     }
   }
 
-  /** Returns the symbolic value of a property: a call of its accessor, or a read of its field. */
+  /**
+   * Describes a Jackson property as a {@link Value} that can be traced through the bytecode: a call
+   * of its accessor, or a read of its field.
+   */
   private static Value valueOf(PropertyWriter property) {
     AnnotatedMember member = property.getMember();
     ClassDesc owner = member.getDeclaringClass().describeConstable().orElseThrow();

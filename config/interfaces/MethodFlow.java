@@ -45,8 +45,8 @@ import java.util.TreeMap;
 
 /**
  * The calls, field writes and results of one compiled method, with their operands as {@link
- * Value}s. It takes one forward pass, so it does not see a value that only a loop's next iteration
- * uses.
+ * Value}s. The analysis makes one forward pass over the bytecode, so it misses values that
+ * flow from one iteration of a loop to the next.
  */
 final class MethodFlow {
   record Write(Value.Member field, Value value) {}
@@ -123,7 +123,8 @@ final class MethodFlow {
     if (fallsThrough) {
       frame.merge(jumped);
     } else {
-      frame.locals.forEach(jumped.locals::putIfAbsent); // An exception handler's frame has no locals yet.
+      // An exception handler's frame starts without locals, so it inherits the current ones.
+      frame.locals.forEach(jumped.locals::putIfAbsent);
       frame = jumped;
     }
     fallsThrough = true;
@@ -212,7 +213,10 @@ final class MethodFlow {
     }
   }
 
-  /** A lambda or a method reference counts as a call of the method that implements it. */
+  /**
+   * Simulates an {@code invokedynamic} instruction. If it creates a lambda or a method reference,
+   * records a call of the implementing method.
+   */
   private void invokeDynamic(InvokeDynamicInstruction instruction) {
     List<Value> arguments = popArguments(instruction.typeSymbol());
     var bootstrap = instruction.bootstrapArgs();

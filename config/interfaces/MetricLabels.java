@@ -7,8 +7,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Reads the labels of each metric from the calls that take its name. Such a call also takes the
- * labels, as an array or a list of names and values in turn, or passes the name to one that does.
+ * Finds each Prometheus metric's labels in the bytecode. It looks for calls that pass the metric's
+ * name and, as the last argument, an array or list of alternating label names and values. If a
+ * call passes the name without labels, the search continues in the called method.
  */
 final class MetricLabels {
   private static final List<String> LABEL_TYPES =

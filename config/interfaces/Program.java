@@ -71,7 +71,11 @@ final class Program {
     return users.getOrDefault(member, List.of()).stream().flatMap(this::methodsOf);
   }
 
-  /** Returns the values from which a value directly comes, such as the arguments passed for a parameter or the values written to a field; empty if they are unknown. */
+  /**
+   * Traces a value one step back in the data flow: for example, from a parameter to the arguments
+   * that callers pass, or from a field read to the values written to that field. Returns an empty
+   * list if the origins are unknown.
+   */
   List<Value> originsOf(Value value) {
     return switch (value) {
       case Value.Either(Value first, Value second) -> List.of(first, second);
@@ -181,7 +185,10 @@ final class Program {
     return method;
   }
 
-  /** Calls a method with the given arguments, of which the first may be the receiver. */
+  /**
+   * Invokes the call's target by reflection. Unless the method is static, the first of {@code
+   * arguments} is the receiver.
+   */
   static Object invoke(Value.Call call, List<Object> arguments) {
     int first = call.isStatic() ? 0 : 1;
     try {

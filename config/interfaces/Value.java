@@ -5,7 +5,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.Map;
 
-/** A symbolic operand: it says where a value in a compiled method comes from. */
+/** Describes where a value in a method's bytecode comes from, such as a parameter or a call. */
 sealed interface Value {
   Value UNKNOWN = new Instance(ConstantDescs.CD_Object);
 
@@ -34,12 +34,15 @@ sealed interface Value {
 
   record FieldRead(Member field) implements Value {}
 
-  /** An array that the method creates, with the elements that it stores at constant indexes. */
+  /**
+   * An array that the analysed method creates, with the stored elements by index. The key -1 stands
+   * for any index that is not a constant.
+   */
   record NewArray(ClassDesc type, Map<Integer, Value> elements) implements Value {}
 
   record Cast(Value value, ClassDesc type) implements Value {}
 
-  /** A lambda or a method reference, as the call that applying it makes. */
+  /** A lambda or a method reference, represented by a call of the method that implements it. */
   record Lambda(Call body) implements Value {}
 
   record Element(Value array) implements Value {}
@@ -47,7 +50,10 @@ sealed interface Value {
   /** One of two values, depending on a branch. */
   record Either(Value first, Value second) implements Value {}
 
-  /** A call, or its result. The receiver, if there is one, is the first argument. */
+  /**
+   * A method call, which also stands for its return value. The receiver, if there is one, is the
+   * first argument.
+   */
   record Call(Member caller, Member target, List<Value> arguments) implements Value {
     boolean isStatic() {
       return arguments.size() == target.methodType().parameterCount();

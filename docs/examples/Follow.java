@@ -15,7 +15,7 @@ public final class Follow {
     Message message = messages.message(args[1], "unknown");
     while (!message.getIsFinal()) {
       System.out.println(message.getState());
-      // The node responds as soon as the message leaves the given state.
+      // This is a long poll: the node responds as soon as the message leaves the given state.
       message = messages.message(args[1], message.getState().getValue());
     }
     System.out.println(message.getOutcome());

@@ -44,7 +44,7 @@ final class BigEndian {
       try {
         return HexFormat.of().parseHex(hex, HEX_PREFIX.length(), hexLength);
       } catch (IllegalArgumentException notHex) {
-        // The exception below reports the invalid input.
+        // Fall through to the exception below, which describes the expected format.
       }
     }
     throw new IllegalArgumentException(

@@ -9,8 +9,9 @@ package dev.mallard.stake;
  */
 public record EpochStart(StakeTable table, long bundle) {
   /**
-   * The placeholder for a first bundle that is still unknown, because the source's registry has
-   * named the validator set before the stream has announced it.
+   * The value of {@code bundle} while the first bundle of an epoch is unknown. This happens when a
+   * node reads a validator set from the source's StakeRegistry before the update that announces the
+   * set arrives in the stream.
    */
   public static final long TO_COME = Long.MAX_VALUE;
 

@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 public final class EpochTables implements StakeTables {
   /**
-   * The number of validator sets that are retained even if they no longer certify any needed
-   * bundle.
+   * The number of most recent validator sets that are always retained. Older sets are dropped once
+   * the bundles that they certify are no longer needed.
    */
   public static final int KEPT_MAX = 64;
 
@@ -24,8 +24,8 @@ public final class EpochTables implements StakeTables {
   private volatile Epoch oldestTrustedEpoch = Epoch.FIRST;
 
   /**
-   * The end of the trusting period of the set that the local chain trusts, in milliseconds since
-   * 1970.
+   * The end of the trusting period of the remote validator set that the local Inbox trusts, in
+   * milliseconds since 1970.
    */
   private long trustedUntilMillis = Long.MAX_VALUE;
 
@@ -35,7 +35,10 @@ public final class EpochTables implements StakeTables {
    */
   private long nowMillis = Long.MIN_VALUE;
 
-  /** The epoch that the local chain trusts, whether or not its trusting period has ended. */
+  /**
+   * The epoch of the newest remote validator set that the local Inbox has adopted, even if that
+   * set's trusting period has ended.
+   */
   private Epoch chainTrustedEpoch = Epoch.FIRST;
 
   /** Starts from the initially trusted validator set (weak subjectivity). */
@@ -44,8 +47,8 @@ public final class EpochTables implements StakeTables {
   }
 
   /**
-   * Adds the validator set of a new epoch, or records the first bundle of an epoch whose start was
-   * unknown. The first set added for an epoch wins.
+   * Adds the validator set of an epoch that is not yet known. If the epoch is known, keeps its
+   * existing set, and only records the number of its first bundle if that was unknown.
    *
    * @return whether a set was added or its first bundle recorded
    */
@@ -58,8 +61,8 @@ public final class EpochTables implements StakeTables {
   }
 
   /**
-   * Adopts the validator set that the local chain trusts. It replaces a set of the same epoch that
-   * was learned elsewhere, and the sets of earlier epochs are no longer trusted.
+   * Adopts the remote validator set that the local Inbox trusts. It replaces a set of the same
+   * epoch that was learned elsewhere, and the sets of earlier epochs are no longer trusted.
    *
    * @return whether a set was added or replaced, or its first bundle recorded
    */
@@ -74,8 +77,9 @@ public final class EpochTables implements StakeTables {
   }
 
   /**
-   * Reports the time. After the end of its trusting period the local chain's validator set is not
-   * trusted, until a later call reports an earlier time.
+   * Sets the current time, in milliseconds since 1970. While this time is past the end of the
+   * trusting period, the validator set that the local Inbox has adopted is not trusted. A later
+   * call with an earlier time, after a clock correction, can restore the trust.
    */
   public synchronized void onTime(long wallMillis) {
     nowMillis = wallMillis;

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 public final class HamiltonApportionment {
 
   /**
-   * The maximum number of slots in a quantum. It is bounded because a schedule holds one array
-   * element per slot.
+   * The maximum quantum, which is the number of schedule slots to apportion. It is bounded because
+   * a schedule holds one array element per slot.
    */
   public static final int QUANTUM_SLOTS_MAX = 1 << 20;
 

@@ -4,8 +4,8 @@ import java.math.BigInteger;
 
 /**
  * Defines all stake thresholds of the protocol, each named after its use. A quorum is bound to one
- * validator set: the source's for certificates and announcements, the destination's for quacks and
- * complaints (reports that a bundle is missing).
+ * validator set: the source's for certificates and announcements (reports that a bundle is
+ * quacked), the destination's for quacks and complaints (reports that a bundle is missing).
  */
 public final class Quorum {
 
@@ -54,8 +54,8 @@ public final class Quorum {
   }
 
   /**
-   * Returns the minimum stake that must announce a bundle as quacked before a receiver accepts the
-   * claim ([GC-2]): r + 1, which exceeds the Byzantine stake.
+   * Returns the minimum stake of source replicas that must report a bundle as quacked before a
+   * destination replica accepts that report ([GC-2]): r + 1, which exceeds the Byzantine stake.
    */
   public Stake announcement() {
     return oneHonest;
@@ -88,18 +88,20 @@ public final class Quorum {
   }
 
   /**
-   * Returns whether matching reports about their own chain, from replicas with the given stake, can
-   * be accepted as true. That takes r + 1 stake, so that at least one reporter is honest
-   * ([QUACK-1]).
+   * Returns whether a statement about a chain can be accepted as true when replicas of that chain
+   * with the given stake agree on it. This requires a stake of r + 1, so that at least one of them
+   * is honest ([QUACK-1]).
    */
   public boolean isFact(Stake witnesses) {
     return witnesses.isAtLeast(oneHonest);
   }
 
   /**
-   * Returns the scaled stake that the sender-receiver pairs in a bundle's resend order must
-   * together exceed ([SCHED-3]): u_s + u_r, in the common units of {@link StakeScale}. It is below
-   * the least common multiple of the two totals, so the iteration over pairs always terminates.
+   * Returns the stake threshold that determines how many sender-receiver pairs are scheduled to
+   * transmit a bundle ([SCHED-3]). Pairs are added until their combined stake exceeds it, so that
+   * at least one pair consists of two correct replicas. The threshold is the senders' u plus the
+   * receivers' u, in the common units of {@link StakeScale}. It is below the scaled total stake, so
+   * enough pairs always exist.
    */
   public static BigInteger resendCarried(StakeTable senders, StakeTable receivers) {
     StakeScale scale = StakeScale.between(senders, receivers);
@@ -109,8 +111,9 @@ public final class Quorum {
   }
 
   /**
-   * Returns whether the sender-receiver pairs chosen so far for a bundle's resends carry enough
-   * stake, which is strictly more than {@code threshold} ([SCHED-3]).
+   * Returns whether enough sender-receiver pairs are scheduled to transmit a bundle: their combined
+   * stake, {@code carried}, must exceed the {@code threshold} from {@link #resendCarried}
+   * ([SCHED-3]).
    */
   public static boolean isResendCarried(BigInteger carried, BigInteger threshold) {
     return carried.compareTo(threshold) > 0;

@@ -9,7 +9,10 @@ package dev.mallard.stake;
  */
 public record ReplicaId(RsmId rsm, BridgeAddress key) implements Comparable<ReplicaId> {
 
-  /** Orders by RSM, then by key. Within one validator set, that is the index order. */
+  /**
+   * Orders by RSM, then by key. Validator sets read from a chain are sorted by key, so within such
+   * a set this is also the index order.
+   */
   @Override
   public int compareTo(ReplicaId other) {
     int byRsm = rsm.compareTo(other.rsm);

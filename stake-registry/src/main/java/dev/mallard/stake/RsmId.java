@@ -40,7 +40,7 @@ public record RsmId(long value) implements Comparable<RsmId> {
 
   /**
    * Quotes the input for an error message, or gives only its length if it is much too long for an
-   * id. Callers echo these messages to clients.
+   * id. The length limit matters because API clients receive these error messages.
    */
   private static String quoteForError(String text) {
     return text.length() <= DIGITS_MAX + 1 ? "'" + text + "'" : text.length() + " characters";

@@ -28,9 +28,10 @@ public interface StakeTables {
   }
 
   /**
-   * Returns the validator set of {@code epoch}, provided that it may attest to {@code bundle}. The
-   * set of the bundle's own epoch may, and so may later sets, which re-sign a bundle once its own
-   * set is no longer trusted ([EPOCH-8]). The result is empty if the set is unknown or not trusted.
+   * Returns the validator set of {@code epoch}, provided that it may attest to {@code bundle}. A
+   * bundle may be attested by the set of its own epoch or by a later set, because a later set
+   * re-signs the bundle once the original set is no longer trusted ([EPOCH-8]). The result is empty
+   * if the set is unknown or not trusted, or if its epoch ended before the bundle.
    */
   default Optional<StakeTable> signers(Epoch epoch, long bundle) {
     return of(epoch, bundle);

@@ -33,7 +33,8 @@ public record StreamId(RsmId source, RsmId destination) implements Comparable<St
   }
 
   /**
-   * Returns the stream in the opposite direction, which carries this stream's receipts and acks.
+   * Returns the stream in the opposite direction, which carries the receipts for this stream's
+   * messages.
    */
   public StreamId reverse() {
     return new StreamId(destination, source);

@@ -84,7 +84,10 @@ final class EpochTablesTest {
     assertTrue(tables.isBelieved(new Epoch(1)));
   }
 
-  /** The source's registry can name a validator set before a stalled stream announces it. */
+  /**
+   * If a stream is stalled, a node can read a new validator set from the source's StakeRegistry
+   * before the stream announces it.
+   */
   @Test
   @Tag("EPOCH-8")
   void setKnownInAdvanceCertifiesOnceTheStreamReachesItsEpoch() {

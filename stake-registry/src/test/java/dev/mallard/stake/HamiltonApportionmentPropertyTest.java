@@ -78,8 +78,8 @@ class HamiltonApportionmentPropertyTest {
   }
 
   /**
-   * Returns whether two unequal stakes have equal remainders. Such a tie is broken by index, so the
-   * result depends on the input order.
+   * Returns whether two different stakes have exact shares of the slots with the same fractional
+   * part. Such a tie is broken by index, so the result depends on the input order.
    */
   private static boolean hasTiedUnequals(List<Stake> stakes, int quantum) {
     BigInteger total = stakes.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add);

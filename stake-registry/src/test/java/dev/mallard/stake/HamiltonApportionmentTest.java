@@ -29,8 +29,8 @@ class HamiltonApportionmentTest {
   }
 
   /**
-   * The exact shares are 1.25, 1.25 and 1.5 in the first case, and 2.8, 2.1, 1.4 and 0.7 in the
-   * second.
+   * The exact proportional shares of the slots are 1.25, 1.25 and 1.5 in the first case, and 2.8,
+   * 2.1, 1.4 and 0.7 in the second.
    */
   @Test
   @Tag("SCHED-1")

@@ -32,8 +32,9 @@ final class LedgerValidators implements ValidatorList {
   }
 
   /**
-   * Walks back through the epochs: the block before each new validator set points to the previous
-   * set.
+   * Returns the ledger's validator set of the given epoch. Each block records the number of the
+   * block that contains its validator set, so the search goes back from the newest block one epoch
+   * at a time.
    */
   @Override
   public StakeTable table(Epoch epoch) throws IOException {
@@ -48,7 +49,10 @@ final class LedgerValidators implements ValidatorList {
     return found;
   }
 
-  /** Returns whether the key is in the current validator set, because a ledger has no bonds. */
+  /**
+   * Returns whether the key is in the current validator set. A ledger has no bonds, so membership
+   * counts as being bonded.
+   */
   @Override
   public boolean isBonded(BridgeAddress key) throws IOException {
     return read().table().indexOf(key).isPresent();

@@ -5,17 +5,18 @@ import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The state of a ledger's two streams with one other RSM. On a chain with contracts, the Outbox and
- * the Inbox keep this state.
+ * The state of a ledger's outgoing and incoming streams with one remote RSM. On a chain with
+ * contracts, the Outbox and the Inbox keep this state.
  *
- * @param hasContracts whether the other RSM has contracts; if so, messages to it must be short, and
- *     its senders are notified of outcomes
- * @param firstEpoch the ledger's own epoch whose validators certify the first entries
+ * @param hasContracts whether the remote RSM has contracts; if so, messages to it have a lower size
+ *     limit, and the ledger reports a message's outcome to the sending contract on request
+ * @param firstEpoch the ledger's own epoch whose validators certify the first outgoing entries
  * @param sent the position of the outgoing stream ([OUT-1])
  * @param confirmed the number of sent entries that receipts show as executed
- * @param bookmark the sender's position in its own data source; see {@link LedgerDesk#sendFrom}
+ * @param bookmark how far the sending application has read its own data source; see {@link
+ *     LedgerDesk#sendFrom}
  * @param accepted the position of the incoming stream ([DLV-1])
- * @param believed the trusted validator set of the other RSM
+ * @param believed the validator set that the ledger trusts for the remote RSM
  */
 public record LinkState(
     boolean hasContracts,
@@ -35,9 +36,9 @@ public record LinkState(
   }
 
   /**
-   * A reference to the trusted validator set of the other RSM.
+   * A reference to the validator set that the ledger trusts for the remote RSM.
    *
-   * @param namedAt the number of the block that contains the set
+   * @param namedAt the number of the ledger block that contains the set
    * @param endSeconds the last second of its trusting period ([EPOCH-5])
    */
   public record Belief(Epoch epoch, long namedAt, long endSeconds) {}

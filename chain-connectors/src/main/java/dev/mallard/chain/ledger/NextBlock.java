@@ -31,17 +31,21 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class NextBlock {
   /**
-   * Every entry whose index is a multiple of this requests a receipt, so that earlier entries can
-   * be pruned.
+   * The interval, in entries, at which an outgoing stream requests a receipt. Entries can be pruned
+   * only after a receipt has confirmed them.
    */
   private static final int RECEIPT_INTERVAL = 16;
 
-  /** The most entries that may lack a receipt; further messages are rejected ([G-4]). */
+  /**
+   * The maximum number of entries in one outgoing stream that may await a receipt. Sending messages
+   * beyond this limit fails ([G-4]).
+   */
   private static final int UNCONFIRMED_MAX = 4_096;
 
   /**
-   * The number of unconfirmed entries at which a remote ledger gets no further receipts. Only a
-   * Byzantine ledger keeps sending while it leaves so many unconfirmed.
+   * If this many entries sent to a remote ledger await its receipts, the local ledger stops sending
+   * receipts to it, because each one would be another entry to keep. Only a Byzantine ledger keeps
+   * sending messages while it confirms none of these entries.
    */
   private static final int UNCONFIRMED_RECEIPTS_MAX = 8 * UNCONFIRMED_MAX;
 
@@ -61,8 +65,9 @@ final class NextBlock {
   /**
    * Starts an empty block that follows {@code last}.
    *
-   * @param nowSeconds the writer's time. It may be earlier than the parent's timestamp, so that one
-   *     clock that is ahead does not advance the time for all writers
+   * @param nowSeconds the block's timestamp, from the writer's clock. It may be earlier than the
+   *     timestamp of {@code last}; otherwise one writer with a fast clock would advance the
+   *     ledger's time for all writers
    */
   NextBlock(LedgerBlock last, long nowSeconds) {
     this.own = last.chain();
@@ -80,7 +85,8 @@ final class NextBlock {
   /**
    * Returns the finished block, with zero in place of its own hash.
    *
-   * @param writer the unique id of this write; see {@link LedgerBlock}
+   * @param writer an id unique to this block, by which the node that appends the block can
+   *     recognize it
    */
   LedgerBlock block(String writer) {
     BlockHead head =
@@ -95,8 +101,8 @@ final class NextBlock {
   }
 
   /**
-   * Connects an RSM. If it is already connected, a validator set of a later epoch replaces the
-   * trusted one ([EPOCH-8]).
+   * Connects the remote RSM that {@code remoteSet} belongs to, and trusts that set. If the RSM is
+   * already connected, the set replaces the trusted one only if its epoch is later ([EPOCH-8]).
    *
    * @return false if nothing changes
    */
@@ -137,8 +143,9 @@ final class NextBlock {
   }
 
   /**
-   * Returns the confirmation for the validator set that this block adopts, if any. Only a chain
-   * with contracts gets one, because its unbonding depends on it.
+   * Returns the payload that tells a remote chain that this block adopts its new validator set.
+   * Returns empty if the block adopts no set, or if the remote chain has no contracts: only
+   * contracts need the confirmation, to let departed validators unbond.
    */
   private Optional<Bytes> confirmation(RsmId other) {
     return connected
@@ -165,8 +172,9 @@ final class NextBlock {
   }
 
   /**
-   * Returns a system entry without an index. Its sender is the address that stands for the ledger's
-   * Inbox, to which evidence of misbehaviour is bound.
+   * Returns a system entry (one that the bridge itself sends) with 0 as a placeholder index. Its
+   * sender is the chain id as an address, which a ledger uses in place of an Inbox address.
+   * Evidence of misbehaviour is bound to that address.
    */
   static OutboxEntry systemEntry(RsmId chain, Bytes payload) {
     return new OutboxEntry(
@@ -181,8 +189,8 @@ final class NextBlock {
   }
 
   /**
-   * Records the stream's switch to digests ([OUT-4]). Returns false if an earlier block already
-   * has.
+   * Records that, from this block on, blocks may hold digests in place of the payloads sent to
+   * {@code destination} ([OUT-4]). Returns false if this switch is already recorded.
    */
   boolean switchToDigests(RsmId destination) {
     if (link(destination).hasContracts()) {
@@ -198,12 +206,15 @@ final class NextBlock {
     return link.bookmark().equals(from);
   }
 
-  /** Adds messages to the stream to the destination; see {@link LedgerDesk#send}. */
+  /** Appends messages to the outgoing stream to {@code destination}. */
   void send(RsmId destination, List<LedgerMessage> messages) {
     send(destination, messages, 0);
   }
 
-  /** Adds messages to the stream to the destination, with additional flags on each entry. */
+  /**
+   * Appends messages to the outgoing stream to {@code destination}, and sets the given {@link
+   * OutboxEntry} flags on each entry.
+   */
   void send(RsmId destination, List<LedgerMessage> messages, int flags) {
     LinkState link = link(destination);
     if (!messages.isEmpty() && link.unconfirmed() + messages.size() > UNCONFIRMED_MAX) {
@@ -230,8 +241,9 @@ final class NextBlock {
   }
 
   /**
-   * Assigns indexes to the entries, adds them to the stream, and counts the bundles that nodes will
-   * cut from them ([OUT-3]). Call this at most once for each destination in a block.
+   * Assigns indexes to the entries, appends them to the outgoing stream, and adds the number of
+   * bundles that they form to the stream's bundle count ([OUT-3]). Call this at most once for each
+   * destination in a block.
    */
   private void append(RsmId destination, List<OutboxEntry> unnumbered) {
     if (unnumbered.isEmpty()) {

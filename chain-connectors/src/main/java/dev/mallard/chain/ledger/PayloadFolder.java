@@ -23,17 +23,20 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class PayloadFolder {
   /**
-   * The most payloads kept for one index. Failed and racing writers can leave several; the oldest
-   * is deleted first ([G-4]).
+   * The maximum number of payload files kept for one entry index of a stream. Failed or concurrent
+   * attempts to send an entry can each leave a file. Beyond this limit, the files that this process
+   * saw first are deleted ([G-4]).
    */
   private static final int CANDIDATES_MAX = 8;
 
-  /** The size of one write. Small writes keep the JDK's temporary direct buffers small. */
+  /**
+   * The maximum size of one write call. Small writes keep the JDK's temporary direct buffers small.
+   */
   private static final int WRITE_BYTES = 256 << 10;
 
   private final Path folder;
 
-  /** The size of each file, by destination and index. */
+  /** The size in bytes of each payload file, by destination, entry index and payload id. */
   private final Map<RsmId, NavigableMap<Long, Map<PayloadId, Long>>> files = new HashMap<>();
 
   private final Map<RsmId, Long> bytes = new HashMap<>();

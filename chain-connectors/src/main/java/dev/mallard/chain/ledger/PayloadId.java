@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Identifies a payload that is stored outside the ledger. Racing writers may store several payloads
- * for one index; the digest in the block shows which one was sent.
+ * Identifies a payload that is stored outside the ledger. Concurrent writers may store different
+ * payloads for the same entry index; the digest in the ledger's block identifies the payload that
+ * was actually sent.
  *
  * @param index the index of the payload's entry in the stream to {@code destination}
  */
@@ -45,7 +46,10 @@ record PayloadId(RsmId destination, long index, PayloadHash hash, Hash32 digest)
     }
   }
 
-  /** Returns the id as text, which serves as the file name and in messages between nodes. */
+  /**
+   * Returns the id as text, which names the payload's file and identifies the payload in messages
+   * between nodes.
+   */
   String name() {
     return destination.value() + "-" + index + "-" + hash + "-" + digest.toHex();
   }

@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A message about a payload between the nodes of one ledger ([OUT-4]). It is encoded as one byte
- * for the kind, one byte for the length of the id, the id, and the payload.
+ * A message with which the nodes of one ledger replicate a payload that is stored outside its
+ * blocks ([OUT-4]). It is encoded as one byte for the kind, one byte for the length of the id, the
+ * id, and the payload.
  */
 record PayloadMessage(Kind kind, PayloadId id, Bytes payload) {
   /** The message type, encoded as one ASCII letter. */

@@ -20,8 +20,9 @@ record PayloadResolver(LedgerDesk client) {
   private static final Logger LOG = LoggerFactory.getLogger(PayloadResolver.class);
 
   /**
-   * Returns the entries with their references resolved. A reference remains if its payload is lost,
-   * or was deleted because the entry has been executed.
+   * Returns the entries, with each payload reference (a digest) replaced by the stored payload. An
+   * entry keeps its reference if the payload is lost, or was deleted because the entry has been
+   * executed.
    */
   List<OutboxEntry> resolve(RsmId destination, List<OutboxEntry> entries)
       throws ChainUnavailableException {

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class PayloadStore implements AutoCloseable {
   /**
-   * The most payload bytes of one stream that may lack a receipt before the sender waits ([G-4]).
+   * The limit on the total size of one stream's stored payloads that await a receipt. At this size,
+   * the sender pauses until receipts arrive ([G-4]).
    */
   public static final long WINDOW_BYTES = 256L << 20;
 
@@ -55,8 +56,8 @@ public final class PayloadStore implements AutoCloseable {
    * Creates a store without accessing the disk.
    *
    * @param self this node's bridge key
-   * @param isSigned whether the node's streams are signed; if so, SHA-256 covers the payloads that
-   *     it sends, otherwise a checksum
+   * @param isSigned whether the node's streams are signed; if so, the digest of each payload that
+   *     it sends is a SHA-256 hash, and otherwise a checksum
    */
   public PayloadStore(Path folder, BridgeAddress self, boolean isSigned) {
     this.folder = new PayloadFolder(folder);
@@ -107,14 +108,14 @@ public final class PayloadStore implements AutoCloseable {
       try {
         worker.execute(() -> receive(from, message, done));
       } catch (RejectedExecutionException full) {
-        done.run(); // The peer will repeat its request.
+        done.run(); // The message is dropped; the peer will repeat its request.
       }
     };
   }
 
   /**
-   * Stores a payload locally and sends it to the other validators. Returns once a majority of them
-   * has it on disk.
+   * Stores a payload locally and sends it to the other validators. Returns once a majority of all
+   * validators has it on disk, and throws if that does not happen in time.
    */
   PayloadId replicate(RsmId destination, long index, Bytes payload, Set<BridgeAddress> validators)
       throws IOException {
@@ -145,7 +146,10 @@ public final class PayloadStore implements AutoCloseable {
   /**
    * Fetches a payload from the other nodes, and stores it locally.
    *
-   * @return empty if the payload is lost: a majority lacks it, and no other node sent it in time
+   * @return empty if the payload is lost: a majority of the validators lacks it, and no node sent
+   *     it in time
+   * @throws IOException if no node sent the payload, but too few responded to conclude that it is
+   *     lost
    */
   Optional<Bytes> fetch(PayloadId id, Set<BridgeAddress> validators) throws IOException {
     Request request = new Request(id, validators);
@@ -169,7 +173,8 @@ public final class PayloadStore implements AutoCloseable {
   }
 
   /**
-   * Deletes the payloads up to the given index, which the destination's receipts have confirmed.
+   * Deletes the payloads of a stream's entries up to and including {@code index}. Call it once the
+   * destination's receipts have confirmed those entries.
    */
   void release(RsmId destination, long index) throws IOException {
     folder.deleteUpTo(destination, index);
@@ -195,7 +200,7 @@ public final class PayloadStore implements AutoCloseable {
         onMessage(from, message.get());
       }
     } catch (IOException e) {
-      // The sender's health check reports the failure.
+      // Debug level suffices: the sending node reports a failed replication in its health check.
       LOG.debug("a peer's payload was not handled: {}", e.toString());
     } finally {
       done.run();

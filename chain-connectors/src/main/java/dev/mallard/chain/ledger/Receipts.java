@@ -23,7 +23,7 @@ public final class Receipts {
   private static final int OUTCOMES_AT = 1 + Long.BYTES + FEES_BYTES;
   private static final int ANSWER_AT = 32;
 
-  /** The most outcomes in one receipt, which exceeds the number of entries in any delivery. */
+  /** The maximum number of outcomes accepted in one receipt. No delivery has this many entries. */
   private static final int OUTCOMES_MAX = 4_096;
 
   private Receipts() {}
@@ -64,8 +64,9 @@ public final class Receipts {
   }
 
   /**
-   * Returns the answer that reports a message's outcome to the sending contract, or empty if the
-   * message requests none for this outcome. A ledger's answers have no return data.
+   * Returns the payload of the system entry that reports a message's outcome to the contract that
+   * sent it. Returns empty if {@code entry} is itself a system entry, or if its flags request no
+   * report for this outcome. A ledger's reports contain no return data.
    */
   static Optional<Bytes> answer(OutboxEntry entry, Outcome outcome) {
     int requestFlags =
@@ -84,8 +85,8 @@ public final class Receipts {
   }
 
   /**
-   * Returns the original payload if the entry notifies this ledger that one of its messages failed
-   * or expired, and otherwise empty.
+   * If the entry reports that a message sent by this ledger failed or expired, returns that
+   * message's payload. Returns empty for any other entry, or if that payload is empty.
    */
   public static Optional<Bytes> returnedIn(OutboxEntry entry) {
     Bytes payload = entry.payload();
@@ -98,8 +99,9 @@ public final class Receipts {
   }
 
   /**
-   * Returns the payload which confirms that this ledger has adopted an epoch's validator set, so
-   * that departed validators can unbond ([EPOCH-5]).
+   * Returns the payload that tells a remote chain that this ledger has adopted its validator set of
+   * {@code epoch}. The remote chain waits for this before its departed validators can unbond
+   * ([EPOCH-5]).
    */
   static Bytes confirmation(Epoch epoch) {
     return Bytes.concatenate(Bytes.of(CONFIRMATION), Bytes.ofUnsignedLong(epoch.number()));

@@ -15,9 +15,9 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Recipient {
   /**
-   * Executes entries before the block that accepts them is written. Several nodes may submit the
-   * same entries, concurrently or after a crash, so each entry must take effect once and have the
-   * same outcome for all callers.
+   * Executes delivered entries. It is called before the ledger block that records the delivery is
+   * written. Several nodes may call it with the same entries, concurrently or after a crash, so
+   * each entry must take effect only once, and every call must return the same outcome for it.
    *
    * @param entries the next certified entries of the stream, including system entries
    * @return the outcome of each entry
@@ -27,7 +27,8 @@ public interface Recipient {
 
   /**
    * Returns the outcome of an entry that must not be executed: expired if its deadline has passed,
-   * or failed if it is a read-only contract call. Returns empty for any other entry.
+   * or else failed if it is a read-only contract call, because a ledger has no contracts. Returns
+   * empty for any other entry.
    */
   static Optional<Outcome> refusal(OutboxEntry entry, Instant now) {
     if (entry.deadlineSeconds() != 0

@@ -29,14 +29,14 @@ public final class LogLedger implements Ledger {
   private static final int NUMBER_DIGITS_MAX = 19;
 
   /**
-   * One read stops once it has reached this many characters, but always returns at least one block
-   * ([G-4]).
+   * A call of {@code read} returns no further blocks once it has read this many characters. It
+   * never truncates a block ([G-4]).
    */
   private static final int READ_CHARS_MAX = 1 << 23;
 
   private final Path path;
 
-  /** Uses an existing file; see {@link #create}. */
+  /** Creates a ledger backed by an existing file. {@link #create} makes a new file. */
   public LogLedger(Path path) {
     this.path = path;
   }
@@ -107,9 +107,9 @@ public final class LogLedger implements Ledger {
   }
 
   /**
-   * Appends a line while excluding all other threads and processes. The lock is on a separate file,
-   * because the operating system drops all of a process's locks on a file when any of its threads
-   * closes that file.
+   * Appends a block's line under a lock that excludes all other writers, or returns false if {@code
+   * number} is not the next block number. The lock is on a separate file, because the operating
+   * system drops all of a process's locks on a file when any of its threads closes that file.
    */
   private static synchronized boolean append(Path path, long number, byte[] block)
       throws IOException {

@@ -10,8 +10,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * An untrusted protocol buffers message. Fields are parsed on demand, so nothing is allocated for
- * fields that are not read. A missing field reads as zero or empty. Every method throws an {@link
- * IllegalArgumentException} for malformed bytes.
+ * fields that are not read. A missing field reads as zero or empty. Reading a field throws an
+ * {@link IllegalArgumentException} if it meets malformed bytes.
  *
  * @deprecated use the classes that protoc generates
  */
@@ -64,8 +64,8 @@ public final class ProtoMessage {
   }
 
   /**
-   * Returns the messages of a repeated field. More than {@code countMax} of them count as
-   * malformed.
+   * Returns the messages of a repeated field. Throws an {@link IllegalArgumentException} if there
+   * are more than {@code countMax}.
    */
   public List<ProtoMessage> messages(int field, int countMax) {
     List<ProtoMessage> found = firstMessages(countMax + 1L, field);
@@ -110,7 +110,7 @@ public final class ProtoMessage {
           found.add(value.read(in));
         } else {
           require(WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_START_GROUP);
-          require(in.skipField(tag)); // The result is false for an end-group tag.
+          require(in.skipField(tag)); // skipField returns false for an end-group tag.
         }
       }
       return found;

@@ -18,13 +18,14 @@ public interface ChainSettings {
   boolean has(String key);
 
   /**
-   * Returns the unvalidated value as a string, or empty if the key is not set. Records no error.
+   * Returns the key's value without validating it, or empty if the key is not set. Although
+   * declared as {@code Object}, the value is always a {@code String}.
    */
   Optional<Object> value(String key);
 
   /**
-   * Reads a required string and parses it with {@code read}. If that returns empty, an error with
-   * the given remedy is recorded.
+   * Reads a required string and parses it with {@code read}. If {@code read} returns empty, records
+   * a configuration error with {@code remedy} as the advice to the operator.
    */
   <T> Optional<T> text(String key, String remedy, Function<String, Optional<T>> read);
 

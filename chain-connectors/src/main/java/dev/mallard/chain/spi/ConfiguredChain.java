@@ -17,14 +17,15 @@ public interface ConfiguredChain {
   ChainConnector open(NodeContext node) throws IOException;
 
   /**
-   * Returns a reader of the chain's validator sets. A running node uses the connector instead, if
-   * the connector provides one.
+   * Returns a reader of the chain's validator sets. A running node does not use it if the chain's
+   * connector can read the validator sets itself.
    */
   ValidatorList validators(NodeContext node) throws IOException;
 
   /**
-   * Returns the Inbox address that certificates for this chain are bound to; by default, the chain
-   * id as an address.
+   * Returns this chain's Inbox address, which remote validators include in the attestations that
+   * they sign for this chain. The default, for a chain without contracts, is the chain id as an
+   * address.
    */
   default BridgeAddress inbox(RsmId chain) {
     return chain.asAddress();
@@ -47,8 +48,8 @@ public interface ConfiguredChain {
   }
 
   /**
-   * Returns whether the chain is a crash-fault-tolerant ledger, which may be restored from a
-   * backup.
+   * Returns whether the chain is a crash-fault-tolerant ledger, such as etcd. If so, the node
+   * watches for signs that the ledger was restored from a backup.
    */
   default boolean isLedger() {
     return false;

@@ -31,7 +31,10 @@ public interface ConnectorProvider {
    */
   Optional<ConfiguredChain> configure(ChainSettings settings);
 
-  /** Returns the advice that is shown when the configuration sets a key of another chain family. */
+  /**
+   * Returns the advice that is shown when the configuration selects this chain family, but sets a
+   * key that only other families have.
+   */
   default String foreignKeyRemedy() {
     return "remove it: chain.family \"" + family() + "\" has no such key";
   }

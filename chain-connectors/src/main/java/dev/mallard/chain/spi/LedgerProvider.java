@@ -31,8 +31,8 @@ public interface LedgerProvider {
   Ledger open(URI url) throws IOException;
 
   /**
-   * Returns whether the ledger's name and exception messages never contain credentials. If false,
-   * Mallard redacts them.
+   * Returns true if this provider's ledgers keep credentials out of their names and exception
+   * messages. If it returns false, Mallard redacts credentials from those texts.
    */
   default boolean hidesCredentials() {
     return false;

@@ -17,7 +17,8 @@ import org.apache.tuweni.bytes.Bytes;
  * @param poll the interval between polls of the chain
  * @param headAgeMax the age of the newest block beyond which the node is unhealthy
  * @param gasMax the highest gas limit of one delivery
- * @param isSigned false if clusters of one owner are configured to run without signatures
+ * @param isSigned whether the node's streams use signatures; an operator who owns all connected
+ *     clusters can turn them off
  */
 public record NodeContext(
     RsmId chain,

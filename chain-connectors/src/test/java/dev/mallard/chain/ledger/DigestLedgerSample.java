@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Extends {@link LedgerSample} with version 2 blocks, which exist since release 0.2.0. */
+/**
+ * Writes the sample ledger of {@link LedgerSample}, followed by blocks of format version 2 (release
+ * 0.2.0 and later), which can hold digests in place of payloads.
+ */
 final class DigestLedgerSample {
   static final long SWITCH_BLOCK = 5;
   static final long BLOCKS = 7;
@@ -23,8 +26,8 @@ final class DigestLedgerSample {
   static final LedgerMessage UNSIGNED = message("covered by a checksum");
 
   /**
-   * Opens the same ledger on each call. This is needed because each client closes the ledger that
-   * it was given.
+   * Opens a new connection to the same ledger on each call, because each {@link LedgerDesk} closes
+   * the connection that it was given.
    */
   interface Opener {
     Ledger open() throws IOException;
@@ -33,8 +36,8 @@ final class DigestLedgerSample {
   private DigestLedgerSample() {}
 
   /**
-   * Writes the fixtures, with the blocks of both samples. Takes the arguments of {@link
-   * LedgerSample#main}.
+   * Writes the sample blocks to a file ledger and an etcd ledger, and saves both as test fixtures.
+   * The arguments are the fixture folder and the URL of a ledger in an empty etcd cluster.
    */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0], "file-ledger.txt");
@@ -47,8 +50,8 @@ final class DigestLedgerSample {
   }
 
   /**
-   * Writes the blocks of the basic sample, then the switch to digests, then one message with each
-   * kind of digest.
+   * Writes the blocks of {@link LedgerSample}, then a block that switches the outgoing stream from
+   * payloads to digests, then one message with a SHA-256 digest and one with a checksum.
    */
   static void write(Opener ledger, Path payloads) throws IOException {
     LedgerSample.write(ledger.open());

@@ -31,8 +31,8 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Defines the contents of the ledger fixtures. When run with a release's classes, it writes that
- * release's fixtures.
+ * Writes a small sample ledger. Run with the classes of a release, it produces the fixture files
+ * with which tests check that the current code can read that release's ledgers.
  */
 final class LedgerSample {
   static final RsmId OWN = new RsmId(1_001);
@@ -46,8 +46,8 @@ final class LedgerSample {
   private LedgerSample() {}
 
   /**
-   * Writes the fixtures. The arguments are the fixture folder and the URL of a ledger in an empty
-   * etcd cluster.
+   * Writes the sample blocks to a file ledger and an etcd ledger, and saves both as test fixtures.
+   * The arguments are the fixture folder and the URL of a ledger in an empty etcd cluster.
    */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0], "file-ledger.txt");

@@ -179,8 +179,9 @@ final class PayloadStoreTest {
   }
 
   /**
-   * Releases before block version 2 ignore a block's version, but require the field {@code
-   * validatorsUntil}.
+   * Releases that predate block format version 2 do not check a block's version, but fail if the
+   * field {@code validatorsUntil} is missing. Version 2 blocks omit it, so that those releases
+   * cannot misread them.
    */
   @Test
   void olderReleasesCannotReadABlockAfterTheSwitchToDigests() throws IOException {

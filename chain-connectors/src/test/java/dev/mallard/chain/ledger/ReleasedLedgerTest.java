@@ -153,8 +153,8 @@ class ReleasedLedgerTest {
   }
 
   /**
-   * Checks that the released blocks form a chain and equal the freshly written ones, and returns
-   * them.
+   * Asserts that the blocks written by an earlier release are linked by their parent hashes and
+   * match those that the current code wrote to {@code fresh}. Returns the release's blocks.
    *
    * @param toCurrent converts a released block's text to the current encoding
    */
@@ -180,7 +180,10 @@ class ReleasedLedgerTest {
     return new String(block, StandardCharsets.ISO_8859_1);
   }
 
-  /** Masks the writer id, which is random, and the parent hash, which depends on it. */
+  /**
+   * Removes the values that differ between runs from a block's JSON: the random writer id, and the
+   * parent hash, which depends on the parent's writer id.
+   */
   private static String withoutRandom(String block) {
     return block.replaceAll("\"(writer|parent)\":\"[^\"]*\"", "$1");
   }

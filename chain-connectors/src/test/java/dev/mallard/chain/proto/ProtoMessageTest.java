@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@SuppressWarnings("deprecation") // The classes are released API, so they stay tested.
+@SuppressWarnings("deprecation") // The deprecated classes under test are still released API.
 final class ProtoMessageTest {
   private static final Bytes MESSAGE =
       Bytes.fromHexString(

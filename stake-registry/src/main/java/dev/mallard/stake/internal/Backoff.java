@@ -17,12 +17,17 @@ public final class Backoff {
     return (int) delay(delay, 1, max);
   }
 
-  /** Returns twice the given delay within {@code min} and {@code max}; so 0 gives {@code min}. */
+  /**
+   * Returns twice the given delay, clamped to the range from {@code min} to {@code max}. A delay of
+   * 0 therefore gives {@code min}.
+   */
   public static long next(long delay, long min, long max) {
     return Math.max(min, next(delay, max));
   }
 
-  /** Returns {@code first} doubled the given number of times, without a limit of its own. */
+  /**
+   * Returns {@code first} doubled the given number of times, but at most {@code Long.MAX_VALUE}.
+   */
   public static long delay(long first, long doublings) {
     return delay(first, doublings, Long.MAX_VALUE);
   }

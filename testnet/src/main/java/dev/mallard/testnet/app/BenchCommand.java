@@ -60,8 +60,9 @@ final class BenchCommand {
     }
 
     /**
-     * Writes the report so far. Then runs the end-to-end benchmark, which needs real chains, and
-     * writes the report again with those results.
+     * Writes the report to the requested files, runs the end-to-end benchmark on real chains, and
+     * rewrites the files with its results added. The first write preserves the earlier results if
+     * that benchmark fails.
      */
     int finish(BenchReport report) throws IOException {
       write(report);

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /**
- * Base class of the development commands, which are not in the operator's package. Provides
- * argument validation.
+ * Base class of the development commands, which are not in the distribution that operators install.
+ * Provides argument validation.
  */
 @Command(mixinStandardHelpOptions = true)
 abstract class DevCommand extends BaseCommand {

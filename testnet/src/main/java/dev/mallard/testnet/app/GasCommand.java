@@ -8,7 +8,7 @@ import picocli.CommandLine.Unmatched;
 
 /**
  * A placeholder that lists {@code mallard gas} in the help. The launcher script runs the real
- * command, because it needs the Solidity toolchain.
+ * command, because measuring gas needs the Solidity toolchain.
  */
 @Command(
     name = "gas",

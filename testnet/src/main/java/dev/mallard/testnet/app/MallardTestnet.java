@@ -3,8 +3,8 @@ package dev.mallard.testnet.app;
 import picocli.CommandLine;
 
 /**
- * The repository's {@code mallard} command: the operator's command, extended with local networks,
- * benchmarks and simulators.
+ * The entry point of {@code ./mallard} in a source checkout. It offers the commands that operators
+ * get, plus commands for local networks, benchmarks and simulators.
  */
 public final class MallardTestnet {
   private MallardTestnet() {}
@@ -19,7 +19,11 @@ public final class MallardTestnet {
     return commandLineFor();
   }
 
-  /** Builds the command line with only the subcommand that the given arguments need. */
+  /**
+   * Builds the command line with only the subcommand that the first argument names, which speeds up
+   * startup. It has all subcommands if the first argument names none, or is {@code help} or {@code
+   * completion}.
+   */
   static CommandLine commandLineFor(String... arguments) {
     return dev.mallard.app.Mallard.commandLineFor(
         arguments,

@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A shutdown hook that stops a network and deletes its files when the JVM is terminated (Ctrl-C,
- * SIGTERM). Call {@link #release} once the network has been stopped, or may outlive this process.
+ * SIGTERM). Call {@link #release} once the network has been stopped, or if it should keep running
+ * after this process exits.
  */
 final class NetworkShutdownHook {
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(2);
@@ -23,7 +24,8 @@ final class NetworkShutdownHook {
   private final PrintWriter err;
 
   /**
-   * Registers the hook, which guards no network yet. The hook reports its actions to {@code err}.
+   * Registers the hook, which does nothing until a network is passed to {@link #guard}. The hook
+   * reports its actions to {@code err}.
    */
   NetworkShutdownHook(PrintWriter err) {
     this.err = err;
@@ -46,8 +48,8 @@ final class NetworkShutdownHook {
     err.println("stopping the network in " + network.folder().root());
     network.close();
     NetworkFolder folder = network.folder();
-    // The removal is retried, because a file that was being written when the signal arrived may
-    // reappear.
+    // The removal is retried, because other threads keep running during JVM shutdown and may
+    // still write files to the folder.
     Await.failure(REMOVAL_TIMEOUT, Await.POLL, () -> tryRemove(folder))
         .filter(error -> !error.isEmpty())
         .ifPresent(error -> err.println("cannot remove " + folder.root() + error));

@@ -34,7 +34,10 @@ record NetworkTable(NetworkStatus status) {
     return lines;
   }
 
-  /** Lists each notice once, although several nodes report it. */
+  /**
+   * Returns the nodes' warnings about governance, prices and fees. A warning that several nodes
+   * report appears only once.
+   */
   private List<String> notices() {
     return status.nodes().stream()
         .flatMap(watched -> watched.figures().stream())
@@ -105,8 +108,8 @@ record NetworkTable(NetworkStatus status) {
   }
 
   /**
-   * Sums a figure over a node's streams in one direction, or returns "-" if the node reported no
-   * figures.
+   * Sums a counter over a node's outgoing or incoming streams, or returns "-" if the node did not
+   * respond.
    */
   private static <T> String sum(Optional<List<T>> streams, ToLongFunction<T> figure) {
     return streams.map(all -> Long.toString(all.stream().mapToLong(figure).sum())).orElse("-");

@@ -107,8 +107,6 @@ final class SimCommand extends DevCommand {
     return mode.scale ? runScale() : runSeeds();
   }
 
-  // --- plans ---
-
   private SimPlan generatePlan(long seed) {
     return PlanGenerator.draw(seed, tables());
   }
@@ -148,8 +146,6 @@ final class SimCommand extends DevCommand {
                     + "'; there are "
                     + String.join(", ", Mutants.all().stream().map(NamedMutant::name).toList())));
   }
-
-  // --- runs ---
 
   private int runSeeds() throws IOException, InterruptedException {
     long count = mode.seeds;

@@ -7,7 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code mallard sim} that modify the selected mode. */
+/**
+ * The options of {@code mallard sim}, except those that select its mode, such as {@code --seeds} or
+ * {@code --scale}.
+ */
 final class SimOptions extends CommandSupport {
   private static final int JOBS_MAX = 256;
   private static final int RUNS_MAX = 1_000_000;

@@ -46,7 +46,7 @@ final class StartOptions {
   private @Nullable Integer members;
 
   /**
-   * Returns the plan of the network that the options describe.
+   * Returns the specification of the network to start: its folder, chains and validators.
    *
    * @throws IllegalArgumentException if the options are malformed or do not fit together
    */

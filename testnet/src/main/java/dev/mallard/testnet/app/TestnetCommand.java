@@ -56,7 +56,8 @@ final class TestnetCommand extends DevCommand {
     try {
       network = NetworkStarter.start(plan, out()::println, hook::guard);
     } finally {
-      // A network that failed to start is already stopped, and its logs must be kept.
+      // Release the shutdown hook after a failed start too: the network is then already stopped,
+      // and the hook would delete its logs.
       hook.release();
     }
     new NetworkTable(NetworkStatus.of(network, Duration.ZERO)).lines().forEach(out()::println);
@@ -169,8 +170,8 @@ final class TestnetCommand extends DevCommand {
   }
 
   /**
-   * Resolves all names first, so that an unknown name fails the command before any process is
-   * affected.
+   * Returns the kill and restart controls of the named processes. An unknown name causes a usage
+   * error here, before any process is affected.
    */
   private List<NetworkProcesses.Controls> parts(FolderOption folder, List<String> names)
       throws IOException {

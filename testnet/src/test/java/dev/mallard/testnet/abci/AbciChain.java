@@ -47,7 +47,10 @@ final class AbciChain implements AutoCloseable {
   private final Map<Integer, ChildProcess> processes = new HashMap<>();
 
   /**
-   * Writes the chain's files without starting any process. Skips the test if Go is not installed.
+   * Builds the chain's Go program if necessary, and writes the chain's files without starting a
+   * validator.
+   *
+   * @param powers the validators' voting powers, separated by commas
    */
   AbciChain(long id, String powers, String pause, Path parent) throws Exception {
     this.id = new RsmId(id);
@@ -76,8 +79,8 @@ final class AbciChain implements AutoCloseable {
   }
 
   /**
-   * Returns the validator's RPC port. The next three ports are for its chain peers, its bridge
-   * node's peers, and REST.
+   * Returns the validator's RPC port. The next three ports are, in order, its CometBFT peer port,
+   * its bridge node's peer port, and its bridge node's REST port.
    */
   int port(int node) {
     return basePort + PORTS_PER_NODE * node;
@@ -135,14 +138,15 @@ final class AbciChain implements AutoCloseable {
   }
 
   void send(RsmId to, List<String> texts) {
-    // The deadline is the largest unsigned value, which Java represents as a negative number.
+    // The deadline is 2^64 - 1, to exercise a value that is negative as a Java long.
     Stream<String> arguments =
         Stream.of("send", "--chain=" + to.value(), "--deadline=" + Long.toUnsignedString(-1));
     run(0, Stream.concat(arguments, texts.stream()).toArray(String[]::new));
   }
 
   /**
-   * Waits for the next block, whose header proves the state of all transactions executed so far.
+   * Waits for the next block. A CometBFT header commits to the state after the previous block, so
+   * only then can the effects of all transactions so far be proven.
    */
   void awaitProven() throws Exception {
     long height = get("height").longValue();

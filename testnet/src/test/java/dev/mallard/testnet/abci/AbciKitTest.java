@@ -157,7 +157,8 @@ final class AbciKitTest extends VerifyingConnectorKit {
   }
 
   /**
-   * A validator can sign in such a way that CometBFT counts its vote but the light client does not.
+   * A committed block can have too few votes for the connector's light client, because a validator
+   * can produce a signature that CometBFT accepts but the light client rejects.
    */
   @Test
   void fallsBackToAnEarlierBlockIfTheNewestHasTooFewVotes() throws Exception {

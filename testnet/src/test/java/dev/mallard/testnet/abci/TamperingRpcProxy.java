@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** A proxy in front of a real RPC that a test can make alter requests or responses. */
+/** A proxy in front of a real RPC server, with which a test can alter requests and responses. */
 final class TamperingRpcProxy implements AutoCloseable {
   private final HttpEndpoint real;
   private final StubHttpServer server;
@@ -18,7 +18,10 @@ final class TamperingRpcProxy implements AutoCloseable {
     String fetch(String path) throws IOException;
   }
 
-  /** Produces the proxy's response to a request. Transactions have the path "/". */
+  /**
+   * Produces the proxy's response to a request. A request that submits a transaction has the path
+   * "/".
+   */
   interface Interceptor {
     String respond(String path, Upstream upstream) throws IOException;
   }
@@ -47,7 +50,7 @@ final class TamperingRpcProxy implements AutoCloseable {
           interceptor
               .respond(exchange.getRequestURI().toString(), upstream)
               .getBytes(StandardCharsets.UTF_8);
-      // A keep-alive connection would delay each response by 40 ms.
+      // On a keep-alive connection, delayed TCP ACKs would add 40 ms to each response.
       exchange.getResponseHeaders().add("Connection", "close");
       exchange.sendResponseHeaders(200, response.length);
       exchange.getResponseBody().write(response);

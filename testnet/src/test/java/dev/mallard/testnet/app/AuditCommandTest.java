@@ -89,7 +89,7 @@ final class AuditCommandTest {
     assertBalanced(Map.of("transfers", "100300"));
 
     bridge.relay(a);
-    a.rpc.order("anvil_setCode", REFUND_TO, "0xfe"); // This code makes the refund run out of gas.
+    a.rpc.order("anvil_setCode", REFUND_TO, "0xfe"); // INVALID: the refund uses up its gas.
     bridge.relay(b);
     a.rpc.order("anvil_setCode", REFUND_TO, "0x");
     bridge.limitPayouts(a);
@@ -157,7 +157,7 @@ final class AuditCommandTest {
 
     b.send(b.bridge(), b.bridge().cancel(TWO));
     bridge.relay(a);
-    bridge.relay(b); // This relay opens a claim that no entry can prove.
+    bridge.relay(b); // Opens a claim for the forged payout; it cannot be proven.
     assertBalanced(Map.of("delayed", "5600"));
   }
 
@@ -292,8 +292,8 @@ final class AuditCommandTest {
   }
 
   /**
-   * Reads a chain's governance like a node that knows only the Inbox's address, and whose first RPC
-   * is down.
+   * Reads a chain's governance state (pauses, proposals and announced replacements) as a node does.
+   * The reader is given only the Inbox's address, and the first of its two RPC URLs is unreachable.
    */
   private Governance governance(SetupChain on) throws IOException {
     URI down = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
@@ -328,7 +328,7 @@ final class AuditCommandTest {
     }
   }
 
-  /** Returns the report's entry for chain A's native token. */
+  /** Returns the audit report's item for chain A's native token. */
   private static JsonObject token(JsonObject report) {
     return report.getJsonArray("tokens").getJsonObject(0);
   }

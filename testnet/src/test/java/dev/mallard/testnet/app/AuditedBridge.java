@@ -79,7 +79,10 @@ final class AuditedBridge implements AutoCloseable {
     snapshots = List.of(Snapshot.take(a.rpc), Snapshot.take(b.rpc));
   }
 
-  /** A chain's state, and the base fee of its next block, which Anvil does not restore. */
+  /**
+   * An Anvil snapshot of a chain. It also records the next block's base fee, because reverting to a
+   * snapshot does not restore that fee.
+   */
   private record Snapshot(EvmNode rpc, String id, BigInteger baseFee) {
     static Snapshot take(EvmNode rpc) throws IOException {
       BigInteger gasPrice = Numeric.decodeQuantity(rpc.ask("eth_gasPrice"));
@@ -150,8 +153,8 @@ final class AuditedBridge implements AutoCloseable {
   }
 
   /**
-   * Delivers a chain's pending entries under a certificate that names the last bundle's real
-   * header, as nodes do.
+   * Delivers a chain's undelivered entries. As with real nodes, the certificate contains the hash
+   * of the last bundle's header, whereas {@link #relay} uses a zero hash.
    *
    * @param entries the number of entries in the last bundle, which must all be in one block
    */
@@ -161,8 +164,12 @@ final class AuditedBridge implements AutoCloseable {
   }
 
   /**
-   * Delivers a chain's pending entries under the real header of a last bundle that was built in
-   * epoch {@code built}. If that epoch is over, the current validator re-signs the bundle.
+   * Delivers a chain's undelivered entries with a certificate that contains the hash of the last
+   * bundle's header, as real nodes do. The certificate is always for the epoch that the Inbox
+   * trusts.
+   *
+   * @param entries the number of entries in the last bundle
+   * @param built the epoch in that bundle's header; an earlier epoch simulates a re-signed bundle
    */
   void relayAsNodesDo(SetupChain from, int entries, Epoch built) throws Exception {
     var logs = from.client.logs(from.file().outbox().toHex(), Outbox.SENT_EVENT, 0);
@@ -203,7 +210,7 @@ final class AuditedBridge implements AutoCloseable {
 
   /**
    * Builds a forged entry: a transfer of chain A's native token that was never sent. Its {@code
-   * ANSWER} flag requests a response on success.
+   * ANSWER} flag asks the destination to notify the sender if the transfer succeeds.
    */
   Inbox.Entry forged(SetupChain from, long index, long amount) throws IOException {
     Bytes payload =
@@ -280,8 +287,8 @@ final class AuditedBridge implements AutoCloseable {
   }
 
   /**
-   * Settles a chain's newest claim by proving the entry that the chain sent at the one-based {@code
-   * index}.
+   * Settles the newest claim on the given chain, by proving that this chain sent the entry with the
+   * one-based {@code index}.
    */
   void claim(SetupChain on, int index) throws Exception {
     BigInteger remote = other(on).id;

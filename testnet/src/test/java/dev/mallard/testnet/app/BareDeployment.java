@@ -33,8 +33,8 @@ import org.web3j.tx.Contract;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * A minimal deployment of an Outbox, an Inbox and a StakeRegistry, of either major version. Test
- * account 0 is the administrator.
+ * A minimal deployment of an Outbox, an Inbox and a StakeRegistry, with contracts version 1 or 2.
+ * Test account 0 is the administrator.
  */
 final class BareDeployment {
   static final BigInteger COIN = BigInteger.TEN.pow(18);
@@ -96,8 +96,8 @@ final class BareDeployment {
   }
 
   /**
-   * Sends a transaction by impersonating any account or contract, whose balance is first set to one
-   * native token for gas.
+   * Sends a transaction from any account or contract, by Anvil's impersonation. The sender's
+   * balance is first set to one native token, to pay for gas.
    */
   void sendAs(String from, Contract to, RemoteFunctionCall<?> call) throws IOException {
     anvil.order("anvil_setBalance", from, "0x" + COIN.toString(16));
@@ -113,8 +113,8 @@ final class BareDeployment {
   }
 
   /**
-   * Returns the deployment's chain file. There is no TokenBridge, so the file names an address
-   * without code instead.
+   * Returns the deployment's chain file. The deployment has no TokenBridge, so the file gives a
+   * placeholder address for it.
    */
   ChainFile file() {
     return file(new RsmId(chain.chainId()), rpc);

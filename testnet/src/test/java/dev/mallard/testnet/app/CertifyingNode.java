@@ -51,8 +51,9 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * A fake node that runs the real REST server without a store. On each request it cuts the source
- * chain's entries into bundles, and signs them as the validator of a {@link HolderBridge}.
+ * A fake node that runs the real REST server without a store. On each request it groups the source
+ * chain's entries into bundles, and certifies them with the key of the only validator of a {@link
+ * HolderBridge}.
  */
 final class CertifyingNode implements NodeView, AutoCloseable {
   private final Map<StreamId, List<Side>> streams = new LinkedHashMap<>();
@@ -79,8 +80,8 @@ final class CertifyingNode implements NodeView, AutoCloseable {
   }
 
   /**
-   * Returns the node's status, and clears the cached bundles. Every request calls this method
-   * first, so each request sees the chain's current entries.
+   * Returns the node's status, and clears the cached bundles. The REST server calls this method
+   * first for every request, so each request sees the chain's current entries.
    */
   @Override
   public NodeStatus status() {
@@ -153,8 +154,8 @@ final class CertifyingNode implements NodeView, AutoCloseable {
   }
 
   /**
-   * Returns a certificate with the validator's signature for the given header, whether or not the
-   * header is genuine.
+   * Returns a certificate for the given header, signed with {@link HolderBridge#VALIDATOR}, whether
+   * or not the header is genuine.
    */
   static Certificate certificate(BundleHeader header, Side destination) {
     Attestation attestation = Attestations.of(header);

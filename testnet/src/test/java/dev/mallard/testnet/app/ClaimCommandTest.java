@@ -92,9 +92,7 @@ final class ClaimCommandTest extends HolderTestBase {
     useUpGovernanceRate();
     cancelLast(v2.b);
     v2.run("claim " + id).expect(1, "too many cancellations");
-    TestCli.run(
-        v2.readOnlyCommand(
-            "audit")); // The audit counts the pending refund, so it finds no mismatch.
+    TestCli.run(v2.readOnlyCommand("audit")); // The audit passes: it counts the pending refund.
 
     chains.b.advanceTime(Duration.ofHours(2));
     claimWhileSentLogsFail().expect(1, "not all deferred cancellations on chain 72 were checked");
@@ -103,7 +101,10 @@ final class ClaimCommandTest extends HolderTestBase {
     v2.run("claim " + id).expect(0, id + " is refunded");
   }
 
-  /** Runs {@code claim} through an RPC of chain A that refuses searches for sent entries. */
+  /**
+   * Runs {@code claim} through a proxy for chain A's RPC that rejects queries for the Outbox's
+   * {@code Sent} logs.
+   */
   private HolderChains.Result claimWhileSentLogsFail() throws Exception {
     String topic = EventEncoder.encode(Outbox.SENT_EVENT);
     try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
@@ -125,8 +126,9 @@ final class ClaimCommandTest extends HolderTestBase {
   }
 
   /**
-   * Exhausts chain B's rate limit for governance entries by writing {@code Notice.entriesUntil}
-   * directly to storage, which saves thousands of transactions.
+   * Exhausts the rate limit of chain B's Outbox on system entries for announcements, cancellations
+   * and claims. It writes the limit's state ({@code Notice.entriesUntil}) directly to contract
+   * storage, instead of sending thousands of transactions.
    */
   private void useUpGovernanceRate() throws Exception {
     String outbox = v2.b.outbox().getContractAddress();
@@ -264,8 +266,8 @@ final class ClaimCommandTest extends HolderTestBase {
   }
 
   /**
-   * Returns a forged bundle, in which the validator certifies the first entry with a flag that its
-   * sender did not set.
+   * Returns a forged copy of a stream's first bundle, with a valid certificate. Its entry has a
+   * flag that the sender did not set.
    */
   private CertifiedBundle forged(CertifiedBundle bundle) {
     BundleHeader real = bundle.header();

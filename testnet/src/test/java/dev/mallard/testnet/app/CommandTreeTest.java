@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 final class CommandTreeTest {
   /**
    * The commands that need no {@code --json} option, because they change state or print a file in
-   * another format. Every other command prints a report.
+   * another format. A command that prints a report must offer that option.
    */
   private static final Set<String> WITHOUT_REPORT =
       Set.of(
@@ -40,7 +40,8 @@ final class CommandTreeTest {
               .split(",\\s+", -1));
 
   /**
-   * The commands that render files written by {@code bench --json}, or delegate to another program.
+   * The commands that need no {@code --json} option because they only render saved benchmark
+   * results, or delegate to another program.
    */
   private static final Set<String> RENDERING =
       Set.of("bench show", "bench compare", "bench parts", "gas");

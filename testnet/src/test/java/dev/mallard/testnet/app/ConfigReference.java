@@ -65,7 +65,8 @@ final class ConfigReference {
       comment.clear();
     } else {
       comment.add(line.substring(1).strip());
-      // If a paragraph states the default in words, its commented-out values are examples.
+      // A commented-out setting normally shows its default. If the text of its paragraph mentions
+      // "default", the value shown is only an example.
       showsExamples |= line.toLowerCase(Locale.ROOT).contains("default");
     }
   }

@@ -61,7 +61,7 @@ final class ConnectCommandTest {
     b = new SetupChain(temp, 31432, 1);
   }
 
-  /** Restores both chains, which also undoes any time that a test has skipped. */
+  /** Reverts both chains to their initial state, including any clock that a test has advanced. */
   @BeforeEach
   void reset() throws IOException {
     if (!snapshots.isEmpty()) {

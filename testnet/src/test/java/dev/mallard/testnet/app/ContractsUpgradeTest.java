@@ -141,7 +141,8 @@ final class ContractsUpgradeTest {
 
   @Test
   void transfersAndRefundsCrossBetweenVersionsInBothDirections() throws Exception {
-    // The deadline is in seconds from the wall clock, which does not advance with the chains.
+    // --deadline counts seconds from the current wall-clock time. The loop advances the chains'
+    // clocks but not the wall clock, so it must increase the deadline by the same amount.
     long deadline = 7_200;
     for (List<Side> direction : List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
       Side origin = direction.getFirst();

@@ -36,8 +36,9 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Utf8String;
 
 /**
- * Tests the rate limits that {@code connect} and {@code token add} propose. Chain 71 has version 1
- * contracts and lists the token LISTED; chain 72 has another administrator and two validators.
+ * Tests the rate limits that {@code connect} and {@code token add} propose. The fixture has two
+ * chains with different administrators. Chain 71 has version 1 contracts, and its chain file lists
+ * an ERC-20 token named LISTED. Chain 72 has version 2 contracts and two validators.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -342,8 +343,8 @@ final class DefaultLimitsTest {
   }
 
   /**
-   * Returns a token's rate limit capacities in whole tokens: first for the wrapped token on the
-   * other chain, then for returns to the origin chain.
+   * Returns the capacities of a token's two rate limits, in whole tokens: first the limit on
+   * transfers that arrive on the other chain, then the limit on transfers back to the origin chain.
    */
   private List<String> capacities(SetupChain origin, String token) throws Exception {
     SetupChain other = origin.equals(a) ? b : a;

@@ -136,7 +136,8 @@ final class DeliverCommandTest extends HolderTestBase {
             @Override
             public BundlePage bundles(StreamId stream, long from) throws IOException {
               if (requests.incrementAndGet() == 2) {
-                // The first request only served to plan the delivery.
+                // Request 1 only plans the delivery. Request 2 precedes the transaction, so
+                // another account delivers the message now and wins the race.
                 v2.deliver(id).expect(0);
               }
               return node.bundles(stream, from);

@@ -40,7 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.abi.datatypes.Address;
 
 /**
- * Tests that {@code mallard deploy} sets the safeguards and completes an interrupted deployment.
+ * Tests that {@code mallard deploy} applies its safety settings, such as the notice period and the
+ * minimum total stake, and completes an interrupted deployment.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DeployCommandTest {
@@ -246,7 +247,10 @@ final class DeployCommandTest {
         .steps();
   }
 
-  /** Asserts that the deployment is complete, and returns the remaining findings of its check. */
+  /**
+   * Runs {@code DeploymentCheck}, asserts that it reports a complete deployment, and returns the
+   * texts of its warnings.
+   */
   private List<String> warnings() throws IOException {
     List<Finding> findings = DeploymentCheck.run(chain.deployed());
     assertEquals(Severity.OK, findings.getFirst().severity(), findings::toString);

@@ -42,7 +42,7 @@ import org.web3j.abi.datatypes.generated.Uint8;
 
 /**
  * A bridge between a plain anvil (A) and an anvil behind a {@link DialectProxy} (B), with one
- * validator on each side. It is set up only through the operator's commands.
+ * validator on each chain. It is set up only through the operator's commands.
  */
 final class DialectBridge implements AutoCloseable {
   static final int A = 0;
@@ -89,8 +89,8 @@ final class DialectBridge implements AutoCloseable {
   }
 
   /**
-   * Returns the arguments with the options added that pay with the administrator's key and skip the
-   * confirmation.
+   * Returns the arguments followed by {@code --key} with the administrator's key, and by {@code
+   * --yes} to skip the confirmation prompt.
    */
   String[] withAdminKey(Object... arguments) {
     return Stream.concat(Stream.of(arguments), Stream.of("--key", key, "--yes"))

@@ -36,7 +36,10 @@ final class DialectProxy implements AutoCloseable {
   /** One behaviour in which the emulated client differs from anvil. */
   @FunctionalInterface
   interface Rule {
-    /** Returns the response, or null to pass the call on to the next rule and finally to anvil. */
+    /**
+     * Returns the JSON-RPC response to the call, or null to leave the call to the next rule. If all
+     * rules return null, the proxy forwards the call to anvil.
+     */
     JsonObject apply(Call call) throws IOException;
   }
 
@@ -147,7 +150,7 @@ final class DialectProxy implements AutoCloseable {
     }
     try (exchange) {
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-      // Closing the connection avoids delayed TCP ACKs.
+      // On a keep-alive connection, delayed TCP ACKs would slow down each response.
       exchange.getResponseHeaders().set("connection", "close");
       exchange.sendResponseHeaders(status, bytes.length);
       exchange.getResponseBody().write(bytes);

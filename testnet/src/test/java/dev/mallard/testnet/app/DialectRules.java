@@ -93,8 +93,9 @@ final class DialectRules {
   }
 
   /**
-   * Returns a rule that pins the finalized block {@code lag} blocks behind the head at the first
-   * call, and reports that block's state as pruned.
+   * Returns a rule that simulates stalled finality: it always reports the same finalized block,
+   * which was {@code lag} blocks behind the head when the rule first ran. An {@code eth_call} at
+   * that block fails as if its state were pruned.
    */
   static Rule finalityStuckOnPrunedState(int lag) {
     AtomicReference<JsonObject> finalized = new AtomicReference<>();

@@ -31,8 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that the operator's commands can bridge a chain with each RPC dialect, and that a transfer
- * completes in each direction. The error texts are those of the client that each case names.
+ * Tests the bridge against emulations of various execution clients and hosted RPC providers
+ * (dialects). For each, the operator's commands must set up the bridge, and a transfer must
+ * complete in each direction. The emulated error messages are those of the real clients.
  */
 @Tag("system")
 final class DialectTest {

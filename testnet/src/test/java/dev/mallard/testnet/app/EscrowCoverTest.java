@@ -32,8 +32,9 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests the comparison of escrow with slashable stake, in the audit and in nodes. Each chain has a
- * stake of 1, and one native token of chain A is worth four of chain B.
+ * Tests how {@code mallard audit} and the nodes compare the value of escrowed tokens with the
+ * remote stake that a forgery would get slashed. Each chain has a total stake of one native token,
+ * and one native token of chain A is worth four of chain B.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -193,8 +194,8 @@ final class EscrowCoverTest {
   }
 
   /**
-   * Runs the audit through an RPC of chain B that returns the given ABI words for one view call,
-   * and returns the output.
+   * Runs {@code mallard audit} and returns its output. A proxy for chain B's RPC replaces the
+   * result of the contract call {@code view} with the given ABI words.
    */
   private String auditWith(Path folder, RemoteFunctionCall<?> view, long... words)
       throws Exception {

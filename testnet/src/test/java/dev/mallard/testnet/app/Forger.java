@@ -111,12 +111,18 @@ final class Forger {
         payload);
   }
 
-  /** Returns the accumulator step of the last entry delivered. */
+  /**
+   * Returns the hash of the last entry that this forger delivered, and the accumulator before that
+   * entry.
+   */
   Step lastEntry() {
     return last;
   }
 
-  /** Signs the entries with all keys, delivers them, and returns the transaction hash. */
+  /**
+   * Certifies the entries with all of this forger's bridge keys, delivers them, and returns the
+   * transaction hash.
+   */
   String deliver(List<Inbox.Entry> entries, long sequence) throws Exception {
     return deliver(entries, sequence, UnaryOperator.identity());
   }
@@ -164,8 +170,9 @@ final class Forger {
   }
 
   /**
-   * Returns the hash of the real header of a bundle that holds only this entry, or an arbitrary
-   * hash if the entry is forged.
+   * Returns the header hash to put in a certificate. If the source's Outbox really reached {@code
+   * acc}, it is the hash of the header of a bundle that holds only {@code entry}. For a forgery, it
+   * is an arbitrary hash.
    */
   private byte[] header(Inbox.Entry entry, BigInteger epoch, long sequence, Hash32 acc)
       throws Exception {
@@ -193,8 +200,8 @@ final class Forger {
   }
 
   /**
-   * Re-encodes a delivery's call data with negative entry offsets, which only the Inbox's own
-   * decoder accepts.
+   * Re-encodes a delivery's call data so that the ABI offsets of its entries are negative (modulo
+   * 2^256). The Inbox accepts this encoding, but standard ABI decoders reject it.
    */
   static String withWrappedOffset(String data) {
     byte[] bytes = Numeric.hexStringToByteArray(data);

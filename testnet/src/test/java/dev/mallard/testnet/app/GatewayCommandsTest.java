@@ -48,8 +48,8 @@ final class GatewayCommandsTest {
   private static final String LINKED = "gateways are linked and verified";
 
   /**
-   * EVM code that returns the selector it was called with, which is how a recipient accepts a
-   * message.
+   * EVM code that returns the function selector it was called with. An ERC-7786 recipient accepts a
+   * gateway's message by returning that selector.
    */
   private static final String ACCEPTING_CODE = "0x6004600060003760206000f3";
 
@@ -120,7 +120,10 @@ final class GatewayCommandsTest {
     assertContains(TestCli.run(asUser("pay", send())), "sent 31451-31452-1");
   }
 
-  /** Deploys a gateway on chain A as release 0.2.0 does, and names it in the chain file. */
+  /**
+   * Deploys the given ERC-7786 gateway bytecode on chain A as release 0.2.0 does, and records its
+   * address in the chain file.
+   */
   private void installReleased(String binary) throws IOException {
     String arguments =
         FunctionEncoder.encodeConstructor(
@@ -182,7 +185,8 @@ final class GatewayCommandsTest {
   void aLookAlikeOrAWrongLinkIsNeverLinkedWith() throws Exception {
     deploy(2);
     ChainFile genuine = b.file();
-    // The look-alike has the same runtime code, but its creator could have left arbitrary storage.
+    // A fake gateway with the genuine runtime code must be rejected, because its constructor could
+    // have written arbitrary storage.
     String code =
         b.client
             .web3j()
@@ -241,7 +245,8 @@ final class GatewayCommandsTest {
   }
 
   /**
-   * Resets both chains, so that they have no earlier logs, then deploys and starts the first epoch.
+   * Resets both chains, so that they have no earlier logs, then deploys the given contracts version
+   * on each and starts its first epoch.
    */
   private void deploy(int version) throws Exception {
     resetChains();

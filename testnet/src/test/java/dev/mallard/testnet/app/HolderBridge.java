@@ -62,7 +62,9 @@ final class HolderBridge implements AutoCloseable {
       return inbox.stream(source.chain().id).send().component1().longValueExact();
     }
 
-    /** Returns the message id of the last entry that this side has sent to the other. */
+    /**
+     * Returns the message id of the last entry that this chain has sent to the chain of {@code to}.
+     */
     String lastMessageId(Side to) throws Exception {
       return chain.id
           + "-"
@@ -175,7 +177,10 @@ final class HolderBridge implements AutoCloseable {
     return Stream.concat(Stream.of(command), files("--chain").stream()).toArray(String[]::new);
   }
 
-  /** Runs a command on this bridge as the holder. */
+  /**
+   * Runs a {@code mallard} command with this bridge's chain files and the key of the test account
+   * {@link HolderChains#HOLDER}.
+   */
   Result run(String line) {
     return chains.run(line, files("--chain"));
   }
@@ -185,7 +190,10 @@ final class HolderBridge implements AutoCloseable {
     return run("transfer " + options).expect(0).find("sent ([0-9-]+)");
   }
 
-  /** Runs {@code mallard deliver} against this bridge's node. */
+  /**
+   * Runs {@code mallard deliver} for the given message, with the bundles that this fixture's {@link
+   * CertifyingNode} serves.
+   */
   Result deliver(String id) {
     return run("deliver " + id + " --node " + node.url());
   }

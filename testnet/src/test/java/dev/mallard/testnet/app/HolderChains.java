@@ -129,7 +129,10 @@ final class HolderChains implements AutoCloseable {
     return BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(whole));
   }
 
-  /** Runs a command line, split at spaces, with the holder's key and further arguments. */
+  /**
+   * Runs a {@code mallard} command with the key of the test account {@link #HOLDER}. The arguments
+   * are {@code line}, split at spaces, followed by {@code more}.
+   */
   Result run(String line, List<String> more) {
     List<String> arguments = new ArrayList<>(List.of(line.split(" ", -1)));
     arguments.addAll(more);

@@ -41,7 +41,7 @@ abstract class HolderTestBase {
 
   @AfterAll
   void stop() {
-    // The chains are closed first, because they exist even if a deployment has failed.
+    // Close the chains first: if a deployment failed, v1 or v2 is null and closing it throws.
     chains.close();
     v1.close();
     v2.close();
@@ -51,7 +51,10 @@ abstract class HolderTestBase {
     return major == 1 ? v1 : v2;
   }
 
-  /** Returns the holder's balance of a bridge's wrapped native token on chain B. */
+  /**
+   * Returns how much of chain A's native token, as wrapped by the given bridge, the test account
+   * {@link HolderChains#HOLDER} has on chain B.
+   */
   BigInteger wrappedBalance(HolderBridge bridge) throws Exception {
     return chains.b.balance(bridge.b.wrapped(bridge.a, HolderBridge.NATIVE), HolderChains.HOLDER);
   }

@@ -22,7 +22,10 @@ final class JdbcLedger implements Ledger {
       "INSERT INTO mallard_blocks SELECT ?, ? WHERE (" + NEWEST + ") = ?";
   private static final String UNIQUE_VIOLATION = "23505";
 
-  /** The most blocks in one read, because a block can have 1.5 MiB and a node's heap is small. */
+  /**
+   * The maximum number of blocks that one read returns. It is low because a block can be as large
+   * as 1.5 MiB, and a node's heap is small.
+   */
   private static final int READ_BLOCKS_MAX = 8;
 
   private final String url;
@@ -32,7 +35,10 @@ final class JdbcLedger implements Ledger {
     this.url = url;
   }
 
-  /** Returns the full URL. Mallard redacts passwords in ledger names and errors. */
+  /**
+   * Returns the full JDBC URL. It may contain a password, which Mallard redacts before it shows a
+   * ledger's name or errors.
+   */
   @Override
   public String name() {
     return url;
@@ -67,8 +73,8 @@ final class JdbcLedger implements Ledger {
   }
 
   /**
-   * Inserts the block. The statement's condition prevents gaps, and the primary key decides between
-   * concurrent writers.
+   * Inserts the block. The SQL statement inserts nothing unless {@code number} is the next block
+   * number, and the primary key lets only one of several concurrent writers succeed.
    */
   @Override
   public synchronized boolean append(long number, byte[] block) throws IOException {
@@ -107,7 +113,7 @@ final class JdbcLedger implements Ledger {
         connection.close();
       }
     } catch (SQLException broken) {
-      // Every statement was committed, so nothing is lost.
+      // A failure to close is harmless, because every statement was auto-committed.
     } finally {
       connection = null;
     }
