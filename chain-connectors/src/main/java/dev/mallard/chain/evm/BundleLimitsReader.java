@@ -10,9 +10,10 @@ public final class BundleLimitsReader {
   private BundleLimitsReader() {}
 
   /**
-   * Returns whether deployed code, given in hex, is a version 1 Outbox, which records no limits:
-   * its dispatcher has {@code firstEpoch} but not {@code limits}. The code is inspected because a
-   * failed call proves nothing: an endpoint's own failure can look like a revert.
+   * Returns whether deployed code, given in hex, is a version 1 Outbox, which records no bundle
+   * limits. Such code has the function {@code firstEpoch} but not {@code limits}. Calling {@code
+   * limits} would not settle the question, because an RPC endpoint's own failure can look like the
+   * revert of a missing function.
    */
   public static boolean isVersion1(String outboxCode) {
     return BridgeAbi.hasFunction(outboxCode, OUTBOX.firstEpoch(BigInteger.ZERO))

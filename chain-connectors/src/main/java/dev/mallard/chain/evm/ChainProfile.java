@@ -14,8 +14,8 @@ import java.util.function.Function;
 
 /**
  * The settings that differ between EVM chains. A probe detects them, and configuration files
- * override them. If a setting is absent, senders and readers adapt to the chain at run time; only
- * finality is never inferred that way.
+ * override them. If a setting is absent, the connector uses a default or adapts to the chain at run
+ * time. It never infers instant finality, which must be configured.
  *
  * @param settings values in the canonical form of {@link ProfileKey#parse}
  */
@@ -91,7 +91,8 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
 
   /**
    * Returns whether to send legacy transactions, which carry a single gas price. If the setting is
-   * absent, the result is empty and senders decide by whether the newest block has a base fee.
+   * absent, the result is empty, and legacy transactions are sent only if the newest block has no
+   * base fee.
    */
   public Optional<Boolean> isLegacy() {
     return text(ProfileKey.TRANSACTION_TYPE).map("legacy"::equals);
@@ -130,7 +131,8 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
   /**
    * Returns fee options that follow the chain's gas price within this profile's bounds.
    *
-   * @param gasMax the sender's own gas limit for one transaction
+   * @param gasMax the caller's gas limit for one transaction; the profile's limit applies if it is
+   *     lower
    */
   public FeeOptions fees(long gasMax) {
     BigInteger max =

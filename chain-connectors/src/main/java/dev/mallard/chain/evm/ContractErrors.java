@@ -23,8 +23,8 @@ public final class ContractErrors {
   public ContractErrors() {}
 
   /**
-   * Returns a machine-readable identifier of the error: its name, or its selector if no bridge
-   * contract declares it.
+   * Returns a machine-readable identifier of the error: its name, its selector if no bridge
+   * contract declares it, or {@code NoReasonGiven} if the data is shorter than a selector.
    */
   public String nameOf(byte[] data) {
     if (data.length < SELECTOR_BYTES) {
@@ -83,8 +83,8 @@ public final class ContractErrors {
   }
 
   /**
-   * Returns the message of an {@code Error(string)}, restricted to printable ASCII because it is
-   * shown in terminals.
+   * Returns the message of an {@code Error(string)}, truncated and restricted to printable ASCII
+   * because it is shown in terminals.
    */
   private static String text(byte[] data) {
     int from = SELECTOR_BYTES + 2 * WORD_BYTES;

@@ -13,63 +13,72 @@ public enum ContractsFeature {
   OPENING(2),
 
   /**
-   * Replacing a remote validator set requires an announcement and a notice period. The Outbox also
-   * records the TokenBridge's address, and a pause exposes its end time. In earlier versions an
-   * expired set is replaced immediately.
+   * Replacing a remote validator set requires an announcement and a notice period. In earlier
+   * versions an expired set can be replaced immediately. With this feature, the TokenBridge's
+   * address can also be read from the Outbox, and the end time of a pause can be queried.
    */
   NOTICE(2),
 
   /**
-   * The Inbox can be rewound after a forgery, with {@code Inbox.reanchor}, void entries and {@code
-   * recoveryOf}. In earlier versions a forgery is irreversible.
+   * The Inbox can be rewound after a forgery, which makes the forged entries void. {@code
+   * Inbox.reanchor} starts a rewind, and {@code recoveryOf} reports its state. In earlier versions
+   * a forgery is irreversible.
    */
   REWIND(2),
 
   /**
-   * A payout records its entry, cancelling a payout opens a claim, and a failed transfer is
-   * refunded only once. In earlier versions a cancelled payout is lost, and every failure
-   * notification for a transfer triggers a refund.
+   * A payout records the entry that caused it, cancelling a payout opens a claim, and a failed
+   * transfer is refunded only once. In earlier versions a cancelled payout is lost, and every
+   * failure notification for a transfer triggers a refund.
    */
   CLAIMS(2),
 
   /**
-   * The StakeRegistry has a cap on new bonds, admission of validators and a minimum total stake,
-   * and it exposes the slashed stake.
+   * The StakeRegistry can limit how fast new stake is bonded, require validators to be admitted
+   * before they bond, and require a minimum total stake. It also reports how much stake was
+   * slashed.
    */
   STAKE_LIMITS(2),
 
   /**
    * Part of a message's fee pays for its delivery: half in version 2.0, and 15/16 in later
-   * versions. In earlier versions the whole fee is shared by stake.
+   * versions. In version 1 the whole fee is divided among the validators in proportion to their
+   * stake.
    */
   DELIVERY_FEES(2),
 
   /**
-   * An announced replacement is reported to the other chain, and {@code Outbox.isUnderNotice}
-   * closes deposits on both chains. In earlier versions only the announcing chain refuses deposits.
+   * A chain that announces the replacement of a remote validator set also informs the remote chain,
+   * and both refuse token deposits while {@code Outbox.isUnderNotice} is true. In earlier versions
+   * only the announcing chain refuses deposits.
    */
   SHARED_NOTICE(2, 1),
 
   /**
-   * An announcement lapses {@code REPLACEMENT_SECONDS} after its notice period, and any account may
-   * then withdraw it. In earlier versions it can be used at any later time.
+   * The announcement that a remote validator set will be replaced lapses 14 days ({@code
+   * REPLACEMENT_SECONDS}) after its notice period ends, and any account may then withdraw it. In
+   * earlier versions it can be used at any later time.
    */
   LAPSING_NOTICE(2, 1),
 
   /**
-   * Only transfers recorded in {@code TokenBridge.isSent} are refunded. In earlier versions the
-   * failure notification for a forged transfer also triggers a refund.
+   * The TokenBridge records each transfer that it sends ({@code isSent}), and refunds only recorded
+   * transfers. In earlier versions it also refunds a forged transfer that the destination reports
+   * as failed.
    */
   RECORDED_TRANSFERS(2, 1),
 
   /**
-   * Bonds that return to the validator set have their own allowance, and a top-up needs admission.
+   * Bonds that rejoin the validator set have a rate limit of their own, separate from that of new
+   * stake. If the registry requires owners to be admitted, this also applies to increasing a bond.
+   * In earlier versions rejoining bonds count as new stake, and only a new owner must be admitted.
    * In earlier versions they count as new stake, and only a new owner needs admission.
    */
   RETURNING_BONDS(2, 1),
 
   /**
-   * A cancellation that exceeds the rate limit of governance entries waits for a call of {@code
+   * The Outbox limits the rate of the fee-free entries that report cancelled payouts to the source
+   * chain. A cancellation above that rate is stored, and sent when any account calls {@code
    * Outbox.sendCancellation}. In earlier versions every cancellation is sent immediately.
    */
   DEFERRED_CANCELLATIONS(2, 1);

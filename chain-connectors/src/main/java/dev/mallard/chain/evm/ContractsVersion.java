@@ -35,17 +35,22 @@ public record ContractsVersion(long major, long minor) {
 
   private static final List<String> WEAKNESSES_OF_2_0 =
       List.of(
-          "where the price is near zero, the administrator can block exits during a notice, and then take locked tokens",
-          "a forged transfer is refunded, which mints wrapped tokens despite the other chain's rate limit and pause",
+          "where the price is near zero, the administrator can block exits during a notice, and"
+              + " then take locked tokens",
+          "a forged transfer is refunded, which mints wrapped tokens despite the other chain's rate"
+              + " limit and pause",
           "an announced replacement never lapses, and the other chain takes deposits meanwhile",
-          "an owner can pass the stake cap and admission with rotated keys, or use up the cap without new stake",
-          "forgers can execute the council's replacement inside their own delivery, and stay trusted",
+          "an owner can pass the stake cap and admission with rotated keys, or use up the cap"
+              + " without new stake",
+          "forgers can execute the council's replacement inside their own delivery, and stay"
+              + " trusted",
           "delivering a large message can earn a validator less than not delivering it",
           "the gateway of release 0.2.0 sends towards an expired validator set, with no refund");
 
   /**
-   * Reads the version of an Outbox through a web3j client. The Outbox's code is searched for {@code
-   * VERSION()} first, because an endpoint's own failure can look like a revert.
+   * Reads the version of an Outbox through a web3j client. Returns {@link #UNVERSIONED} if the
+   * bytecode has no {@code VERSION()} function. A failed call would not show that the function is
+   * missing, because an endpoint's own failure can look like a revert.
    *
    * @throws IOException if the chain node does not respond, or the contract reports no valid
    *     version
@@ -79,8 +84,8 @@ public record ContractsVersion(long major, long minor) {
   }
 
   /**
-   * Returns whether this version is older than {@link #CURRENT}. Such contracts cannot be mixed
-   * with current ones.
+   * Returns whether this version is older than {@link #CURRENT}. One deployment cannot combine such
+   * contracts with current ones.
    */
   public boolean isOutdated() {
     return !isAtLeast(CURRENT.major, CURRENT.minor);

@@ -71,8 +71,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The {@link ChainConnector} for an EVM chain, over JSON-RPC. It does no polling of its own, but
- * any read may start endpoint checks in the background. Creating it succeeds even if the chain is
- * unreachable.
+ * any read may start background health checks of the RPC endpoints. Creating it succeeds even if
+ * the chain is unreachable.
  */
 public final class EvmConnector implements ChainConnector {
 
@@ -92,7 +92,8 @@ public final class EvmConnector implements ChainConnector {
   private final List<Runnable> headListeners = new CopyOnWriteArrayList<>();
 
   /**
-   * Creates a connector without profile overrides. It sends no JSON-RPC request over HTTP yet.
+   * Creates a connector with an empty {@link ChainProfile}. The constructor sends no HTTP request,
+   * but starts connecting to the WebSocket URL if the options have one.
    *
    * @param finality the proof that a block needs to count as final
    * @param accumulator the hash chain that this chain's Outbox computes
@@ -108,7 +109,8 @@ public final class EvmConnector implements ChainConnector {
   }
 
   /**
-   * Creates a connector with profile overrides and an RPC quorum of one.
+   * Creates a connector with the given chain settings and an RPC quorum of one, so no second
+   * endpoint has to confirm a response.
    *
    * @param profile the chain's settings; its fee and gas bounds take effect only if the caller has
    *     put {@link ChainProfile#fees} into the options
@@ -131,11 +133,11 @@ public final class EvmConnector implements ChainConnector {
   }
 
   /**
-   * Creates a connector with an RPC quorum and an environment. Closing the connector closes the
-   * environment.
+   * Creates a connector that uses the network, clocks and threads of the given environment. Closing
+   * the connector closes the environment.
    *
-   * @param quorum how many endpoints must confirm the data on which the node attests or prunes
-   *     ([OUT-5])
+   * @param quorum how many endpoints must agree on chain data before the node signs an attestation
+   *     or deletes stored bundles because of it ([OUT-5])
    */
   public EvmConnector(
       EvmOptions options,
@@ -230,8 +232,8 @@ public final class EvmConnector implements ChainConnector {
       return fork.get();
     }
     OutboxRead read = outboxReader.read(stream, cursor, finalized, blocksMax);
-    // A cursor before the first entry is ignored here: a single endpoint may have made it up, and
-    // nothing depends on it.
+    // Record a reorg of the cursor's block only if entries have been read. Before that, the block
+    // may be the invention of a single endpoint, and no attestation depends on it.
     if (read instanceof OutboxRead.FinalityBroken replaced && cursor.count() > 0) {
       heads.anchor().onCursorReplaced(replaced);
     }

@@ -37,7 +37,7 @@ public final class EvmNode {
    */
   private static final int RESPONSE_BYTES_MAX = 1 << 28;
 
-  /** How long a command's request waits for a rate limit to pass. */
+  /** The longest time for which a request waits while the RPC endpoint is rate-limiting it. */
   private static final Duration THROTTLED_MAX = Duration.ofMinutes(2);
 
   private final ChainProfile overrides;
@@ -50,7 +50,10 @@ public final class EvmNode {
     this(url, ChainProfile.NONE);
   }
 
-  /** Creates a client for the URL with profile overrides; sends nothing yet. */
+  /**
+   * Creates a client for the URL; sends nothing yet. The settings in {@code overrides} take
+   * precedence over detected ones.
+   */
   public EvmNode(URI url, ChainProfile overrides) {
     this(new HttpEndpoint(url, REQUEST_TIMEOUT, RESPONSE_BYTES_MAX), THROTTLED_MAX, overrides);
   }
@@ -73,7 +76,8 @@ public final class EvmNode {
   /**
    * Detects the chain's profile; sends no transaction.
    *
-   * @param withRpcLimits whether to also measure the log range and the batch size
+   * @param withRpcLimits whether to also measure the widest log query and the largest JSON-RPC
+   *     batch that the node accepts
    */
   public ProbeReport probe(boolean withRpcLimits) throws IOException {
     ChainProfile tagged = overrides.with(ProfileKey.FINALITY, "node");

@@ -10,8 +10,8 @@ import java.math.BigInteger;
  * @param priorityFeeMax the cap on the tip that an endpoint suggests
  * @param feePerGasMax the highest total fee that is offered, regardless of the base fee
  * @param bumpAfterBlocks the number of blocks without inclusion after which the fee is bumped
- * @param gasMax the highest gas limit of one delivery transaction; if the cost model asks for more,
- *     a simulation decides whether this is enough
+ * @param gasMax the highest gas limit of one delivery transaction; if the gas calculated for a
+ *     delivery exceeds it, a simulation decides whether the delivery fits anyway
  */
 public record FeeOptions(
     BigInteger priorityFeeMin,
@@ -23,8 +23,8 @@ public record FeeOptions(
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
 
   /**
-   * The defaults: a tip of 1 to 20 gwei, a total fee of at most 500 gwei, a bump after 3 blocks,
-   * and 12 million gas.
+   * The defaults: a tip of 1 to 20 gwei, a total fee of at most 500 gwei, a fee bump after 3 blocks
+   * without inclusion, and at most 12 million gas per transaction.
    */
   public static final FeeOptions DEFAULT =
       new FeeOptions(

@@ -12,7 +12,10 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.List;
 
-/** Encodes call data for the Inbox, also for programs that send their own transactions. */
+/**
+ * Encodes call data for the Inbox. The connector uses it, and so can programs that send their own
+ * transactions.
+ */
 public final class InboxCalls {
   private InboxCalls() {}
 

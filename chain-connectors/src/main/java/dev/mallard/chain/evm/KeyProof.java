@@ -12,9 +12,10 @@ public final class KeyProof {
   private KeyProof() {}
 
   /**
-   * Returns the EIP-712 encoding of the message to sign.
+   * Returns the EIP-712 encoding of the message that the bridge key {@code key} signs to consent to
+   * its registration.
    *
-   * @param registry the StakeRegistry on that chain
+   * @param registry the address of the StakeRegistry on {@code chain}
    * @param owner the account that bonds stake for the key
    */
   public static byte[] text(

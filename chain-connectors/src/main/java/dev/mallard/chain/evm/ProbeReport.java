@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The findings of a probe of an EVM chain.
+ * The result of detecting an EVM chain's settings and checking whether a bridge can run on it.
  *
  * @param client the chain node's name and version; empty if it does not report them
- * @param profile the detected settings with the overrides applied; finality is absent if it is
- *     unknown
+ * @param profile the detected settings with the configured overrides applied; finality is absent if
+ *     it is unknown
  * @param evidence how each setting was determined
  * @param gasPrice the base fee plus the suggested tip, in wei
  * @param problems the reasons why a bridge cannot run on the chain, each with its remedy
@@ -29,8 +29,9 @@ public record ProbeReport(
   }
 
   /**
-   * Returns the settings that must be written to a configuration file, because a running node does
-   * not detect them.
+   * Returns the settings that must be written to a configuration file because a running bridge node
+   * does not detect them: instant finality, a transaction size limit below geth's, and the absence
+   * of empty blocks, as far as they apply.
    */
   public ChainProfile toRecord() {
     ChainProfile recorded = profile.isFinalityInstant() ? ChainProfile.INSTANT : ChainProfile.NONE;

@@ -21,8 +21,8 @@ public enum ProfileKey {
   /** The highest gas limit of one transaction: the block gas limit, or a lower cap. */
   TRANSACTION_GAS_MAX(100_000, Long.MAX_VALUE),
   /**
-   * The size in bytes of the largest transaction that the chain's pools accept. Deploying a
-   * contract needs 32 KiB.
+   * The size in bytes of the largest transaction that the chain's transaction pools accept. The
+   * minimum is 32 KiB, which deploying the contracts needs.
    */
   TRANSACTION_BYTES_MAX(32_768, Long.MAX_VALUE),
   /** Whether the chain produces blocks without transactions. */
@@ -31,10 +31,12 @@ public enum ProfileKey {
   LOG_RANGE_BLOCKS_MAX(1, 1_000_000),
   /** The maximum number of calls in one JSON-RPC batch. */
   BATCH_CALLS_MAX(1, RpcEndpoint.BATCH_CALLS_MAX),
-  /** The lowest priority fee that is offered, in wei per gas. */
+  /** The lowest priority fee that a transaction offers, in wei per gas. */
   TIP_WEI_MIN(0, Long.MAX_VALUE),
 
-  /** The highest total fee that is offered, in wei per gas. */
+  /**
+   * The highest fee that a transaction offers, base fee and priority fee together, in wei per gas.
+   */
   FEE_WEI_MAX(0, Long.MAX_VALUE);
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable

@@ -41,7 +41,10 @@ public final class RegistryReader implements ValidatorList {
 
   private static final int STAKE_BITS = 96;
 
-  /** The offset of the expiry time in a validator set update, after its kind and epoch. */
+  /**
+   * The byte offset of the expiry time in the payload of a validator set update. It follows a type
+   * byte and the 8-byte epoch number.
+   */
   private static final int EXPIRY_OFFSET = 1 + Long.BYTES;
 
   private final RpcPool pool;
@@ -122,8 +125,9 @@ public final class RegistryReader implements ValidatorList {
   }
 
   /**
-   * Returns whether, at the newest block, a key is a candidate for future epochs or still has stake
-   * bonded. A validator that is jailed in a staking module stays registered, with no stake.
+   * Returns whether, at the newest block, a bridge key is registered for future epochs or still has
+   * stake bonded. This includes a validator that the chain's staking module has jailed, which has
+   * no stake but stays registered.
    */
   @Override
   public boolean isBonded(BridgeAddress key) throws IOException {
@@ -142,8 +146,9 @@ public final class RegistryReader implements ValidatorList {
   }
 
   /**
-   * Reads the current validators from one endpoint. A missing first epoch is reported as a fault,
-   * so that the other endpoints are tried too: this one may be behind.
+   * Reads the current validators from one endpoint. If the endpoint reports that no epoch has
+   * begun, it may just be lagging, so this method sets {@code isEmpty} and throws, which makes the
+   * pool try the other endpoints.
    */
   private Registry read(RpcEndpoint endpoint, AtomicBoolean isEmpty) throws EndpointFaultException {
     BlockRef finalized = BlockReader.finalized(endpoint);

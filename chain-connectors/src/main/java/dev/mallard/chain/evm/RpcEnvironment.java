@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The network, clocks and threads that an {@link EvmConnector} uses. Fault campaigns replace them
- * to run the connector in virtual time.
+ * The network, clocks and threads that an {@link EvmConnector} uses. Fault-injection tests replace
+ * them to run the connector in virtual time.
  */
 public interface RpcEnvironment extends AutoCloseable {
 
@@ -26,7 +26,10 @@ public interface RpcEnvironment extends AutoCloseable {
      */
     byte[] post(byte[] request) throws IOException;
 
-    /** Removes the URL's access keys from a text that the server sent. */
+    /**
+     * Returns text from the server with any API key of the endpoint's URL removed, so that it can
+     * be logged. The default implementation returns the text unchanged.
+     */
     default String redact(String text) {
       return text;
     }
@@ -70,7 +73,10 @@ public interface RpcEnvironment extends AutoCloseable {
   /** Returns the wall clock, which is only ever compared with the timestamps of blocks. */
   InstantSource wallClock();
 
-  /** Returns the clock for ages and deadlines. Only differences of its instants have a meaning. */
+  /**
+   * Returns a monotonic clock for measuring elapsed time. Its instants are not calendar times; only
+   * their differences are meaningful.
+   */
   default InstantSource steadyClock() {
     Timer timer = timer();
     return () -> Instant.EPOCH.plusNanos(timer.nanoTime());
@@ -79,7 +85,10 @@ public interface RpcEnvironment extends AutoCloseable {
   /** Runs a blocking task in the background. The connector bounds the number of such tasks. */
   void execute(Runnable task);
 
-  /** Reports new-head notifications from a WebSocket URL, with the block's hash if it is named. */
+  /**
+   * Subscribes to new-head notifications at a WebSocket URL. The listener receives each new block's
+   * hash, or empty if the notification has none.
+   */
   void watchHeads(URI url, Consumer<Optional<Hash32>> listener);
 
   @Override

@@ -3,8 +3,8 @@ package dev.mallard.chain.evm;
 import java.time.Duration;
 
 /**
- * The limits on one RPC endpoint. However the endpoint behaves, it cannot hold a thread or memory
- * beyond them ([G-4]).
+ * The limits on one RPC endpoint. However the endpoint behaves, a request cannot take more time or
+ * memory than they allow ([G-4]).
  *
  * @param connectTimeout the time allowed for establishing a connection
  * @param requestTimeout the time allowed from sending a request to the last byte of its response

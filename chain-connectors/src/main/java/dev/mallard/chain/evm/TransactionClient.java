@@ -63,7 +63,8 @@ public final class TransactionClient {
    * Broadcasts a transaction and returns its hash, without waiting for inclusion. This is meant for
    * load generators; other callers use {@link #transact}.
    *
-   * @throws UnconfirmedException if the transaction was rejected but may still be mined
+   * @throws UnconfirmedException if the endpoint refused the transaction but it may still be mined,
+   *     because some chain nodes retry refused transactions
    */
   public Hash32 send(TransactionSigner signer, long nonce, TransactionTemplate template)
       throws IOException {
@@ -84,8 +85,8 @@ public final class TransactionClient {
   }
 
   /**
-   * Sends a transaction and waits until a block includes it. All replacements use the same nonce,
-   * so at most one version is mined.
+   * Sends a transaction and waits until a block includes it. If it stalls, it is sent again with a
+   * higher fee. All these versions use the same nonce, so at most one version is mined.
    *
    * @param beforeSending receives the hash of each version before it is broadcast
    * @throws NonceTakenException if another, finalized transaction has used the nonce

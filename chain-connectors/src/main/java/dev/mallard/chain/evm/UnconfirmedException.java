@@ -10,7 +10,8 @@ public final class UnconfirmedException extends IOException {
   /**
    * Creates the exception.
    *
-   * @param transaction the transaction's hash, or the hashes of all its versions
+   * @param transaction the transaction's hash, or the hashes of the original and of all its
+   *     fee-bumped replacements
    * @param reason the reason why no receipt is known
    */
   public UnconfirmedException(String transaction, String reason) {

@@ -74,7 +74,9 @@ public final class Anvil implements TestNode, AutoCloseable {
     }
   }
 
-  /** Restarts the process on the same port with the saved state. */
+  /**
+   * Starts the process again after {@link #stop}, on the same port and with the saved chain state.
+   */
   public void restart() throws Exception {
     process = launch();
     awaitUp();

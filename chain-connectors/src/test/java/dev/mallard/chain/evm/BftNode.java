@@ -35,7 +35,10 @@ final class BftNode implements TestNode, AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final BigInteger FEE_PER_GAS = BigInteger.valueOf(20_000_000_000L);
 
-  /** The first account of every development chain, whose private key is public knowledge. */
+  /**
+   * The pre-funded account that pays for test transactions. It is the first default account of
+   * Anvil and Hardhat, so its private key is public.
+   */
   private static final Credentials PAYER =
       Credentials.create("0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80");
 
@@ -50,8 +53,8 @@ final class BftNode implements TestNode, AutoCloseable {
   }
 
   /**
-   * Returns the chain binary named by {@code -Dmallard.bft-chain} or {@code MALLARD_BFT_CHAIN}, by
-   * default the one that test networks use.
+   * Returns the chain binary named by {@code -Dmallard.bft-chain} or {@code MALLARD_BFT_CHAIN}, or,
+   * if neither is set, the {@code chain} program of this repository's Go module.
    */
   static Path binary() throws Exception {
     String named = System.getenv().getOrDefault("MALLARD_BFT_CHAIN", "");

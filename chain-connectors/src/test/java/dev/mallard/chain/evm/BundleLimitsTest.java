@@ -50,8 +50,8 @@ final class BundleLimitsTest {
   private static final Bytes REVERTS = Bytes.repeat((byte) 0xbb, 20);
 
   /**
-   * Bytecode that loops until 512 gas are left, then pushes the arguments to return or revert with
-   * 1,024 bytes.
+   * Bytecode that burns gas until at most 512 is left, and then pushes the offset and length of
+   * 1,024 bytes of memory. The test appends {@code RETURN} or {@code REVERT}.
    */
   private static final String BURN = "0x5b6102005a116000576104006000";
 
@@ -187,7 +187,7 @@ final class BundleLimitsTest {
           Bytes.concatenate(Bytes.fromHexString("0x02000000000000000001"), REVERTS, Bytes.of(4, 0));
       entries.add(system(Bytes.concatenate(answerHead, filled(1_024 + size))));
     }
-    entries.add(system(Bytes.concatenate(Bytes.of(1), filled(16_383)))); // This entry is a receipt.
+    entries.add(system(Bytes.concatenate(Bytes.of(1), filled(16_383)))); // Type 1 is a receipt.
     List<Validator> validators =
         IntStream.range(0, TableUpdate.VALIDATORS_MAX)
             .mapToObj(i ->

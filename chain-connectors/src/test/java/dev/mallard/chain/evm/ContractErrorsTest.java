@@ -31,8 +31,9 @@ final class ContractErrorsTest {
 
   /**
    * Covers the errors that a user can encounter. A wallet decodes an error only if the called
-   * contract's own ABI declares it. Naming the Outbox's and the tokens' errors through {@code
-   * TokenBridge} makes the compiler check that its ABI includes them.
+   * contract's own ABI declares it. The test therefore takes the errors that the Outbox and the
+   * tokens raise during a transfer from the generated {@code TokenBridge} class, and stops
+   * compiling if the TokenBridge's ABI omits one.
    */
   @Test
   void everyUserFacingErrorHasAnExplanation() {

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Checks the verifying test kit itself: each of its tests must fail on an Inbox that verifies
- * nothing.
+ * Checks {@link VerifyingConnectorKit} itself: each of its tests must fail on an Inbox that
+ * verifies nothing.
  */
 @Tag("system")
 final class FakeInboxKitTest {

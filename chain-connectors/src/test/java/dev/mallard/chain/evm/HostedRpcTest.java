@@ -31,7 +31,10 @@ import org.web3j.protocol.core.methods.response.Log;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the handling of hosted endpoints' limits, in each form in which providers report them. */
+/**
+ * Tests how the RPC client handles the batch size, log range and rate limits of hosted RPC
+ * providers, which report them in many different ways.
+ */
 final class HostedRpcTest {
   private final JsonMapper json = JsonMapper.builder().build();
   private final AtomicInteger requests = new AtomicInteger();

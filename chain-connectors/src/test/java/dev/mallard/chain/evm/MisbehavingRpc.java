@@ -53,7 +53,10 @@ public final class MisbehavingRpc implements AutoCloseable {
     /** The chain receives the request, but the caller gets no response. */
     ANSWER_LOST,
     SILENCE,
-    /** The response arrives one byte at a time and never completes. */
+    /**
+     * The response is a slow trickle of single spaces, which lasts longer than the test's request
+     * timeout.
+     */
     TRICKLE,
     /** The response exceeds any size limit. */
     ENDLESS,
@@ -142,7 +145,8 @@ public final class MisbehavingRpc implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     byte[] request = exchange.getRequestBody().readAllBytes();
-    if (request.length == 0) { // A stray WebSocket client expects this port's previous owner.
+    if (request.length
+        == 0) { // A WebSocket client of an earlier test may be reconnecting to this reused port.
       exchange.sendResponseHeaders(400, -1);
       return;
     }

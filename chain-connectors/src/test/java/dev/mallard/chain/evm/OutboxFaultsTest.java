@@ -51,8 +51,8 @@ final class OutboxFaultsTest {
   }
 
   /**
-   * Asserts that a read is suspect while the proxy falsifies responses, and that it succeeds
-   * through a second endpoint or once the proxy is honest again.
+   * Asserts that reading the Outbox returns {@link OutboxRead.Suspect} while the proxy falsifies
+   * responses, and that it succeeds through a second endpoint or once the proxy is honest again.
    */
   private void requireSuspectUntilHonest(MisbehavingRpc.Rewriter rewriter) throws Exception {
     proxy.inject(rewriter);
@@ -132,8 +132,9 @@ final class OutboxFaultsTest {
   }
 
   /**
-   * Asserts that a read keeps only the entries before a dropped log and leaves their block open,
-   * and that an honest read then returns the rest.
+   * Asserts that, while {@code rewriter} drops a log, a read returns only the {@code kept} entries
+   * before it and marks their last block as incomplete. Then asserts that a read without the fault
+   * returns the remaining entries, up to index {@code all}.
    */
   private void requireReadUpTo(long kept, long all, MisbehavingRpc.Rewriter rewriter)
       throws Exception {

@@ -110,7 +110,9 @@ final class PendingDeliveriesTest {
     requireSuccess(sent);
   }
 
-  /** Returns a proxy rule that hides pending transactions, as CometBFT chains with an EVM do. */
+  /**
+   * Returns a response rewriter that hides pending transactions, as CometBFT chains with an EVM do.
+   */
   static MisbehavingRpc.Rewriter hiddenPool(Anvil anvil) {
     return (method, params, response) -> {
       if (method.equals("eth_getTransactionCount")) {
@@ -206,8 +208,9 @@ final class PendingDeliveriesTest {
   }
 
   /**
-   * The caller no longer checks the lost transactions, but they still reserve their funds and
-   * nonces.
+   * The chain drops two transactions, and the caller never polls their status again. The connector
+   * must still release the funds that it reserved for them, or it could not afford another
+   * delivery.
    */
   @Test
   void droppedAndAbandonedTransactionsReleaseTheirFunds() throws Exception {
@@ -224,7 +227,10 @@ final class PendingDeliveriesTest {
     requireSuccess(mined(List.of(sent)));
   }
 
-  /** Sets the balance to two and a half times the maximum cost of the given transaction. */
+  /**
+   * Sets the balance of the account that pays for deliveries to two and a half times the maximum
+   * cost of the given transaction.
+   */
   private void fundTwoDeliveries(Submission.Sent transaction) {
     BigInteger cost = quantity(transaction, "gas").multiply(quantity(transaction, "maxFeePerGas"));
     anvil.rpc(

@@ -127,7 +127,8 @@ public final class RealContracts {
 
   /** Registers the given local validators with equal stake, and starts this chain's first epoch. */
   public void activate(Credentials... localValidators) {
-    // New bonds are not capped, because each later validator bonds as much as each initial one.
+    // Turn off the rate limit on new stake. Validators that join later bond as much as the initial
+    // ones, which would exceed it.
     call(registry, "setRules", List.of(new Uint96(0), new Uint64(0), new Bool(false)));
     for (Credentials each : localValidators) {
       register(each);
@@ -163,8 +164,9 @@ public final class RealContracts {
   }
 
   /**
-   * Announces a replacement and skips its notice period, then installs the same validators and
-   * starts a rewind to entry 0.
+   * Starts a rewind of the Inbox to before its first entry. To do so, it announces a replacement of
+   * the remote validator set, advances the chain's time past the notice, and installs the same
+   * validators again.
    */
   public void reanchorAtStart() {
     call(outbox, "announceReplacement", List.of(new Uint64(source.value())));
@@ -176,7 +178,10 @@ public final class RealContracts {
         List.of(new Uint64(source.value()), tableUpdate(), new Uint64(0), new Uint64(0)));
   }
 
-  /** Completes the rewind by undoing the Inbox's only entry. */
+  /**
+   * Completes the rewind that {@link #reanchorAtStart} began, for an Inbox that has accepted
+   * exactly one entry, whose hash is given.
+   */
   public void unwindFirst(Hash32 entryHash) {
     call(
         inbox,
@@ -239,7 +244,10 @@ public final class RealContracts {
         Long.decode(receipt.get("gasUsed").stringValue()));
   }
 
-  /** Returns the accumulator that the registry has recorded for a count of the outgoing stream. */
+  /**
+   * Returns the outgoing stream's accumulator after {@code count} entries as the StakeRegistry has
+   * recorded it, or zero if it has no such record.
+   */
   public Hash32 recordedAcc(long count) {
     String data =
         BridgeAbi.REGISTRY

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the verifying test kit on the production contracts. */
+/**
+ * Runs the connector conformance tests on the production contracts, including the tests that the
+ * Inbox rejects invalid deliveries.
+ */
 @Tag("system")
 final class RealContractsKitTest extends VerifyingConnectorKit {
   private static final StreamId OUTGOING = new StreamId(new RsmId(7001), new RsmId(7003));

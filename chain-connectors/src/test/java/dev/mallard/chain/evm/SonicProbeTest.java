@@ -14,8 +14,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tests probing a Sonic chain, whose pool accepts far less gas in a transaction than the limit in
- * its block headers.
+ * Tests probing a Sonic chain, where the gas limit of one transaction is far below the gas limit in
+ * the block headers.
  */
 final class SonicProbeTest {
   private static final long BLOCK_GAS = 5_000_000_000L;

@@ -27,7 +27,10 @@ import org.web3j.crypto.TransactionEncoder;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** Tests delivery transactions that are dropped, stuck, overtaken or unaffordable ([DLV-3]). */
+/**
+ * Tests delivery transactions that are dropped, stuck, unaffordable, or made redundant by another
+ * replica's delivery ([DLV-3]).
+ */
 @Tag("DLV-3")
 final class SubmitterTest {
   @AutoClose private Anvil anvil;
@@ -125,7 +128,9 @@ final class SubmitterTest {
     return transaction(sent).get("maxFeePerGas").stringValue();
   }
 
-  /** Geth responds this way when gas runs out inside a call that the Inbox makes. */
+  /**
+   * Geth reports a revert without a reason when gas runs out inside a call that the Inbox makes.
+   */
   @Test
   void aRevertWithoutAReasonMeansTheDeliveryIsTooLarge() throws Exception {
     proxy.inject((method, params, response) -> {
@@ -137,7 +142,11 @@ final class SubmitterTest {
     assertInstanceOf(Submission.TooLarge.class, submitter.submit(bridge.delivery(1, 2)));
   }
 
-  /** Chains change their gas costs, so a delivery that cannot be split may exceed the gas model. */
+  /**
+   * A chain may raise its gas costs above those that {@link DeliveryCost} assumes. A delivery of a
+   * single bundle cannot be split, so it must then be sent with the higher gas that the endpoint
+   * estimates.
+   */
   @Test
   void aSingleBundleMayExceedTheGasModel() throws Exception {
     long modelGas = DeliveryCost.gas(bridge.delivery(1, 1));

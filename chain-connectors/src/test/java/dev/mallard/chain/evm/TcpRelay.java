@@ -76,7 +76,8 @@ public final class TcpRelay implements AutoCloseable {
         executor.execute(() -> pump(client, upstream));
         executor.execute(() -> pump(upstream, client));
       } catch (IOException e) {
-        // The server is closed, which ends the loop, or the target is unreachable for now.
+        // Either the server socket was closed, which ends the loop, or the target port refused
+        // this connection, and the loop accepts the next one.
       }
     }
   }
@@ -100,7 +101,7 @@ public final class TcpRelay implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // The socket is unusable either way.
+      // A failure to close is harmless, because the socket is no longer used.
     }
   }
 }

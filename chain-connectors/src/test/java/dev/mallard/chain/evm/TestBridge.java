@@ -113,8 +113,8 @@ public final class TestBridge {
   }
 
   /**
-   * Returns a connector with the production timeouts, because simulations are slow on a busy
-   * machine.
+   * Returns a connector with the production timeouts, because simulating a delivery can exceed the
+   * short test timeouts on a busy machine.
    */
   ChainConnector connectorWithDefaultLimits(URI url) {
     return connectorWithDefaultLimits(FinalityProof.NODE_IS_TRUSTED, url);

@@ -14,9 +14,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The status of key sharing with one other chain, as this cluster sees it.
+ * The status of key replication between the local etcd cluster and one remote chain, as the local
+ * cluster sees it.
  *
- * @param point the recovery point of the received changes, which may belong to earlier rules
+ * @param point how far the remote chain's changes have been applied here; it may date from before
+ *     the replication rules last changed
  * @param sentRevision the local revision up to which changes have been handed to the bridge
  * @param findings the first problems recorded for single keys, such as conflicts, in key order
  * @param revision the revision at which the findings were read
@@ -32,14 +34,18 @@ public record SharingStatus(
     long revision,
     Optional<Trouble> trouble) {
   /**
-   * The age at which a recovery point is reported as stale. It spans several heartbeat intervals.
+   * Replication is reported as lagging if the remote writes of more than this period may be missing
+   * locally. The period spans several heartbeat intervals, so an idle stream is not reported.
    */
   private static final Duration RECOVERY_POINT_AGE_MAX = Duration.ofSeconds(90);
 
   /** A problem's description, and its remedy. */
   public record Trouble(String what, String remedy) {}
 
-  /** Reads the status from the cluster, with at most {@code findingsMax} findings. */
+  /**
+   * Reads the status from the cluster. It lists at most {@code findingsMax} of the problems
+   * recorded for single keys, such as write conflicts.
+   */
   public static SharingStatus of(Sharing sharing, int findingsMax) throws IOException {
     Sharing.State state = sharing.state();
     Key prefix = Findings.prefix(sharing);
@@ -139,8 +145,8 @@ public record SharingStatus(
   }
 
   /**
-   * Deletes the findings that this status lists, unless they have been updated since. Also
-   * dismisses a pending {@link RevisionBump}.
+   * Deletes the per-key problem records that this status lists, except those that have changed
+   * since it was read. Also deletes the reminder that a promoted copy needs a {@link RevisionBump}.
    */
   public void dismiss(Sharing sharing) throws IOException {
     Transaction writes = new Transaction().delete(KeyRange.of(RevisionBump.key(sharing)));

@@ -15,18 +15,19 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Reads all shared keys at one revision, page by page. A snapshot follows each declaration of
- * {@link Rules}, and replaces changes that etcd compacted before they were sent. Keys that the
- * other side already has are omitted. Deletions are sent as the gaps between existing keys. Not
- * thread-safe.
+ * Reads a snapshot of the keys that this cluster replicates to a remote chain, at one etcd revision
+ * and page by page. A snapshot is sent after new {@link Rules} are declared, and when etcd has
+ * compacted changes that were not sent yet. It omits keys that have not changed since the last
+ * revision that was sent. To convey deletions, it tells the receiver to delete the key ranges
+ * between the existing keys. Not thread-safe.
  */
 final class Snapshot {
   private static final int PAGE_KEYS_MIN = 4;
   private static final int PAGE_KEYS_MAX = 1_024;
 
   /**
-   * The bytes reserved in a page for the deletions of two empty key ranges: one before a key, and
-   * one after the last key.
+   * The bytes reserved in each page of a snapshot for two range deletions, which tell the receiver
+   * that no keys exist in a range: the range before a key, and the range after the last key.
    */
   private static final int GAPS_BYTES = 5 * Change.KEY_BYTES_MAX;
 
@@ -35,7 +36,10 @@ final class Snapshot {
   private final RangePager pager;
   private int pageKeys = PAGE_KEYS_MIN;
 
-  /** Changes that fit one batch, and the send position after them. */
+  /**
+   * A part of a snapshot that fits into one message, and the position at which sending continues
+   * after it.
+   */
   record Page(List<Change> changes, Bookmark next) {}
 
   Snapshot(Sharing sharing) {
@@ -45,7 +49,8 @@ final class Snapshot {
   }
 
   /**
-   * Reads the page that starts at the bookmark.
+   * Reads the next page of the snapshot, starting at the key and revision that {@code bookmark}
+   * records.
    *
    * @throws EtcdException if etcd has compacted the snapshot's revision
    */
@@ -67,9 +72,10 @@ final class Snapshot {
   }
 
   /**
-   * Returns the ranges that a snapshot scans. They include the version stamps of shares that both
-   * sides write: in those shares a gap does not imply a deletion, so the stamps identify deleted
-   * keys.
+   * Returns the key ranges that a snapshot scans: the prefixes that this cluster sends and, for
+   * prefixes that both clusters write, the per-key version records of {@link ConflictResolver}.
+   * Under such a prefix an absent key may just not have arrived yet, so only its version record
+   * shows that it was deleted.
    */
   private Stream<KeyRange> sections(Rules rules) {
     return Stream.concat(

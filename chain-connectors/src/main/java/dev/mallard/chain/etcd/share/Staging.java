@@ -6,14 +6,14 @@ import dev.mallard.chain.generated.sharing.SharingProto;
 import java.util.HexFormat;
 
 /**
- * Tracks the changes that a copy holds under {@code staged/} because they do not yet end at a
- * consistent revision: a resynchronization, or a transaction that arrives in parts. The mirrored
- * keys stay unchanged until the last page has arrived, and the replay then needs only the copy's
- * own data. So the copy can be promoted at any time.
+ * Tracks a snapshot or a large transaction that a mirror's copy receives in several parts, called
+ * pages. The copy stores the pages under {@code staged/}, and replays them onto the mirrored keys
+ * only after the last page has arrived. The replay needs nothing from the primary, so the copy can
+ * reach a consistent state and be promoted at any time.
  *
  * @param snapshotAt the snapshot's revision, if the pages belong to a snapshot
- * @param target the recovery point after the replay, once all pages have arrived; until then {@link
- *     #NO_TARGET}
+ * @param target the point in the primary's history that the replay will reach; {@link #NO_TARGET}
+ *     until all pages have arrived
  * @param pagesDone the number of pages that are completely replayed
  * @param changesDone the number of replayed changes of the next page
  */
@@ -33,12 +33,15 @@ record Staging(long snapshotAt, long pages, RecoveryPoint target, long pagesDone
     return !equals(NONE);
   }
 
-  /** Returns whether all pages have arrived. */
+  /** Returns whether all parts of the staged snapshot or transaction have arrived. */
   boolean isComplete() {
     return target.isWhole();
   }
 
-  /** Returns the state after staging one more batch. An empty batch adds no page. */
+  /**
+   * Returns the state after one more batch of changes has been staged. The page count grows by one
+   * unless the batch is empty.
+   */
   Staging plus(Batch batch) {
     return new Staging(
         batch.snapshotAt(),

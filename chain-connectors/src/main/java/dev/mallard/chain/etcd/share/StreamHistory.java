@@ -20,8 +20,10 @@ public final class StreamHistory {
   }
 
   /**
-   * Checks one stream for a rollback. Both ledgers keep advancing, so each comparison first reads
-   * the value that must be the lower one.
+   * Returns a problem if either ledger has lost messages of the stream from {@code source} to
+   * {@code destination}. The source cannot have receipts for more messages than the destination
+   * accepted, nor can the destination have accepted more than the source sent. Each comparison
+   * reads the smaller count first, so that progress between the two reads causes no false alarm.
    */
   private static Optional<SharingStatus.Trouble> checkStream(
       LedgerDesk source, LedgerDesk destination) throws IOException {
@@ -49,6 +51,7 @@ public final class StreamHistory {
                 + other.rsm(),
             "give chain "
                 + restored.rsm()
-                + " a new id and ledger prefix, and start again: see docs/ETCD.md#replace-a-cluster"));
+                + " a new id and ledger prefix, and start again: see"
+                + " docs/ETCD.md#replace-a-cluster"));
   }
 }

@@ -10,11 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The result of comparing a copy's keys, values and leases with the primary's, at the revision that
- * the copy has reached. Both clusters may be written during the comparison.
+ * The result of comparing a copy's keys, values and leases with the primary's, at the primary's
+ * revision up to which the copy has applied changes. Both clusters may be written during the
+ * comparison.
  *
  * @param revision the primary's revision that was compared
- * @param keys the number of keys that exist on either side
+ * @param keys the number of keys that exist in at least one of the two clusters
  * @param differences the number of keys that differ
  * @param first descriptions of the first differences, by their keys on the primary
  */
@@ -25,8 +26,9 @@ public record Verification(
   /**
    * Compares the two clusters, reading one page at a time.
    *
-   * @param isRestored whether a restore has made the copy's recovery point meaningless on the
-   *     primary, in which case the primary's latest revision is compared
+   * @param isRestored whether a cluster was restored from a backup. If so, the copy is compared
+   *     with the primary's latest revision, because the revision that the copy last applied no
+   *     longer identifies a state of the primary
    */
   public static Verification of(Sharing primary, Sharing copy, boolean isRestored)
       throws IOException {
@@ -56,7 +58,8 @@ public record Verification(
     } catch (EtcdException e) {
       throw e.isCompacted()
           ? new IOException(
-              "etcd has compacted the revision to compare: run this again when `mallard mirror status` shows no lag",
+              "etcd has compacted the revision to compare: run this again when `mallard mirror"
+                  + " status` shows no lag",
               e)
           : e;
     }
@@ -79,7 +82,10 @@ public record Verification(
       this.copyRevision = copyRevision;
     }
 
-    /** Compares the keys of one share, given as the copy declares it. */
+    /**
+     * Compares the primary's and the copy's keys under one mirrored prefix. {@code share} must come
+     * from the copy's rules, so that {@code share.here()} is the prefix on the copy.
+     */
     void compare(Share share) throws IOException {
       Key leases = Leases.prefix(copy);
       KeyCursor primaryKeys =

@@ -27,7 +27,7 @@ import org.apache.tuweni.bytes.Bytes;
  * Makes a mirror's copy reject writes through role permissions, which are etcd's only means to do
  * so. Roles lose their write permissions on mirrored keys, and regain them when the copy is
  * promoted. The roles {@code root} and {@code mallard} are exempt. The original permissions are
- * saved first, so raising and lifting the fence can both be repeated after a crash.
+ * saved first, so both removing and restoring them can be repeated after a crash.
  */
 final class WriteFence {
   private static final Set<String> EXEMPT_ROLES = Set.of("root", "mallard");
@@ -65,8 +65,8 @@ final class WriteFence {
   }
 
   /**
-   * Returns whether authentication is enabled. Without it etcd lets any client write, so the copy
-   * cannot be fenced.
+   * Returns whether authentication is enabled. Without it etcd lets any client write, so a mirror's
+   * copy cannot be made read-only.
    */
   boolean isPossible() throws IOException {
     try {
@@ -75,7 +75,8 @@ final class WriteFence {
       if (!e.says("unknown method")) {
         throw e;
       }
-      // This throws for a user without role root, as the call above does on later versions.
+      // etcd 3.4 has no AuthStatus method. Listing the roles fails for a user without the root
+      // role, just as AuthStatus does on later versions.
       roles();
       return isAuthenticationEnabled();
     }
@@ -100,7 +101,11 @@ final class WriteFence {
     }
   }
 
-  /** Removes the write permissions that overlap the shares, and returns the affected roles. */
+  /**
+   * Saves and then removes every write permission that overlaps the given mirrored prefixes, except
+   * those of {@link #EXEMPT_ROLES}. Returns the roles whose permissions are saved, including those
+   * from earlier calls.
+   */
   List<String> raise(List<Share> shares) throws IOException {
     List<Grant> writeGrants =
         currentGrants().stream()
@@ -135,8 +140,9 @@ final class WriteFence {
   }
 
   /**
-   * Restores the saved permissions, and returns whether there were any. A read-write permission
-   * that an administrator has revoked in the meantime stays revoked.
+   * Restores the write permissions that {@link #raise} removed, and returns whether any had been
+   * saved. A read-write permission is not restored if an operator has since revoked its remaining
+   * read access.
    */
   boolean lift() throws IOException {
     List<Grant> saved = savedGrants();
@@ -161,7 +167,8 @@ final class WriteFence {
   }
 
   /**
-   * Throws if permissions must be restored and this user is not allowed to {@link #lift} the fence.
+   * Throws if there are saved write permissions for {@link #lift} to restore, but the connected
+   * etcd user is not allowed to manage roles.
    */
   void checkUser() throws IOException {
     if (!savedGrants().isEmpty()) {

@@ -1,14 +1,15 @@
 /**
- * Replicates keys between an etcd cluster and another chain: as a mirror, as a two-way
- * reconciliation, or with a contract. {@link dev.mallard.chain.etcd.share.Rules} define which keys
- * replicate in which direction.
+ * Replicates keys between an etcd cluster and another chain: one way to a mirror's copy, both ways
+ * between two clusters, or to and from a contract. {@link dev.mallard.chain.etcd.share.Rules}
+ * define which keys replicate in which direction.
  *
  * <p>A write takes this path. {@code ChangeFeed} or {@code Snapshot} reads it, and {@code
  * ChangeCapture} sends it in a {@code Batch} through its {@code LedgerSender}. The bridge delivers
- * the batch. {@code Applier} passes it to a {@code ChangeWriter}, which stages it or writes it in
- * one or more transactions ({@code PendingWrites}). {@code ConflictResolver} resolves conflicts
- * between two writers, and {@code Findings} records problems for the operator. All state is stored
- * in etcd, so any node can resume after another has crashed.
+ * the batch. {@code Applier} passes it to a {@code ChangeWriter}, which either stores it until the
+ * rest of its snapshot or transaction arrives, or writes it in one or more transactions ({@code
+ * PendingWrites}). {@code ConflictResolver} resolves conflicts between two writers, and {@code
+ * Findings} records problems for the operator. All state is stored in etcd, so any node can resume
+ * after another has crashed.
  */
 @NullMarked
 package dev.mallard.chain.etcd.share;

@@ -80,8 +80,8 @@ final class ClusterFixture implements AutoCloseable {
   }
 
   /**
-   * Registers this cluster's node as able to read version 2 blocks, which may hold a payload's
-   * digest instead of the payload.
+   * Registers this cluster's bridge node as able to read ledger blocks of format version 2, which
+   * may hold a payload's digest instead of the payload.
    */
   void upgrade() throws IOException {
     new EtcdMembers(sharing.ledger(), ledgerClient)
@@ -90,7 +90,8 @@ final class ClusterFixture implements AutoCloseable {
   }
 
   /**
-   * Makes the node's registration look like that of an older release, without support for digests.
+   * Makes the node's registration look like that of an older release, which cannot read ledger
+   * blocks that hold a payload's digest instead of the payload.
    */
   void downgrade() throws IOException {
     delete("mallard/formats/");
@@ -169,8 +170,8 @@ final class ClusterFixture implements AutoCloseable {
   }
 
   /**
-   * Closes the change feed and compacts all history, as if this happened while no node was
-   * watching.
+   * Stops watching etcd for changes and compacts its whole history, to simulate a compaction while
+   * no bridge node is running.
    */
   void compact() throws IOException {
     capture.close();

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests where changes are stored, in the ledger or on the nodes, before and after the switch to
- * digests.
+ * Tests the switch from storing replicated changes in the ledger to storing only their digests
+ * there, with the changes themselves in files on the bridge nodes.
  */
 @Tag("system")
 @Tag("OUT-4")
@@ -61,7 +61,7 @@ final class DigestFormatTest extends TwoClusters {
     assertEquals(Optional.empty(), one.ledgerClient.digestsFrom(two.ledgerClient.rsm()));
     assertEquals(Optional.empty(), two.ledgerClient.digestsFrom(one.ledgerClient.rsm()));
 
-    // This simulates an older node, which ignores the hello.
+    // Simulate an older node, which does not store the ledger format that its peer announces.
     two.delete("mallard/shared/1/their-format");
     two.upgrade();
     settle();

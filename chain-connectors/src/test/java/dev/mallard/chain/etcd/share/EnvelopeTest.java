@@ -22,7 +22,7 @@ final class EnvelopeTest {
           0);
   private static final RecoveryPoint POINT = new RecoveryPoint(7, 5, true, 9);
 
-  /** The expected bytes are those that release 1b2c32ae writes. */
+  /** The expected bytes are those that release 0.1.0 (commit 1b2c32ae) writes. */
   @Test
   void storedFormatsKeepTheirBytes() {
     Change put = Change.of(Change.Kind.PUT, 0, KeyRange.of(Key.of("k")), Bytes.of(1), 4);

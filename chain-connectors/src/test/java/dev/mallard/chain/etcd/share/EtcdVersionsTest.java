@@ -22,7 +22,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a mirror with an authenticated, fenced copy, on the oldest and the newest supported etcd.
+ * Tests a mirror whose copy requires authentication and is read-only for applications, on the
+ * oldest and the newest supported etcd.
  */
 @Tag("system")
 final class EtcdVersionsTest {
@@ -101,7 +102,7 @@ final class EtcdVersionsTest {
       member.ctl("user add " + user.getKey() + ":secret");
       member.ctl("user grant-role " + user.getKey() + " " + user.getValue());
     }
-    // The two spaces pass an empty key as the prefix.
+    // The double space in the next command passes an empty prefix, which covers all keys.
     member.ctl("role grant-permission mallard readwrite  --prefix");
     member.ctl("role grant-permission app readwrite b/ --prefix");
     member.ctl("auth enable");

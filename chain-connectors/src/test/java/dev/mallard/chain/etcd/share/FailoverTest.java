@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 final class FailoverTest extends TwoClusters {
   /**
-   * Compacts unsent changes on the primary, which forces a snapshot. Returns the copy's keys,
-   * before any page of that snapshot has arrived.
+   * Starts a mirror, then changes keys on the primary and compacts its history before the changes
+   * are sent, which forces a new snapshot. Returns the copy's keys and values from before these
+   * changes.
    */
   private Map<String, String> beginResync() throws IOException {
     putMany("a/k", 3_000);
@@ -134,8 +135,8 @@ final class FailoverTest extends TwoClusters {
   }
 
   /**
-   * Creates three contenders for a lock, in an order that differs from that of their keys. Returns
-   * their leases in queue order.
+   * Queues three clients for an etcd lock on the primary, so that their queue order differs from
+   * the sort order of their keys. Returns their lease ids in queue order.
    */
   private List<Long> campaign(String lock, long firstLease) throws IOException {
     List<Long> queue = List.of(firstLease + 2, firstLease, firstLease + 1);

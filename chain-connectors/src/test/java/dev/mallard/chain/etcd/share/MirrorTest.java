@@ -135,7 +135,7 @@ final class MirrorTest extends TwoClusters {
     one.capture.step();
     one.relayTo(two);
     assertEquals(Map.of(), two.keys("b/y"));
-    one.capture.close(); // This simulates another node taking over.
+    one.capture.close(); // Simulates a takeover by another node mid-transaction.
     settle();
     assertEquals(one.keys("a/"), two.keys("b/"));
     assertEquals(1, two.get("b/y9999").version());
@@ -252,8 +252,8 @@ final class MirrorTest extends TwoClusters {
   }
 
   /**
-   * Without a receipt for the epoch's last delivery, a primary that waits for receipts would never
-   * send again.
+   * The primary stops sending while too many messages lack a receipt. If an epoch's last delivery
+   * got no receipt, the primary could wait forever.
    */
   @Test
   @Tag("EPOCH-1")

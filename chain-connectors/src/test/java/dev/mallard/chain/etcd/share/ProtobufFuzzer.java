@@ -26,7 +26,10 @@ public final class ProtobufFuzzer {
 
   private ProtobufFuzzer() {}
 
-  /** Returns the seed inputs: rules, a batch of changes, and a receiver's progress. */
+  /**
+   * Returns the fuzzer's seed inputs: encodings of {@link Rules}, of a {@link Batch} and of an
+   * {@link ApplyProgress}.
+   */
   public static List<byte[]> seeds() {
     RecoveryPoint point = new RecoveryPoint(RULES.term(), 5, true, 9);
     Change put = Change.of(Change.Kind.PUT, 0, KeyRange.of(Key.of("k")), Bytes.of(1), 4);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests mirroring when both clusters have a small quota, and only the primary has a client that
- * compacts it.
+ * Tests mirroring when both etcd clusters have a small storage quota, and an external client
+ * compacts the history of the primary but not of the copy.
  */
 @Tag("system")
 @Tag("G-4")

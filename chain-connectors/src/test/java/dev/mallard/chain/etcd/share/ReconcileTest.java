@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests reconciliation. Cluster {@code one} owns {@code 1/}, cluster {@code two} owns {@code 2/},
- * and both write {@code s/}.
+ * Tests two-way replication between two etcd clusters. Only cluster {@code one} writes the key
+ * prefix {@code 1/}, only cluster {@code two} writes {@code 2/}, and both write {@code s/}.
  */
 @Tag("system")
 final class ReconcileTest extends TwoClusters {

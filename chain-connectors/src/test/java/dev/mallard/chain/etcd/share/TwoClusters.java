@@ -32,7 +32,7 @@ abstract class TwoClusters {
     second = EtcdMember.start(secondFolder, options());
   }
 
-  /** Returns extra etcd options for both members. */
+  /** Returns extra command-line options for the etcd processes of both clusters. */
   List<String> options() {
     return List.of();
   }
@@ -75,7 +75,8 @@ abstract class TwoClusters {
   /** Advances the clocks and relays messages until neither cluster has anything to send. */
   void settle() throws IOException {
     for (int i = 0; i < 2; i++) {
-      // The second pass sends a snapshot that the first pass deferred by back-off.
+      // Snapshots are rate-limited, so one that is requested in the first pass may be sent only
+      // in the second, after the clocks have advanced.
       one.now = one.now.plus(Duration.ofHours(1));
       two.now = one.now;
       exchange();

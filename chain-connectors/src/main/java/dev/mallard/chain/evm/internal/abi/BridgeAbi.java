@@ -97,8 +97,9 @@ public final class BridgeAbi {
   }
 
   /**
-   * Returns whether deployed code, given in hex, appears to implement a function: a dispatcher
-   * contains a {@code PUSH4} of each function's selector.
+   * Returns whether deployed code, given in hex, appears to implement the called function. It
+   * searches for a {@code PUSH4} of the function's selector, which Solidity's dispatcher contains
+   * for each function.
    */
   public static boolean hasFunction(String code, RemoteFunctionCall<?> call) {
     String push4 = "63";

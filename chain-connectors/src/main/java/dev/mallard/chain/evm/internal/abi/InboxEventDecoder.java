@@ -32,9 +32,10 @@ public final class InboxEventDecoder {
   private InboxEventDecoder() {}
 
   /**
-   * Decodes one log. The Inbox emits receipts and return data ({@code AnswerReceived}) as the
-   * remote chain sent them, so a Byzantine chain can make them malformed. Such an event yields an
-   * empty result instead of a fault, because events are only used for display.
+   * Decodes one log of the Inbox. Returns empty for a malformed {@code ReceiptReceived} or {@code
+   * AnswerReceived} event: their content comes from the remote chain, which may be Byzantine, so
+   * the endpoint is not to blame. Skipping them is safe because events are only displayed. Any
+   * other malformed event causes an exception.
    */
   public static Optional<InboxEvent> decode(LogRecord log, BlockHead head)
       throws EndpointFaultException {

@@ -18,8 +18,9 @@ import org.web3j.crypto.Hash;
  * one.
  *
  * @param at the index of the first of the two slots; the second holds the accumulator
- * @param head the value of the first slot; from the highest bit: a marker, 40 bits of bundle
- *     number, 48 bits of entry count, and the address of the validator set
+ * @param head the value of the first slot; from high to low bits: a flag that marks a pause or a
+ *     recovery, 40 bits of bundle number, 48 bits of entry count, and the address of the validator
+ *     set
  */
 public record InboxSlots(BigInteger at, BigInteger head) {
   /** The storage slot of the Inbox's mapping {@code sources}. */
@@ -51,8 +52,8 @@ public record InboxSlots(BigInteger at, BigInteger head) {
   }
 
   /**
-   * Returns the state overrides, by slot, under which the Inbox has accepted everything before the
-   * given delivery.
+   * Returns the state overrides, by slot, that make a simulated call see an Inbox that has accepted
+   * all entries before the given delivery.
    */
   public Map<String, String> overridesBefore(Delivery delivery) {
     BigInteger otherBits =

@@ -26,15 +26,15 @@ public record PayoutEvents(BridgeAddress bridge) {
 
   /**
    * Returns the log query for blocks {@code from..to}. It covers all streams, because the events
-   * that end a delay do not name the source chain.
+   * for the release or cancellation of a delayed payout do not name the source chain.
    */
   public RpcCall call(long from, long to) {
     return RpcCall.logs(bridge, List.of(EVENTS.stream().map(Hash32::toHex).toList()), from, to);
   }
 
   /**
-   * Returns the logs that may concern one remote chain: its delays, and all releases and
-   * cancellations.
+   * Parses the response to {@link #call}. Returns the logs of the delayed payouts that concern one
+   * remote chain, and those of all released or cancelled payouts, which do not name a chain.
    *
    * @param other the remote chain's id as a topic
    */

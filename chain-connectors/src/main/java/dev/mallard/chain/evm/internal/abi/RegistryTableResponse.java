@@ -51,8 +51,9 @@ public record RegistryTableResponse(List<RegistryEntry> entries, FaultModel faul
   }
 
   /**
-   * Parses a validator's network address. Each validator writes its own, so an invalid address
-   * becomes an empty string instead of invalidating the whole set.
+   * Parses a validator's network address. Returns an empty string if it is invalid: each validator
+   * registers its own address, and one bad address must not make the whole validator set
+   * unreadable.
    */
   private static String endpoint(byte[] bytes) {
     if (bytes.length > Endpoint.ENDPOINT_CHARS_MAX) {

@@ -32,8 +32,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Detects a chain's {@link ChainProfile} with read-only requests. An instance serves a single
- * probe.
+ * Detects a chain's {@link ChainProfile} with read-only requests. Call {@link #run} only once on
+ * each instance.
  */
 public final class ChainProbe {
   /** The mixHash of every IBFT and QBFT block, in Besu and GoQuorum. */
@@ -47,8 +47,8 @@ public final class ChainProbe {
           "istanbul_getValidators");
 
   /**
-   * If the {@code finalized} tag still names the genesis block at this height, the probe concludes
-   * that the tag never advances.
+   * If the chain has reached this height and the {@code finalized} tag still names the genesis
+   * block, the probe concludes that the tag never advances.
    */
   private static final long FIRST_FINALITY_BLOCKS_MAX = 1_024;
 
@@ -89,10 +89,11 @@ public final class ChainProbe {
   }
 
   /**
-   * Probes the chain and returns the findings.
+   * Returns the chain's detected settings, and any problems that would stop or delay a bridge on
+   * it.
    *
-   * @param withRpcLimits whether to also measure the batch size and log range, which readers
-   *     otherwise learn at run time
+   * @param withRpcLimits whether to also measure the largest JSON-RPC batch and the widest log
+   *     query that the endpoint accepts, which a bridge node otherwise learns at run time
    */
   public ProbeReport run(Instant now, boolean withRpcLimits) throws EndpointFaultException {
     RpcResponse latest = send(RpcCall.block("latest"));
@@ -154,8 +155,9 @@ public final class ChainProbe {
 
   /**
    * Returns a description of the evidence that the chain runs IBFT or QBFT, or empty if there is
-   * none. The genesis block is no evidence, because its author may have copied the mixHash from
-   * elsewhere.
+   * none. Evidence is the fixed IBFT/QBFT mixHash in the newest header, or a validator list from an
+   * IBFT or QBFT RPC method. The genesis block's mixHash is ignored, because it may have been
+   * copied from another chain's genesis file.
    */
   private Optional<String> bftEvidence(RpcObject header, long latest)
       throws EndpointFaultException {
@@ -196,8 +198,9 @@ public final class ChainProbe {
   }
 
   /**
-   * Detects the EVM version by running opcodes. A trial that fails for an unrelated reason yields
-   * an older version, which is safe because contracts built for it also run on newer ones.
+   * Detects the EVM version by running each version's new opcodes, newest version first. If a call
+   * fails for an unrelated reason, the result is too old a version. That is safe, because contracts
+   * built for an older version also run on newer ones.
    */
   private EvmVersion detectEvmVersion() throws EndpointFaultException {
     Optional<EvmVersion> version = EvmTrial.version(endpoint);
@@ -221,8 +224,9 @@ public final class ChainProbe {
   }
 
   /**
-   * Detects the highest gas limit of one transaction. An override can only lower it, because a
-   * bundle that is cut for too high a limit blocks its stream.
+   * Detects the highest gas limit of one transaction. A configured value applies only if it is
+   * lower: bundles are sized by this limit, and one that fits into no transaction would block its
+   * stream.
    */
   private void detectGasLimit(GasPrice price, EvmVersion version, String client)
       throws EndpointFaultException {
@@ -230,7 +234,7 @@ public final class ChainProbe {
     String basis = "the block gas limit";
     Optional<Long> sonicLimit = trySend(SonicRules.CALL).flatMap(SonicRules::transactionGasMax);
     if (sonicLimit.isPresent()) {
-      // On Sonic this limit replaces the EIP-7825 cap, also under Osaka's rules.
+      // Sonic applies its own limit instead of the EIP-7825 cap, even after the Osaka hard fork.
       if (sonicLimit.get() < limit) {
         limit = sonicLimit.get();
         basis = "Sonic's event gas limit, from eth_getRules";
@@ -256,8 +260,9 @@ public final class ChainProbe {
   }
 
   /**
-   * Infers the transaction size limit from the client's name, because no RPC method reports it. A
-   * chain with instant finality that hides its client is assumed to run GoQuorum.
+   * Infers the transaction size limit from the client's name, because no RPC method reports it. If
+   * the name is empty and the chain has instant finality, the client is assumed to be GoQuorum,
+   * whose limit is lower than geth's.
    */
   private void detectSizeLimit(String client) {
     if (client.contains("quorum") || (client.isEmpty() && profile.isFinalityInstant())) {
@@ -291,7 +296,7 @@ public final class ChainProbe {
         true,
         isOnDemand ? "assumed" : "no sign of on-demand block production");
     if (isOnDemand && !overrides.has(ProfileKey.EMPTY_BLOCKS)) {
-      // A halted chain looks the same, so the probe only warns.
+      // The chain seems to produce blocks only on demand, but it may just be halted, so only warn.
       warnings.add(
           "the newest block is old and no recent one is empty: unless the chain is halted or its"
               + " node is syncing, set empty-blocks to false");
@@ -314,8 +319,9 @@ public final class ChainProbe {
   }
 
   /**
-   * Records a problem if the endpoint refuses a call that uses a required feature. An unknown-block
-   * error does not count, because a reorg may have removed the newest block.
+   * Sends a call that uses a required RPC feature, and records a problem if the method is missing
+   * or the error has no known cause. Other errors do not show that the feature is missing: an
+   * unknown block, for example, may be due to a reorg.
    */
   private void require(String feature, RpcCall call) throws EndpointFaultException {
     if (send(call) instanceof RpcResponse.Failure failure

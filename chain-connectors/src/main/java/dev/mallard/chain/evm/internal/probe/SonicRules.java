@@ -7,12 +7,12 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Computes the highest gas limit of a transaction on Sonic. A transaction must fit into one
- * consensus event, so the limit follows from the network's rules, and is far below the gas limit in
- * block headers.
+ * Computes the highest gas limit of a transaction on Sonic. A transaction must fit into one event,
+ * a vertex of Sonic's consensus DAG. The limit therefore follows from the event parameters that
+ * {@code eth_getRules} returns, and is far below the gas limit in block headers.
  */
 final class SonicRules {
-  /** The RPC call that returns the network rules of the current epoch. */
+  /** The RPC call that returns Sonic's current network parameters, including its gas limits. */
   static final RpcCall CALL = new RpcCall("eth_getRules", List.of("latest"));
 
   private SonicRules() {}
@@ -23,8 +23,9 @@ final class SonicRules {
   }
 
   /**
-   * Returns the maximum gas of a consensus event minus the gas of the largest event without
-   * transactions, or empty if the response to {@link #CALL} is not in Sonic's format.
+   * Returns the highest gas limit of a transaction on Sonic: the gas limit of one event in its
+   * consensus DAG, minus the largest overhead that an event can have. Returns empty if the response
+   * to {@link #CALL} is not in Sonic's format.
    */
   static Optional<Long> transactionGasMax(JsonNode rules) {
     JsonNode gas = rules.path("Economy").path("Gas");

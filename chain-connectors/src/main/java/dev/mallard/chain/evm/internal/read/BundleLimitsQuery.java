@@ -25,8 +25,8 @@ public final class BundleLimitsQuery {
   /**
    * Returns a stream's bundle limits at a finalized block.
    *
-   * @throws ChainUnavailableException if the read fails, or if the stream is not connected yet, so
-   *     that its limits can still change
+   * @throws ChainUnavailableException if the read fails, or if the stream is not yet connected at
+   *     that block; its limits can change until it is
    */
   public static BundleLimits read(
       RpcPool pool, BridgeAddress outbox, StreamId stream, BlockRef finalized)
@@ -38,7 +38,8 @@ public final class BundleLimitsQuery {
             new ChainUnavailableException(
                 "stream "
                     + stream
-                    + " is not connected in a finalized block, so its bundle limits are not fixed yet"));
+                    + " is not connected in a finalized block, so its bundle limits are not fixed"
+                    + " yet"));
   }
 
   private static Optional<BundleLimits> read(

@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
  */
 public final class ChainClock {
   /**
-   * On a chain that produces empty blocks, the estimated time advances only after this many seconds
-   * without a new block.
+   * On a chain that produces empty blocks, the estimated chain time stays at the newest block's
+   * timestamp until this many seconds have passed without a new block.
    */
   static final long GRACE_SECONDS = 60;
 
@@ -19,7 +19,8 @@ public final class ChainClock {
   private final BooleanSupplier hasEmptyBlocks;
   private long timestamp = -1;
 
-  // Both times are in seconds of the local clock.
+  // When the newest block was produced (an estimate) and when the chain was last polled, in Unix
+  // seconds of the local clock.
   private long producedAt;
   private long polledAt;
 

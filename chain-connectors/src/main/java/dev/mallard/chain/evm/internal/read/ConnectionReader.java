@@ -39,9 +39,10 @@ public final class ConnectionReader {
   }
 
   /**
-   * Returns the Outbox addresses to which the attestations of the stream and of its reverse are
-   * bound, as of a finalized block, or empty for the version 1 signing domain ([CERT-1]).
-   * Connecting the stream fixes the result; until then the read fails.
+   * Returns the addresses of the local and the remote Outbox, which the signed attestations of the
+   * two directions include, as of a finalized block ([CERT-1]). Returns empty if the connection
+   * uses the version 1 signing domain, which names no Outbox. With contracts of version 2 or later,
+   * the read fails until the stream is connected, because the result can change until then.
    */
   public Optional<NamedOutboxes> namedOutboxes(StreamId outgoing, BlockRef finalized)
       throws ChainUnavailableException {
@@ -88,8 +89,8 @@ public final class ConnectionReader {
   }
 
   /**
-   * Reads the contracts' version. Fails if the Outbox has no code, so that an endpoint that has not
-   * synced up to the deployment does not make it look like version 1.
+   * Reads the contracts' version. Fails if the Outbox has no code, because the contracts would
+   * otherwise look like version 1 on an endpoint that has not yet synced the deployment block.
    */
   private ContractsVersion readVersion(RpcEndpoint endpoint) throws EndpointFaultException {
     return ContractsVersionQuery.read(

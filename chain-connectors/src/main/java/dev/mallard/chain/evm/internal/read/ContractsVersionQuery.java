@@ -22,8 +22,9 @@ public final class ContractsVersionQuery {
   }
 
   /**
-   * Reads the version of an Outbox. Its code is searched for {@code VERSION()} first, because a
-   * failed call proves nothing: an endpoint's own failure can look like a revert.
+   * Reads the version of an Outbox. Returns {@link ContractsVersion#UNVERSIONED} if the bytecode
+   * has no {@code VERSION()} function. A failed call would not show that the function is missing,
+   * because an endpoint's own failure can look like a revert.
    */
   public static ContractsVersion read(Rpc rpc, BridgeAddress outbox) throws EndpointFaultException {
     byte[] code = rpc.send(RpcCall.code(outbox, "latest")).object("the Outbox's code").asData();

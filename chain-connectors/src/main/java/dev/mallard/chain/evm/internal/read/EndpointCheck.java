@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Examines each endpoint in the background, when its {@link EndpointState} says that a check is
  * due. A check covers the chain id, the heads, and whether contract state and logs agree with each
- * other and with what the node has read. It thereby finds faults that no read notices, such as
- * state that has stopped moving. Thread-safe.
+ * other and with what the node has read. It thereby finds faults that no read notices, such as an
+ * endpoint that keeps returning an outdated contract state. Thread-safe.
  */
 public final class EndpointCheck {
 
   /**
-   * A fault counts only if it persists through this many attempts, which also tolerates a short
-   * lag.
+   * An endpoint fails its health check only if this many attempts in a row fail, so that a brief
+   * lag is tolerated.
    */
   private static final int ATTEMPTS = 3;
 
@@ -32,7 +32,10 @@ public final class EndpointCheck {
   private final HeadReader heads;
   private final List<Part> parts;
 
-  /** One part of a check, which examines a contract at the endpoint's own newest block. */
+  /**
+   * One step of an RPC endpoint's health check. It verifies what the endpoint reports about one
+   * contract at the endpoint's newest block.
+   */
   @FunctionalInterface
   public interface Part {
     void check(RpcEndpoint endpoint, BlockRef latest) throws EndpointFaultException;
@@ -44,7 +47,7 @@ public final class EndpointCheck {
     this.parts = parts;
   }
 
-  /** Starts the checks that are due, at most one for each endpoint. Never blocks. */
+  /** Starts a background health check of each RPC endpoint that is due for one. Never blocks. */
   public void startDue() {
     for (EndpointState endpoint : pool.endpoints()) {
       if (endpoint.beginCheck()) {
@@ -72,8 +75,9 @@ public final class EndpointCheck {
 
   private HeadView check(RpcEndpoint endpoint, HeadView.Known known) throws EndpointFaultException {
     HeadView view = heads.view(endpoint, known, List.of());
-    // The lower of the earlier and the current height applies, because the chain may have become
-    // shorter or a height may have been wrong.
+    // The endpoint must have reached the chain height that the node knew when this check began.
+    // If the node now knows a lower height, that one applies: a reorg may have shortened the
+    // chain, or the earlier height may have been wrong.
     long newest =
         Math.min(
             known.latest().map(BlockRef::number).orElse(0L),

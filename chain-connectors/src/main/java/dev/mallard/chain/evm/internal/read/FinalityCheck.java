@@ -11,8 +11,9 @@ import java.util.List;
 
 /**
  * Verifies an endpoint's claim that a finalized block was replaced ([OUT-2]). A single differing
- * block may be a garbled response. It counts as a fork only if the endpoint repeats it, at or below
- * its own finalized head, and with parent hashes that link.
+ * block may be a garbled response. It counts as a fork only if the endpoint returns the same block
+ * again and reports it as finalized. If the next block is also finalized, it must name that block
+ * as its parent.
  */
 final class FinalityCheck {
   private FinalityCheck() {}

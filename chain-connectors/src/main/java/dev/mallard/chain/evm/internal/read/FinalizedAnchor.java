@@ -14,23 +14,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FinalizedAnchor {
 
-  /** The strength of the evidence for a block's hash. */
+  /**
+   * How well a finalized block's hash is confirmed. A hash from a single RPC response may be
+   * garbled.
+   */
   enum Proof {
     /**
-     * An endpoint reported the block only once, so its hash may be garbled. Its parent is the
-     * previous anchor, which serves as the fallback.
+     * An endpoint reported the block only once, so its hash may be garbled. If endpoints later
+     * report another hash at this height, that is a reorg only if the parent block, which was the
+     * previous finalized head, differs too.
      */
     NAMED,
     /** An endpoint served the block twice, or a later block links to it. */
     SERVED,
-    /** The block comes from the node's store, and has not been compared with any endpoint yet. */
+    /**
+     * The block comes from the node's database, and has not been compared with any endpoint yet.
+     */
     STORED
   }
 
   /**
-   * A finalized block with the evidence for it.
+   * A finalized block, and how well its hash is confirmed.
    *
-   * @param parent the parent block; present if the proof is only {@link Proof#NAMED}
+   * @param parent the parent block; present only if the block was reported just once ({@link
+   *     Proof#NAMED}), so that its own hash may be garbled
    */
   public record Block(BlockRef ref, Proof proof, Optional<BlockRef> parent) {
     Block(BlockRef ref, Proof proof) {
@@ -48,7 +55,8 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Adopts a block from the node's store as the anchor, if it is higher than the current anchor.
+   * Adopts a block from the node's database as the newest known finalized block, unless an equally
+   * high or higher one is already known.
    */
   public synchronized void onStored(BlockRef stored) {
     if (block == null || block.ref().number() < stored.number()) {
@@ -57,8 +65,8 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Records that a stream's cursor is not on the endpoints' chain, even if their heads seemed to
-   * follow the anchor. The cursor's block becomes the anchor, and the node is detached.
+   * Records that the finalized block at a stream's cursor is not on the endpoints' chain. The node
+   * then stops acting on the heads that it reads, until a quorum of endpoints has that block again.
    */
   public synchronized void onCursorReplaced(OutboxRead.FinalityBroken replaced) {
     block = new Block(replaced.expected(), Proof.SERVED);
@@ -66,8 +74,9 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Records that a quorum of endpoints reports a different block at a finalized height, and
-   * detaches the node.
+   * Records that a quorum of endpoints reports a different block at a finalized height. The node
+   * then stops acting on the heads that it reads, until {@link #onConfirmed} finds the original
+   * chain again.
    */
   synchronized void onFork(OutboxRead.FinalityBroken replaced) {
     fork = fork == null ? replaced : fork;
@@ -75,9 +84,10 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Records that the endpoints' chain ends before the anchor, which detaches the node if the anchor
-   * comes from the store. Returns whether the node is detached, in which case the caller displays
-   * the endpoints' heads anyway.
+   * Records that the endpoints' finalized heads are below the newest finalized block that this node
+   * knows. If that block comes from the node's database, the node stops acting on the heads that it
+   * reads. Returns whether it has stopped, now or earlier; the caller then reads the heads for
+   * display only.
    */
   synchronized boolean onShorterChain() {
     isDetached |= block != null && block.proof() == Proof.STORED;
@@ -85,14 +95,16 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Advances the anchor to a block that a quorum of endpoints has finalized on top of it, and
-   * reattaches the node.
+   * Records a finalized head that a quorum of endpoints has confirmed as the newest known finalized
+   * block or a descendant of it. This clears any suspected reorg, and the node acts on the heads
+   * again.
    *
-   * @param checked the value of {@link #block} when the read began
+   * @param checked the value of {@link #block} against which the head was checked; if it has
+   *     changed since, the call does nothing
    */
   synchronized void onConfirmed(Optional<Block> checked, Block finalized) {
     if (!checked.equals(block())) {
-      return; // Another thread has moved the anchor meanwhile, or a stored block has replaced it.
+      return; // The head was checked against a block that has since been superseded.
     }
     block = finalized;
     isDetached = false;
@@ -105,8 +117,8 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Records that an endpoint has served the state of a block, which proves that its hash was not
-   * garbled.
+   * Records that an endpoint has returned contract state for this block hash, which proves that the
+   * hash was not garbled. Has an effect only for the newest known finalized block.
    */
   public synchronized void onServed(BlockRef ref) {
     if (block != null && block.proof() == Proof.NAMED && block.ref().equals(ref)) {
@@ -121,7 +133,10 @@ public final class FinalizedAnchor {
     return isDetached ? new Continuity.Unreached() : new Continuity.Confirmed();
   }
 
-  /** Returns whether the most recently read heads descend from the anchor. */
+  /**
+   * Returns whether the node may act on the heads that it reads. It may not while the endpoints'
+   * chain is known to lack a block that the node has seen finalized.
+   */
   public synchronized boolean isAttached() {
     return !isDetached;
   }

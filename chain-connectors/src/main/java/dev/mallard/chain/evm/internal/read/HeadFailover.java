@@ -54,7 +54,10 @@ public final class HeadFailover {
     this.steadyClock = steadyClock;
   }
 
-  /** Returns a collector for one poll. */
+  /**
+   * Returns a collector that chooses among the endpoints' heads during one poll. It stops the poll
+   * at the first endpoint that does not appear stalled.
+   */
   RpcPool.Collector<HeadView, HeadView> collector() {
     List<Candidate> candidates = new ArrayList<>();
     return new RpcPool.Collector<>() {
@@ -91,7 +94,8 @@ public final class HeadFailover {
         endpoint, new HeadProgress(latest.ref(), movedAt, Math.min(lag, before.usualLagSeconds())));
     long age = wallClock.instant().getEpochSecond() - latest.timestampSeconds();
     boolean isHeadOld = age > ageMax.toSeconds() || movedAt.plus(ageMax).isBefore(now);
-    // On chains that finalize an epoch at a time, the lag varies by less than a factor of two.
+    // Allow twice the smallest lag seen between the newest and the finalized block: on chains
+    // that finalize a whole consensus epoch at once, the lag normally varies within that factor.
     boolean isFinalityOld = lag > 2 * before.usualLagSeconds() + ageMax.toSeconds();
     return new Candidate(endpoint, view, isHeadOld, isFinalityOld);
   }

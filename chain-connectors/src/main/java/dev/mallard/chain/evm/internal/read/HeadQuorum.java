@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Chooses the highest heads that a quorum of endpoints has on its chain ([OUT-5]). An instance
- * serves a single poll.
+ * Chooses the highest finalized block and the highest latest block on which a quorum of RPC
+ * endpoints agrees ([OUT-5]). Each poll of the endpoints needs a new instance.
  */
 final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
 
@@ -27,8 +27,8 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
   /**
    * Creates a collector for one poll.
    *
-   * @param previous the newest block of the last poll, which is kept while the endpoints disagree
-   *     about their newest blocks
+   * @param previous the newest block that the previous poll chose. It is chosen again if no quorum
+   *     agrees on an unfinalized block and some endpoint still has it
    */
   HeadQuorum(int quorum, Optional<BlockHead> previous) {
     this.previous = previous;
@@ -38,7 +38,7 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
   @Override
   public Optional<HeadView> add(EndpointState endpoint, HeadView view) {
     views.add(view);
-    return Optional.empty(); // A later endpoint may be further ahead.
+    return Optional.empty(); // Poll all endpoints: a remaining one may have higher heads.
   }
 
   @Override
@@ -62,8 +62,8 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
 
   /**
    * Returns whether the previous poll's newest block is above the finalized head and still on some
-   * endpoint's chain. That poll may have seen another chain, or blocks that a reorg has since
-   * replaced.
+   * endpoint's chain. The check is needed because that block may have come from another chain, or a
+   * reorg may have replaced it.
    */
   private boolean isStillServed(BlockHead head, BlockHead finalized) {
     long number = head.ref().number();
@@ -73,9 +73,9 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
   }
 
   /**
-   * Returns the view with the highest head that a quorum of endpoints confirms, or empty if no
-   * confirmed head is at block {@code numberMin} or later. {@code kind} selects the latest or the
-   * finalized head.
+   * Finds the highest head that a quorum of endpoints confirms, and returns the heads of the
+   * endpoint that reported it. Returns empty if no confirmed head is at block {@code numberMin} or
+   * later. {@code kind} selects the latest or the finalized head.
    */
   private Optional<HeadView> highest(Function<ChainHeads, BlockHead> kind, long numberMin) {
     ToLongFunction<HeadView> number = view -> kind.apply(view.heads()).ref().number();

@@ -18,7 +18,9 @@ import java.util.function.Consumer;
 
 /**
  * Reads the newest and the finalized block. The finalized head never moves backwards, because an
- * endpoint whose chain lacks the {@link FinalizedAnchor} is skipped. Thread-safe.
+ * endpoint is skipped if its chain lacks the newest finalized block seen so far ({@link
+ * FinalizedAnchor}). The exception is when all endpoints lack that block: their heads may then be
+ * returned, for display only. Thread-safe.
  */
 public final class HeadReader {
 
@@ -45,9 +47,10 @@ public final class HeadReader {
   }
 
   /**
-   * Polls the endpoints for their heads and advances the {@link FinalizedAnchor}. If no endpoint
-   * has the anchor's block, the endpoints' heads are still returned, so that an operator can see
-   * them.
+   * Polls the endpoints for their heads, and records the finalized head in the {@link
+   * FinalizedAnchor}. If the endpoints have replaced a finalized block, or have not reached the one
+   * in the node's database, their heads are returned without being recorded, so that an operator
+   * can see them.
    */
   public ChainHeads read() throws ChainUnavailableException {
     HeadView.Known known = known();
@@ -75,7 +78,10 @@ public final class HeadReader {
     }
   }
 
-  /** Returns the known blocks against which the endpoints' heads are currently checked. */
+  /**
+   * Returns the finalized block and the newest block that this node already knows, against which
+   * the next heads from an endpoint are checked.
+   */
   HeadView.Known known() {
     return new HeadView.Known(anchor.block(), latest(), anchor.fork().isPresent());
   }
@@ -100,7 +106,8 @@ public final class HeadReader {
   /**
    * Polls the endpoints and selects the heads to use, by failover or by quorum.
    *
-   * @param onPassed receives each endpoint whose heads follow the known blocks
+   * @param onPassed receives each endpoint whose heads are consistent with the blocks in {@code
+   *     known}
    */
   private HeadView select(HeadView.Known known, Consumer<RpcEndpoint> onPassed)
       throws ChainUnavailableException {
@@ -127,7 +134,10 @@ public final class HeadReader {
     return view;
   }
 
-  /** Reads and checks one endpoint's heads. */
+  /**
+   * Reads one endpoint's heads and checks them against the blocks in {@code known}. The calls in
+   * {@code extras} are sent in the same batch.
+   */
   HeadView view(RpcEndpoint endpoint, HeadView.Known known, List<RpcCall> extras)
       throws EndpointFaultException {
     return HeadView.read(endpoint, known, finality, extras);

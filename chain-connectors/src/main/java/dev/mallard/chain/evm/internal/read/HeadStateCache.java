@@ -35,12 +35,16 @@ public final class HeadStateCache {
   /** The maximum number of blocks whose state is cached ([G-4]). */
   private static final int BLOCKS_MAX = 64;
 
-  /** The number of consecutive unknown blocks after which notifications are ignored. */
+  /**
+   * After this many state queries in a row have failed, usually because the endpoint does not know
+   * the block hash, state is no longer prefetched for the blocks in new-head notifications. A
+   * successful query resets the count.
+   */
   private static final int UNKNOWN_MAX = 3;
 
   /**
-   * How long a response stays cached. It must expire because it may be wrong, and an idle chain
-   * would never replace it.
+   * How long a response stays cached. It must expire because it may be wrong, and on a chain that
+   * produces no new block it would otherwise be used forever.
    */
   private static final Duration LIFETIME = Duration.ofSeconds(10);
 
@@ -48,7 +52,10 @@ public final class HeadStateCache {
   private final BridgeAddress outbox;
   private final BridgeAddress inbox;
 
-  /** The undecoded responses by block and remote chain: first the Inbox's, then the Outbox's. */
+  /**
+   * The raw responses to the {@code stream} calls, by block and remote chain. Each entry holds the
+   * Inbox's response, then the Outbox's.
+   */
   private final SequencedMap<BlockRef, Map<RsmId, CacheEntry>> cache = new LinkedHashMap<>();
 
   private final Set<RsmId> watched = new TreeSet<>();
@@ -56,8 +63,8 @@ public final class HeadStateCache {
   private int unknownInARow;
 
   /**
-   * The calls that read the state at one block, two for each remote chain. They may be batched with
-   * other calls.
+   * The RPC calls that read stream state at one block: for each remote chain in {@code others}, one
+   * call to the Inbox and then one to the Outbox. They may be batched with other calls.
    */
   record Query(List<RsmId> others, Hash32 block, List<RpcCall> calls) {}
 
@@ -75,9 +82,9 @@ public final class HeadStateCache {
   }
 
   /**
-   * Returns the query for the block that the latest new-head notification named. It is empty if
-   * there was no notification, if no stream has been read yet, or if notifications are being
-   * ignored.
+   * Returns the calls that read stream state at the block of the latest new-head notification.
+   * Returns empty if there was no notification, if no stream has been read yet, or if the last
+   * {@link #UNKNOWN_MAX} queries failed.
    */
   synchronized Optional<Query> prefetchQuery() {
     return watched.isEmpty() || notifiedBlock == null || unknownInARow >= UNKNOWN_MAX
@@ -86,8 +93,8 @@ public final class HeadStateCache {
   }
 
   /**
-   * Returns the query for the streams with a remote chain at a block, and includes that chain in
-   * future prefetches.
+   * Returns the calls that read the Inbox's and the Outbox's state for the remote chain {@code
+   * other} at a block. From now on, {@link #prefetchQuery} also covers that chain.
    */
   synchronized Query watch(RsmId other, BlockRef block) {
     watched.add(other);
@@ -124,7 +131,7 @@ public final class HeadStateCache {
     }
   }
 
-  /** Returns the remote chains whose streams have been read. */
+  /** Returns the remote chains whose stream state has been requested through {@link #watch}. */
   synchronized List<RsmId> watched() {
     return List.copyOf(watched);
   }

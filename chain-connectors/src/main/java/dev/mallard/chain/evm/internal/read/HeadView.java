@@ -21,8 +21,9 @@ import java.util.stream.Stream;
  * The heads of one endpoint, checked against each other and against the anchor, which is the newest
  * finalized block that this node knows ({@link FinalizedAnchor}).
  *
- * @param anchor the endpoint's finalized head, as a candidate for the next anchor
- * @param extras the responses to the extra calls that were batched with the request
+ * @param anchor the endpoint's finalized head, which becomes the anchor if these heads are chosen
+ * @param extras the responses to the caller's own calls, which were sent in one batch with the
+ *     request for the heads
  */
 record HeadView(
     RpcEndpoint endpoint,
@@ -35,11 +36,12 @@ record HeadView(
   private static final int PRUNABLE_DEPTH = 1_024;
 
   /**
-   * The known blocks against which an endpoint's heads are checked.
+   * The blocks that this node already knows, against which an endpoint's heads are checked.
    *
+   * @param anchor the newest known finalized block, which the endpoint's chain must contain
    * @param latest the newest block of the previous poll
-   * @param isForkSuspected whether a reorg is suspected; the endpoint must then serve the anchor's
-   *     header, and pruning is no excuse
+   * @param isForkSuspected whether a reorg of a finalized block is suspected; an endpoint is then
+   *     rejected unless it serves the header of {@code anchor}, even if it may have pruned it
    */
   record Known(Optional<Block> anchor, Optional<BlockRef> latest, boolean isForkSuspected) {}
 
@@ -115,8 +117,10 @@ record HeadView(
   }
 
   /**
-   * Fails unless the endpoint serves the same heads by number as by tag, and has the anchor at the
-   * anchor's height.
+   * Requests both heads again by block number, and fails if they differ from those returned for the
+   * tags {@code finalized} and {@code latest}. Also fails if the endpoint's chain lacks the newest
+   * finalized block that this node knows, unless that block may be pruned or its recorded hash
+   * garbled.
    */
   private static void requireByNumber(
       RpcEndpoint endpoint, BlockHead finalized, BlockHead latest, Known known)
@@ -141,7 +145,7 @@ record HeadView(
         anchor.get().proof() == Proof.STORED
             || finalized.ref().number() - expected.number() > PRUNABLE_DEPTH;
     if (!OutboxHistory.isRetained(header) && mayBePruned && !known.isForkSuspected()) {
-      return; // The accumulator still ties each cursor to this chain ([CATCH-2]).
+      return; // Outbox reads still detect a different chain by its accumulator ([CATCH-2]).
     }
     BlockHead found = BlockReader.head(header, expected.number());
     BlockRef parent = new BlockRef(Math.max(0, expected.number() - 1), found.parentHash());

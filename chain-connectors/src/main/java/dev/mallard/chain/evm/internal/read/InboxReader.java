@@ -102,12 +102,14 @@ public final class InboxReader {
   private record Response(InboxState state, List<RpcResponse> responses) {}
 
   /**
-   * Checks a finalized Inbox state against the log of its last delivery, before the node prunes
-   * executed bundles. Returns that state, or the correct state at the same block.
+   * Checks a finalized Inbox state against the log of its last delivery, before the node deletes
+   * the bundles that the state reports as executed. Returns {@code claimed} if it passes, or else a
+   * state that was read again at the same block and passes.
    */
   public InboxState confirm(StreamId stream, InboxState claimed) throws ChainUnavailableException {
     RpcCall call = RpcCall.view(inbox, BridgeAbi.stream(stream.source()), claimed.at());
-    // A single endpoint must not override a state that a quorum has confirmed.
+    // With a quorum above one, several endpoints have agreed on the claimed state. It is then not
+    // read again, so that a single endpoint's response cannot replace it.
     RpcPool.Reading<InboxState> readState =
         endpoint -> pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.send(call));
     InboxState confirmed = verifier.confirm(pool, stream.source(), claimed, readState);
@@ -119,8 +121,8 @@ public final class InboxReader {
   }
 
   /**
-   * Checks an endpoint's newest Inbox state for every watched source, as part of an {@link
-   * EndpointCheck}.
+   * Checks the Inbox state at an endpoint's newest block against the endpoint's logs, for each
+   * source chain whose stream this node has read. This is part of an {@link EndpointCheck}.
    */
   public void check(RpcEndpoint endpoint, RsmId chain, BlockRef latest)
       throws EndpointFaultException {

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the Inbox's state against the log of its last delivery. A node prunes the bundles that a
- * finalized state reports as executed ([GC-3]), so a single wrong response must not be enough.
- * Thread-safe.
+ * finalized state reports as executed ([GC-3]), so a single wrong RPC response could otherwise make
+ * it delete undelivered bundles. Thread-safe.
  */
 public final class InboxStateVerifier {
 
@@ -32,8 +32,8 @@ public final class InboxStateVerifier {
   private static final int WINDOW_GROWTH = 12;
 
   /**
-   * How many blocks are searched for the last delivery. A state with an older last delivery is
-   * accepted if two requests agree on it.
+   * How many blocks back the log of the last delivery is searched for, to verify an Inbox state. If
+   * the delivery is older, the state is accepted when a second request returns the same state.
    */
   private static final int SEARCHED_BLOCKS_MAX = 2_000;
 
@@ -72,11 +72,11 @@ public final class InboxStateVerifier {
   }
 
   /**
-   * Returns a finalized state that an endpoint's logs confirm: the claimed state, or a corrected
-   * one at the same block.
+   * Verifies a finalized Inbox state against an endpoint's delivery logs. Returns {@code claimed}
+   * if it passes, or else the endpoint's own state at the same block if that passes.
    *
-   * @param readState reads an endpoint's own state at that block. It is used if the endpoint's logs
-   *     contradict the claim, which may have come from a faulty endpoint or response
+   * @param readState reads an endpoint's own state at that block. It is called if the logs
+   *     contradict {@code claimed}, or if no recent delivery log exists to compare with
    */
   InboxState confirm(
       RpcPool pool, RsmId source, InboxState claimed, RpcPool.Reading<InboxState> readState)
@@ -103,8 +103,8 @@ public final class InboxStateVerifier {
   }
 
   /**
-   * Verifies a state by the log of the delivery that produced it or, if no log is recent enough, by
-   * a second, equal response.
+   * Verifies an Inbox state against the log of the delivery that produced it. If no such log is
+   * found in recent blocks, reads the state again and requires the same result.
    */
   private Verified verify(
       RpcEndpoint endpoint, RsmId source, InboxState state, RpcPool.Reading<InboxState> readState)
@@ -116,7 +116,11 @@ public final class InboxStateVerifier {
     return new Verified(state, delivery);
   }
 
-  /** Checks an endpoint's newest state against its own logs and the finalized state. */
+  /**
+   * Checks the Inbox state at an endpoint's newest block. The state must match the endpoint's
+   * delivery logs, and must not have fewer entries than the last verified finalized state, unless a
+   * rewind can explain the difference.
+   */
   void checkNewest(RpcEndpoint endpoint, RsmId source, InboxState state)
       throws EndpointFaultException {
     @Nullable Verified known = verified.get(source);
@@ -206,8 +210,9 @@ public final class InboxStateVerifier {
   }
 
   /**
-   * Searches backwards for the newest delivery, in growing windows. A refusal of older logs ends
-   * the search without a fault, because they may have been pruned.
+   * Searches backwards from block {@code last} for the newest {@code Delivered} log, in growing
+   * block ranges. If the endpoint refuses any range but the first, the search ends without an
+   * error, because older logs may have been pruned.
    */
   private Search search(RpcEndpoint endpoint, RsmId source, long last, int blocksMax)
       throws EndpointFaultException {

@@ -11,11 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds entries on an endpoint that has pruned old blocks or logs ([CATCH-2]). Skipping a block
- * range hides nothing: entries are numbered, and the reader checks them against the accumulator.
+ * Finds entries on an endpoint that has pruned old blocks or logs ([CATCH-2]). Skipping unavailable
+ * blocks cannot lose an entry unnoticed, because entries are numbered, and the reader checks them
+ * against the accumulator.
  */
 record OutboxHistory(OutboxLogs logs) {
-  /** Like {@link OutboxLogs#locate}, but {@code from} may be older than the retained logs. */
+  /**
+   * Returns up to {@code blocksMax} blocks in {@code from..to} that hold entries of the index
+   * range. Unlike {@link OutboxLogs#locate}, it also works if the endpoint has pruned the logs of
+   * blocks before the first of these entries.
+   */
   List<OutboxLogs.EntryBlock> locate(long from, long to, OutboxLogs.IndexRange range, int blocksMax)
       throws EndpointFaultException {
     try {
@@ -29,8 +34,9 @@ record OutboxHistory(OutboxLogs logs) {
   }
 
   /**
-   * Returns a cursor from which reading resumes after a checkpoint's position, which is in block
-   * {@code from} or later. Fails if the finalized Outbox contradicts the position.
+   * Returns a cursor for reading the entries that follow {@code position}, an entry count and
+   * accumulator. The next entry is searched for in block {@code from} and later. Fails if the
+   * Outbox at the finalized block has fewer entries, or the same number with another accumulator.
    */
   OutboxCursor cursorAfter(OutboxLogs.StreamState position, long from, BlockRef finalized)
       throws EndpointFaultException {
@@ -56,8 +62,9 @@ record OutboxHistory(OutboxLogs logs) {
   }
 
   /**
-   * Searches the cursor's block and up to {@code blocksMax} earlier ones for the next entry's log.
-   * Returns a cursor just before the block that holds it, or empty if it is not found.
+   * Searches the cursor's block and up to {@code blocksMax} earlier ones for the log of entry
+   * {@code cursor.count() + 1}, in case the cursor has moved past it. Returns a cursor just before
+   * the block that holds it, or empty if it is not found.
    */
   Optional<OutboxCursor> rewindToNextEntry(OutboxCursor cursor, int blocksMax)
       throws EndpointFaultException {
@@ -72,7 +79,10 @@ record OutboxHistory(OutboxLogs logs) {
         cursorBefore(new OutboxLogs.StreamState(cursor.count(), cursor.acc()), number));
   }
 
-  /** Returns a cursor with the given position at the parent of block {@code number}. */
+  /**
+   * Returns a cursor that points to the parent of block {@code number}, with the entry count and
+   * accumulator of {@code position}.
+   */
   private OutboxCursor cursorBefore(OutboxLogs.StreamState position, long number)
       throws EndpointFaultException {
     BlockHead head = BlockReader.head(logs.endpoint().send(RpcCall.block(number)), number);
@@ -81,9 +91,9 @@ record OutboxHistory(OutboxLogs logs) {
   }
 
   /**
-   * Returns the number of the block that holds an entry's log. The search runs backwards from the
-   * newest block, so the oldest retained block need not be known and may change. The window doubles
-   * until the first refusal, and halves with each refusal.
+   * Returns the number of the block that holds an entry's log. The search runs backwards from block
+   * {@code to}, so it need not know how far back the endpoint keeps logs. The block range of each
+   * query doubles until the endpoint first refuses one, and is halved after each refusal.
    */
   private long blockOf(long index, long from, long to) throws EndpointFaultException {
     OutboxLogs.IndexRange range = new OutboxLogs.IndexRange(index, index);
@@ -112,9 +122,10 @@ record OutboxHistory(OutboxLogs logs) {
   }
 
   /**
-   * Returns whether a fault may mean that the requested logs are pruned. Clients word that error
-   * freely, and an unrecognized refusal of logs arrives as {@link
-   * EndpointFaultException.LimitExceeded}.
+   * Returns whether a fault may mean that the requested logs are pruned. Chain nodes have no
+   * standard error for that, so several fault types count. They include {@link
+   * EndpointFaultException.LimitExceeded}, which is thrown for any unrecognized error of a log
+   * query.
    */
   static boolean isRefusal(EndpointFaultException fault) {
     return fault instanceof EndpointFaultException.Pruned

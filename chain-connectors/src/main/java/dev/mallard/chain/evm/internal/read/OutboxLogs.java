@@ -23,8 +23,8 @@ import java.util.stream.LongStream;
 /** Reads the state and the {@code Sent} logs of one Outbox stream from one endpoint. */
 public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
   /**
-   * The maximum number of log queries in one backward search. With the default range they cover
-   * half a million blocks.
+   * The maximum number of log queries in one backward search. At the default of 2,000 blocks per
+   * query, they cover half a million blocks.
    */
   private static final int RANGES_BACK_MAX = 256;
 
@@ -92,8 +92,9 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
   }
 
   /**
-   * An inclusive range of entry indexes to request. The index is a log topic, so the caller
-   * controls the size of a response, however many entries the blocks hold.
+   * An inclusive range of entry indexes to request. A log query can filter by entry index, which is
+   * a topic of {@code Sent}. The range therefore bounds the size of the response, however many
+   * entries the blocks hold.
    */
   public record IndexRange(long first, long last) {}
 
@@ -117,8 +118,8 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
   }
 
   /**
-   * Returns whether an entry's log is in the last {@code blocks} blocks up to {@code to}. Only as
-   * many of them are searched as one query covers.
+   * Returns whether an entry's log is in the last {@code blocks} blocks up to {@code to}. It makes
+   * one log query, so it searches fewer blocks if the endpoint limits a query's block range.
    */
   boolean isInNewest(long index, long to, int blocks) throws EndpointFaultException {
     LogReader.Query<LogRecord> query = query(new IndexRange(index, index));

@@ -29,13 +29,14 @@ public final class OutboxReader {
 
   /**
    * How many blocks an idle stream's cursor may lag behind the finalized head. Beyond that it
-   * advances even if nothing was sent, so that the next entry is found in one request.
+   * advances even if nothing was sent, so that few blocks have to be searched when the next entry
+   * is sent.
    */
   private static final int IDLE_LAG_BLOCKS_MAX = 8;
 
   /**
-   * How many blocks before the cursor are searched for an entry that was missed because of a stale
-   * state.
+   * How many blocks before the cursor are searched for a skipped entry. The cursor can move past an
+   * entry's block if an endpoint reports an outdated entry count.
    */
   private static final int REWIND_BLOCKS_MAX = 16_384;
 
@@ -46,8 +47,9 @@ public final class OutboxReader {
   private final OutboxStateVerifier verifier;
 
   /**
-   * The cursor of each stream whose last read succeeded and ended at a finalized head of this
-   * chain.
+   * Each stream's cursor, if the stream's last read succeeded and reached the finalized head. The
+   * block of such a cursor is known to be on the chain, so a read that finds no new entry need not
+   * check it again.
    */
   private final Map<StreamId, OutboxCursor> verifiedCursors = new ConcurrentHashMap<>();
 
@@ -124,7 +126,8 @@ public final class OutboxReader {
       if (cached.isPresent()) {
         return scan(logs, cursor, finalized, blocksMax, Optional.empty());
       }
-      // A stale state may have let the cursor pass the next entry's block, also in an earlier run.
+      // If an endpoint once reported an outdated entry count, possibly before a restart, the
+      // cursor may have moved past the block of the next entry. Search for it before the cursor.
       OutboxCursor earlier =
           new OutboxHistory(logs)
               .rewindToNextEntry(cursor, REWIND_BLOCKS_MAX)
@@ -134,8 +137,9 @@ public final class OutboxReader {
   }
 
   /**
-   * Returns a cursor after entry {@code count}, which a checkpoint places in the given block with
-   * accumulator {@code acc}. That block may be pruned.
+   * Returns a cursor for reading the entries after a checkpoint. The checkpoint's last entry has
+   * the index {@code count} and the accumulator {@code acc}, and is in {@code block}, which the
+   * endpoints may have pruned.
    */
   public OutboxCursor resume(
       StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
@@ -155,8 +159,8 @@ public final class OutboxReader {
 
   /**
    * Returns whether receipts have arrived for all messages of a stream, which is the case when the
-   * Outbox holds no fees for it. A state from before the last entry would hold no fee either, so it
-   * is rejected as stale.
+   * Outbox holds no fees for it. An endpoint whose Outbox lacks an entry that this node has read is
+   * rejected as stale, because it would not show that entry's fee.
    */
   public boolean isAllReported(StreamId stream) throws ChainUnavailableException {
     long count = verifier.count(stream);
@@ -187,9 +191,11 @@ public final class OutboxReader {
   }
 
   /**
-   * Returns whether the cached state at exactly this finalized block shows no new entry. The cursor
-   * then stays in place, so a stale state cannot make it skip an entry. The cursor's block needs no
-   * check: it was a finalized head, and each newer head was checked to follow its predecessor.
+   * Returns whether the read can be skipped: the cached Outbox state at {@code finalized} shows no
+   * new entry, and the cursor is at most {@link #IDLE_LAG_BLOCKS_MAX} blocks behind. The caller
+   * then leaves the cursor in place, so a stale cached state cannot make it skip an entry. The
+   * cursor's block needs no reorg check, because it was a finalized head and each later head was
+   * checked to descend from it.
    */
   private boolean isIdle(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
     return finalized.number() - cursor.block().number() <= IDLE_LAG_BLOCKS_MAX

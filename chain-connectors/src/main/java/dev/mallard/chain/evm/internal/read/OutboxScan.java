@@ -59,16 +59,17 @@ public final class OutboxScan {
   private final Optional<OutboxLogs.StreamState> cachedState;
 
   /**
-   * Whether the endpoint has pruned the header of the cursor's block. Only the accumulator then
-   * ties the cursor to this chain.
+   * Whether the endpoint has pruned the header of the cursor's block. The block's hash then cannot
+   * be checked, and only the accumulator shows that the cursor belongs to the endpoint's chain.
    */
   private boolean isCursorPruned;
 
   /**
    * Creates a scan.
    *
-   * @param cachedState the cached state at the finalized head, given only if the cursor is at that
-   *     head's parent. Both ends of the scan are then known, and neither has to be requested
+   * @param cachedState the stream's cached state at the finalized head, given only if the cursor is
+   *     at that head's parent. The scan then skips the request for this state and for the headers
+   *     of those two blocks
    */
   OutboxScan(
       OutboxLogs logs,
@@ -88,7 +89,7 @@ public final class OutboxScan {
   /**
    * The blocks whose logs are read next.
    *
-   * @param last the index of the last requested entry that these blocks must contain
+   * @param last the index of the last entry that these blocks are expected to yield
    */
   private record Candidates(List<BlockHead> heads, long last) {}
 
@@ -151,7 +152,7 @@ public final class OutboxScan {
     }
     BlockRef head = BlockReader.head(responses.get(1), finalized.ref().number()).ref();
     if (!head.equals(finalized.ref())) {
-      // The next poll of the heads finds out whether this is a fork.
+      // Report only an inconsistency: HeadReader's next poll determines whether it is a fork.
       throw new EndpointFaultException.Suspect("it has block " + head + ", not " + finalized.ref());
     }
     return logs.parseState(responses.get(2));
@@ -159,7 +160,8 @@ public final class OutboxScan {
 
   /**
    * Requests a header a second time, and returns whether it is still unavailable. A single refusal
-   * may be transient, and must not waive the check for a reorg.
+   * may be transient, and treating it as pruning would skip the check that no reorg has replaced
+   * the block.
    */
   private boolean isPruned(BlockRef block) throws EndpointFaultException {
     return !OutboxHistory.isRetained(logs.endpoint().send(RpcCall.block(block.number())));
@@ -193,8 +195,9 @@ public final class OutboxScan {
   }
 
   /**
-   * Returns only the blocks that a log query locates, each checked against its parent. This is used
-   * when the cursor is far behind or old blocks are pruned.
+   * Uses a log query to find the blocks in {@code from..to} that hold entries of the index range,
+   * and returns their headers after checking their parent hashes. This replaces reading every
+   * header when the cursor is far behind or old blocks are pruned.
    */
   private Candidates locateCandidates(long from, long to, OutboxLogs.IndexRange range)
       throws EndpointFaultException {
@@ -218,8 +221,10 @@ public final class OutboxScan {
   }
 
   /**
-   * Parses a block's header and checks its link to its parent. The check is skipped if the parent
-   * is pruned, unless the parent is the cursor's block.
+   * Parses a block's header and checks its parent hash, against the cursor if the cursor's block is
+   * the parent, and otherwise against the parent's header. The latter check is skipped if the
+   * endpoint has pruned both the parent and the cursor's block. {@code responses} holds the
+   * parent's header, then the block's.
    */
   private BlockHead linkedHead(long number, List<RpcResponse> responses)
       throws EndpointFaultException {
@@ -234,8 +239,9 @@ public final class OutboxScan {
   }
 
   /**
-   * Returns the candidate blocks' entries, as far as they extend the cursor without a gap. Blocks
-   * before a gap are kept, so that one missing log does not void the whole scan.
+   * Reads the entries of the given blocks that follow the cursor, and verifies them against the
+   * accumulator. If entries are missing between two blocks, it returns the blocks before the gap,
+   * so that the scan still makes progress.
    */
   private List<BlockEntries> readVerified(Candidates candidates, OutboxLogs.IndexRange range)
       throws EndpointFaultException {
@@ -268,8 +274,9 @@ public final class OutboxScan {
   }
 
   /**
-   * Returns the logs of each candidate block. While entries are missing, blocks that came back
-   * without logs are requested again, a limited number of times.
+   * Returns the {@code Sent} logs of the index range, as one list for each of the given blocks. If
+   * fewer entries arrive than expected, the blocks that returned no logs are queried again, up to
+   * {@link LogReader#EMPTY_ATTEMPTS} times in all.
    */
   private List<List<SentLog>> sentIn(Candidates candidates, OutboxLogs.IndexRange range)
       throws EndpointFaultException {
@@ -289,8 +296,9 @@ public final class OutboxScan {
   }
 
   /**
-   * Computes {@link BlockEntries#accs} for one block. Fails unless the entries are consecutive and
-   * each yields the accumulator in its event.
+   * Returns {@code before}, followed by the accumulator after each of one block's entries. Fails
+   * unless the entries are consecutive and each computed accumulator equals the one in the entry's
+   * log.
    */
   private List<Hash32> extendAccumulator(
       Hash32 before, BlockHead head, List<SentLog> sent, long countBefore)
@@ -316,8 +324,9 @@ public final class OutboxScan {
   }
 
   /**
-   * Compares each block that was read, other than the head, with the contract's state at that
-   * block, if the endpoint retains it. The last block of a partial scan may have more entries than
+   * Fails unless the entry count and accumulator after each block that was read match the Outbox's
+   * state at that block. The finalized head and blocks whose state is pruned are skipped. If the
+   * scan stopped short of {@code target}, the Outbox may have more entries in the last block than
    * were read.
    */
   private void requireContractAgrees(List<BlockEntries> read, OutboxLogs.StreamState target)
@@ -344,8 +353,9 @@ public final class OutboxScan {
   }
 
   /**
-   * Builds the result of the scan. After a partial scan the cursor points before the last block, so
-   * that the next scan begins in that block and skips none of its entries.
+   * Builds the result of the scan. If entries remain to be read, the new cursor points to the
+   * parent of the last block that was read, so that the next scan reads any remaining entries of
+   * that last block.
    */
   private OutboxRead.Progress progress(List<BlockEntries> read, OutboxLogs.StreamState target)
       throws EndpointFaultException {

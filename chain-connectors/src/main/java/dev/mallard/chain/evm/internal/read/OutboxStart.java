@@ -29,8 +29,8 @@ public record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlo
       if (pool.quorum() == 1) {
         throw unconfirmed;
       }
-      // Pruned and unpruned endpoints start at different blocks, but agree on the block of the
-      // first entry.
+      // The quorum may have failed because only some endpoints have pruned the deployment block.
+      // Start just before the stream's first entry instead, a block on which they all agree.
       BlockRef finalized = heads.read().finalized().ref();
       OutboxLogs.StreamState none = new OutboxLogs.StreamState(0, Hash32.ZERO);
       return pool.confirmed(

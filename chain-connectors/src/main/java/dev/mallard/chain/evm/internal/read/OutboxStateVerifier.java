@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutboxStateVerifier implements EndpointCheck.Part {
 
-  /** The number of newest blocks that are searched for an entry that the state omits. */
+  /**
+   * How many of an endpoint's newest blocks are searched for the log of an entry beyond the Outbox
+   * entry count that the endpoint reports. Such a log shows that the count is stale.
+   */
   private static final int SEARCHED_BLOCKS = 256;
 
   /** The number of newest blocks whose logs every chain node is assumed to retain. */
@@ -38,8 +41,8 @@ public final class OutboxStateVerifier implements EndpointCheck.Part {
   }
 
   /**
-   * Records that a stream has been read up to the cursor, and the blocks with entries that the read
-   * returned.
+   * Remembers a stream's cursor after a read, and the last of the blocks with entries that the read
+   * returned. Later checks compare each endpoint's responses with both.
    */
   void onRead(StreamId stream, OutboxCursor cursor, List<BlockEntries> blocks) {
     cursors.put(stream, cursor);

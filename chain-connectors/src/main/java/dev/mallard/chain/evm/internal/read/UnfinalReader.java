@@ -63,9 +63,10 @@ public final class UnfinalReader {
   }
 
   /**
-   * Returns the entries sent from block {@code from} to {@code latest}, as {@code
-   * ChainConnector.unfinal} specifies. This takes one request, plus further ones for the headers of
-   * earlier blocks or if the response is too large.
+   * Returns the entries sent from block {@code from} to {@code latest}, unverified and grouped by
+   * block and stream. If the response is too large, only the newest blocks are covered. This takes
+   * one log query, repeated for each reduction of the range, and a header lookup if blocks before
+   * {@code latest} have entries.
    */
   public List<UnfinalEntries> read(long from, BlockHead latest) throws ChainUnavailableException {
     try {

@@ -35,7 +35,8 @@ public record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId st
 
   /**
    * Returns the accumulator after {@code count} entries, searching backwards from the given block.
-   * Returns empty if that entry was sent too many blocks earlier.
+   * Returns empty if that entry is older than the limited search of {@link OutboxLogs#sentBefore}
+   * reaches.
    */
   Optional<Hash32> accumulatorAt(long count, long block) throws ChainUnavailableException {
     return pool.read(
@@ -47,8 +48,9 @@ public record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId st
   }
 
   /**
-   * Builds the proof from {@code from} back to an earlier count, and verifies that the entries read
-   * reproduce the accumulator of {@code from}.
+   * Returns the accumulator after {@code count} entries, with the entry hashes that lead from it to
+   * the later state {@code from}. The entries' logs are searched backwards from {@code block}.
+   * Fails unless the hashes reproduce the accumulator of {@code from}.
    */
   Proof proveEarlier(OutboxLogs.StreamState from, long count, long block)
       throws ChainUnavailableException {

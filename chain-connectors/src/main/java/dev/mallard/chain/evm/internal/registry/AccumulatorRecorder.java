@@ -22,8 +22,8 @@ import java.util.stream.LongStream;
 
 /**
  * Builds the calls that make the StakeRegistry record a stream's past accumulator, which it needs
- * to check a signed statement for misbehaviour. The first call records the current accumulator.
- * Each further call proves an earlier one with the entry hashes in between.
+ * to decide whether a validator has signed a false one. The first call records the current
+ * accumulator. Each further call proves an earlier one with the entry hashes in between.
  */
 final class AccumulatorRecorder {
   private final AccumulatorHistory history;
@@ -32,7 +32,9 @@ final class AccumulatorRecorder {
   private final int stepEntries;
 
   /**
-   * The counts at which the registry may have recorded an accumulator by now, in ascending order.
+   * The stream's entry counts for which the registry may hold an accumulator, in ascending order:
+   * the count that the last call tried to prove, and the already recorded count from which it
+   * started. Empty before the first such call.
    */
   private List<Long> candidateCounts = List.of();
 
@@ -49,12 +51,13 @@ final class AccumulatorRecorder {
   }
 
   /**
-   * Returns the calldata of the next call, or empty if the registry has recorded an accumulator at
-   * or below {@code count}.
+   * Returns the calldata of the next StakeRegistry call towards recording the stream's accumulator
+   * after {@code count} entries. Returns empty once these calls have recorded an accumulator for
+   * that count or a lower one.
    *
-   * @param count the count whose accumulator is needed
+   * @param count the entry count whose accumulator is needed
    * @param block the latest block number
-   * @param lastCall the mined status of the last call to the registry, if there is one
+   * @param lastCall the result of the last mined call to the registry, if there is one
    */
   Optional<String> nextCall(long count, long block, Optional<SubmissionStatus.Mined> lastCall)
       throws ChainUnavailableException {
@@ -109,8 +112,9 @@ final class AccumulatorRecorder {
   }
 
   /**
-   * Returns every count that the stream had during a block. A {@code noteAcc} call in that block
-   * recorded the accumulator at one of them.
+   * Returns every entry count that the stream had from the start to the end of a block. A {@code
+   * StakeRegistry.noteAcc} call in that block recorded the accumulator for one of these counts,
+   * depending on its position in the block.
    */
   private List<Long> countsIn(RpcEndpoint endpoint, BlockRef block) throws EndpointFaultException {
     BridgeAddress outbox = history.outbox();

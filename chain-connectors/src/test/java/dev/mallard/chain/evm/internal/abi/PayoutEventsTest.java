@@ -63,8 +63,9 @@ final class PayoutEventsTest {
   }
 
   /**
-   * Both directions number their messages from 1, and the event does not say which direction it
-   * refers to.
+   * A {@code TransferDelayed} event gives a message index, but does not say whether that is an
+   * incoming transfer or an outgoing one that is being refunded. Both streams number their messages
+   * from 1.
    */
   @Test
   void theNextInboxEventDistinguishesARefundFromATransfer() throws Exception {

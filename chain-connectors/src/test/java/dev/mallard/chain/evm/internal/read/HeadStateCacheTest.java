@@ -132,8 +132,8 @@ final class HeadStateCacheTest {
   }
 
   /**
-   * A single stale response at the block that holds the entries must not make the connector skip
-   * them.
+   * The endpoint reports an outdated entry count once, for the very block in which new entries were
+   * sent. The connector must still read those entries later.
    */
   @Test
   @Tag("OUT-2")

@@ -157,7 +157,10 @@ final class RealContractsTest {
     return new ContractErrors().explain(reason.toArray());
   }
 
-  /** A read-only call returns the recipient's result, or a failure if the recipient reverts. */
+  /**
+   * A message that makes a read-only call on the destination brings the recipient's return data
+   * back to the source, or a failure if the recipient reverts.
+   */
   @Test
   @Tag("DLV-4")
   void readOnlyCallsReturnTheirResults() throws Exception {
@@ -195,8 +198,8 @@ final class RealContractsTest {
   }
 
   /**
-   * The simulation overrides the Inbox's storage with its expected state, so this test fails if the
-   * storage layout changes.
+   * To simulate a delivery that follows a pending one, the connector overrides the Inbox's storage
+   * slots. This test therefore fails if the Inbox's storage layout changes.
    */
   @Test
   @Tag("DLV-2")
