@@ -32,8 +32,7 @@ final class RepeatedCall {
             Locale.ROOT,
             "61%04x61%04x5f39" // Copy the call data, without its trailing zeros, to memory.
                 + "61%04x" // Push the loop counter.
-                + "5b5f5f62%06x5f6b%024x73%s5af150" // Start of the loop: CALL the address, and
-                                                    // discard the result.
+                + "5b5f5f62%06x5f6b%024x73%s5af150" // Start of the loop: CALL the address.
                 + "600190038060%02x57" // Decrement the counter and loop until zero.
                 + "00",
             head.length() / 2,

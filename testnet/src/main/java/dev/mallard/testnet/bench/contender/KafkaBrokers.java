@@ -160,9 +160,8 @@ final class KafkaBrokers implements AutoCloseable {
 
   private synchronized void kill() {
     isKilled = true;
-    processes.forEach(
-        ChildProcess
-            ::killNow); // The brokers' data is discarded, so they need no graceful shutdown.
+    // The brokers' data is discarded, so they need no graceful shutdown.
+    processes.forEach(ChildProcess::killNow);
   }
 
   @Override
