@@ -85,7 +85,8 @@ public enum ReleasedProgram {
     try (Stream<Path> jars = Files.list(release)) {
       jars.forEach(jar -> entries.add(jar.toString()));
     }
-    // The releases implement a transport SPI that Vert.x has changed since.
+    // Past releases need their own Vert.x version, because they implement a transport SPI that
+    // differs in the current one.
     entries.add(Checkout.find("testnet/target/released-vertx").orElseThrow() + "/*");
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       if (isThirdParty(entry) && !entry.contains("/io/vertx/")) {

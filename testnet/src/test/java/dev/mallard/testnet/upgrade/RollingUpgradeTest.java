@@ -39,8 +39,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Upgrades a network of 4 + 4 validators that a past release set up, under traffic and one node per
- * chain at a time.
+ * Starts two chains with four validators each on a past release. It then upgrades the nodes to the
+ * current build, one per chain at a time, while transfers continue.
  */
 @Tag("system")
 @Tag("alone")

@@ -16,14 +16,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that every queue and table of a replica stays within its limit ([G-4], docs/LIMITS.md),
- * even when Byzantine replicas flood a node. It covers the tasks queued for the event loops, the
- * workers and the disk, the unverified bundles, and the certifier's state.
+ * Checks that every queue and in-memory collection of a replica stays within its limit ([G-4],
+ * docs/LIMITS.md), even when Byzantine replicas flood a node. It covers the tasks queued for the
+ * event loops, the workers and the disk, the unverified bundles, and the attestations collected for
+ * certificates.
  */
 final class QueueCheck extends PairCheck {
   /**
-   * The allowance for chain heads, delivery results and Outbox reads that are queued on an event
-   * loop.
+   * The number of tasks that an event loop may have queued for new chain heads, delivery results
+   * and Outbox reads, in addition to its other tasks.
    */
   private static final int CHAIN_EVENTS_MAX = 64;
 
@@ -55,8 +56,9 @@ final class QueueCheck extends PairCheck {
   }
 
   /**
-   * Returns whether the receiver is within its limits. Unverified bytes may exceed two windows only
-   * if they belong to a single bundle.
+   * Returns whether the bundles that the receiver keeps in memory are within their limits.
+   * Unverified bundles may take up more than twice the send window's bytes only if there is just
+   * one of them.
    */
   private boolean isReceiverWithin(StreamReceiver receiver) {
     return receiver.pendingBundles() <= 2 * window
@@ -73,8 +75,9 @@ final class QueueCheck extends PairCheck {
   }
 
   /**
-   * Returns whether the commit queue is within its limits. Work that was in flight when the disk
-   * fell behind is still committed, and may exceed the limit on commits.
+   * Returns whether the journal's commit queue is null or within its limits. The number of commits
+   * may exceed the configured limit by {@code completionsMax}, because tasks that were already
+   * running when the queue filled up still commit their results.
    */
   private boolean isWithin(@Nullable CommitQueue commits, StoreLimits limits) {
     return commits == null

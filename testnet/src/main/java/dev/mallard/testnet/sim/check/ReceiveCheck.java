@@ -14,8 +14,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Checks the destination side: accepted bundles are genuine ([G-1], [RECV-1]), acks are never ahead
- * of the disk ([G-3], [ACK-1], [RECV-3]), and acknowledged bundles survive any crash.
+ * Checks the destination replicas: accepted bundles are genuine ([G-1], [RECV-1]), acks cover only
+ * bundles that are on disk or finally executed ([G-3], [ACK-1], [RECV-3]), and acknowledged bundles
+ * survive any crash.
  */
 final class ReceiveCheck extends PairCheck {
   private final HeldBundles[] held;
@@ -52,8 +53,8 @@ final class ReceiveCheck extends PairCheck {
   }
 
   /**
-   * Checks that executed bundles are pruned after the retention period; otherwise disk usage would
-   * grow without bound.
+   * Checks that the replica keeps no more executed bundles than the retention setting allows;
+   * otherwise disk usage would grow without bound.
    */
   private void checkDiskBounded(SimReplica replica) {
     int node = replica.node();

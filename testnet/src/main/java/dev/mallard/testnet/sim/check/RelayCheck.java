@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks that an attestation which contradicts the chain is relayed, and that evidence reaches
- * every correct local peer ([CERT-5]). Applies only to runs in which no relayed message can be
- * lost.
+ * Checks that a replica forwards to collectors an attestation that contradicts the chain, and that
+ * evidence of equivocation reaches every honest local peer ([CERT-5]). It applies only to runs in
+ * which no forwarded message can be lost.
  */
 final class RelayCheck extends PairCheck {
   /**
-   * The grace period at the end of a run, which may end before a statement relayed this late is
-   * durable.
+   * The time allowed for relaying a false attestation or storing evidence. If either becomes due
+   * less than this long before the run ends, it is not required.
    */
   private static final long GRACE_MILLIS = 2_000;
 
@@ -42,8 +42,8 @@ final class RelayCheck extends PairCheck {
   private final Set<Evidence> stored = new HashSet<>();
 
   /**
-   * The statements that a node has yet to relay, with the time at which each became due. The next
-   * map does the same for evidence that a node has yet to store.
+   * The false attestations that a node has received but not yet relayed, each with its arrival
+   * time.
    */
   private final Map<ReceivedStatement, Long> unrelayed = new HashMap<>();
 
@@ -95,9 +95,10 @@ final class RelayCheck extends PairCheck {
   }
 
   /**
-   * Records a Byzantine replica's statement. The recipient must relay a false statement if it is
-   * for the last bundle that the recipient attested, and the sender makes no other statement about
-   * that bundle.
+   * Records an attestation that {@code to} received from a Byzantine replica. If it contradicts the
+   * chain and is for the highest bundle that {@code to} has attested, {@code to} is expected to
+   * relay it to an honest collector. A second attestation of that bundle by the same sender cancels
+   * the expectation.
    */
   private void onStatement(int byzantine, SimReplica to, SignedAttestation signed) {
     Attestation attestation = signed.attestation();

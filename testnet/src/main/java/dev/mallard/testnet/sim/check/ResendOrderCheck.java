@@ -18,15 +18,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks how often a bundle is resent ([SCHED-3], [LOSS-2]). A sender's transmissions of one bundle
- * must follow the bundle's resend order, each in a later round than the last. Every earlier round
- * must have lasted at least the minimum loss timeout plus the time between two acks. In addition, a
- * replica that stands in for a disconnected one may send once to each receiver ([DLV-5]). So no
- * sender sends more often than the elapsed time allows, repeats a pair, or skips ahead to a later
- * pair.
+ * Checks that no replica resends a bundle too early or out of order ([SCHED-3], [LOSS-2]). The
+ * schedule gives each bundle a cyclic list of sender-receiver pairs, and each attempt to transmit
+ * the bundle uses the next pair. A replica may make attempt n only after all earlier attempts have
+ * had time to fail. Without collectors, each takes at least the minimum loss timeout plus the time
+ * to confirm the loss. As an exception, a sender that replaces a disconnected replica may send once
+ * to each receiver at any time ([DLV-5]).
  */
 final class ResendOrderCheck extends PairCheck {
-  /** The progress of one bundle through its resend order, at one sender since its last start. */
+  /**
+   * Records when one bundle entered a sender's send window, and which attempts to transmit it the
+   * sender has made since its last start.
+   */
   private static final class ResendProgress {
     final long inFlightSince;
     final Set<SendPair> substituted = new HashSet<>();
@@ -37,7 +40,7 @@ final class ResendOrderCheck extends PairCheck {
     }
   }
 
-  /** The progress of each bundle that one sender has or had in flight. */
+  /** One sender's {@link ResendProgress} for each bundle that has entered its send window. */
   private static final class SenderProgress {
     final Map<Long, ResendProgress> bySequence = new HashMap<>();
     long known;
@@ -61,7 +64,7 @@ final class ResendOrderCheck extends PairCheck {
     senders.set(replica.node(), new SenderProgress());
   }
 
-  /** Records the time at which each bundle is first in flight. */
+  /** Records the time at which each bundle enters the replica's send window. */
   @Override
   public void onStep(SimReplica replica, BridgeReplica running) {
     StreamSender sender = running.source().core();
@@ -77,7 +80,8 @@ final class ResendOrderCheck extends PairCheck {
   public void onSend(SimReplica from, int to, PeerMessage message) {
     if (message instanceof PeerMessage.BundleMessage bundle
         && plan.sideOf(to) != from.side()
-        // top(), the sender's highest certified bundle, is 0 in a bundle served on request.
+        // Skip responses to fetch requests. They have 0 in top(), which otherwise
+        // gives the sender's highest certified bundle.
         && bundle.top() > 0
         && plan.hasFixedValidators()) {
       onCrossing(from, to, bundle.bundle().header().sequence());
@@ -96,7 +100,9 @@ final class ResendOrderCheck extends PairCheck {
             .computeIfAbsent(sequence, ignored -> new ResendProgress(now));
     if (position < 0
         || (Substitutes.isSubstitute(from, to, sequence) && progress.substituted.add(ends))) {
-      return; // Another checker covers [SEND-1], and a substitute's first send uses no round.
+      // Another checker reports sends that are not in the schedule ([SEND-1]). The first send
+      // in place of a disconnected replica does not count as a resend attempt.
+      return;
     }
     progress.round = nextRound(progress.round, position, pairs.size());
     long elapsedMillis = now - progress.inFlightSince;
@@ -128,10 +134,11 @@ final class ResendOrderCheck extends PairCheck {
   }
 
   /**
-   * Returns the earliest time, in milliseconds after the bundle is first in flight, at which a
-   * position in the resend order is due with collectors. After the timeout, groups of 1, 2, 4 and 8
-   * pairs are due a third of a timeout apart, then 8 per timeout, and after the last pair one per
-   * timeout.
+   * Returns how many milliseconds after a bundle enters the send window its transmission attempt
+   * number {@code position} may be made, in a validator set with collectors. Attempt 0 is due at
+   * once. With T as the minimum loss timeout, groups of 1, 2, 4 and 8 attempts follow T/3 apart,
+   * starting at T, and then 8 attempts per T. After all {@code pairs} scheduled sender-receiver
+   * pairs have been tried, there is one attempt per T.
    */
   private long turnMillisMin(long position, int pairs) {
     long timeout = plan.c3b().lossTimeoutMillisMin();
@@ -145,8 +152,9 @@ final class ResendOrderCheck extends PairCheck {
   }
 
   /**
-   * Returns the first round after {@code round} that belongs to the pair at the given position in
-   * the resend order.
+   * Returns the lowest number above {@code round} that equals {@code position} modulo {@code
+   * pairs}. Transmission attempts cycle through a bundle's sender-receiver pairs, so this is the
+   * next attempt that uses the pair at {@code position}.
    */
   private static long nextRound(long round, int position, int pairs) {
     long ahead = Math.floorMod(position - (round + 1), (long) pairs);

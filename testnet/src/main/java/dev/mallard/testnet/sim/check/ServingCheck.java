@@ -12,14 +12,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that catch-up traffic keeps to a budget separate from live traffic ([CATCH-1]). A replica
- * may send a bundle to a local peer only as a broadcast, once for each time it received the bundle
- * from the source, or because that peer requested it. However many requests arrive, it may serve
- * only an initial burst plus one request per interval. {@link FetchCheck} checks the requesting
- * side.
+ * Checks how replicas serve fetch requests from local peers that are catching up ([CATCH-1]). A
+ * replica may send a bundle to a local peer once for each copy that it received from the source,
+ * and once for each request by that peer. It may serve each peer an initial burst of requests, and
+ * then one request per ack interval. {@link FetchCheck} checks the replicas that send the requests.
  */
 final class ServingCheck extends PairCheck {
-  /** The copies of one bundle that a replica may still send to each peer. */
+  /**
+   * How many more copies of one bundle a replica may send to each peer, as broadcasts and as
+   * responses to fetch requests.
+   */
   private static final class Allowance {
     final int[] broadcasts;
     final int[] requested;
@@ -50,8 +52,9 @@ final class ServingCheck extends PairCheck {
   }
 
   /**
-   * Returns the allowance for granted requests that still wait for the disk: those earned while a
-   * worker is busy, plus one earned just now.
+   * Returns how many fetch requests a replica may have accepted but not yet served, because it is
+   * still reading their bundles from disk. The rate limit admits one request per {@code
+   * refillMillis}, so this is the number admitted during the longest read, plus one.
    */
   private long inFlight() {
     return plan.machine().workMillis() / refillMillis + 1;

@@ -15,10 +15,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks the source side. Bundles must match the chain ([OUT-2], [OUT-3]); no statement may
+ * Checks the source replicas. Bundles must match the chain ([OUT-2], [OUT-3]); no attestation may
  * conflict with an earlier one or be sent before it is durable ([CERT-1]); and certificates must be
- * valid ([CERT-2]). A discarded bundle must be held by a correct destination replica ([QUACK-1],
- * [GC-1]), with acks that prove it ([QUACK-2]).
+ * valid ([CERT-2]). A replica may discard a bundle only if it is finally executed or an honest
+ * destination replica stores it ([QUACK-1], [GC-1]), with acks that prove it ([QUACK-2]).
  */
 final class SourceCheck extends PairCheck {
   private final ReceiveCheck receivers;
@@ -71,7 +71,7 @@ final class SourceCheck extends PairCheck {
     count(Clause.GC_1);
     check(
         Clause.QUACK_2,
-        !plan.hasFixedValidators() // After an epoch change, the acks briefly span two epochs.
+        !plan.hasFixedValidators() // With epoch changes, a quack's acks may span two epochs.
             || new QuackCertificate(frontier.stream(), q, frontier.acks())
                 .isValid(plan.table(remote), pair.ackDigest(replica.side()), pair.world().scheme),
         () -> replica.name() + " cannot show why it drops up to " + q);
@@ -92,8 +92,9 @@ final class SourceCheck extends PairCheck {
   }
 
   /**
-   * Returns an attestation as it reads in the bundle's original epoch. Checks that a re-signed
-   * attestation names a later epoch.
+   * Returns the attestation with its epoch replaced by the epoch in which the bundle was finalized.
+   * The two differ if the bundle was signed again after its validator set expired; this method
+   * checks that the attestation's epoch is then the later one.
    */
   private Attestation inOriginalEpoch(SimReplica from, Attestation renewed) {
     Attestation first = pair.bundles(from.side()).attestation(renewed.sequence());

@@ -5,13 +5,14 @@ import dev.mallard.store.journal.StoreWrite;
 import java.util.ArrayDeque;
 
 /**
- * An upper bound on the announcements ([SEND-3]) and attestations ([CERT-1]) that one source
- * replica may send in a fault-free run, derived from the run's history.
+ * Computes how many attestations ([CERT-1]) and announcements of its highest certified and quacked
+ * bundles ([SEND-3]) one source replica may send in a fault-free run. The bounds depend on how long
+ * its bundles waited for certificates and quacks.
  */
 final class SourceRateBound {
   /**
-   * The certifier's first pause before it resends attestations that still lack a certificate. Each
-   * further pause doubles, up to the maximum below.
+   * How long a replica waits before it first resends the attestation of a bundle that lacks a
+   * certificate. The wait doubles after each resend, up to {@link #RESEND_MILLIS_MAX}.
    */
   private static final long RESEND_MILLIS_MIN = 500;
 
@@ -43,8 +44,9 @@ final class SourceRateBound {
   }
 
   /**
-   * Updates the bound after a step of the replica, given its highest certified and highest quacked
-   * bundle.
+   * Updates the allowed number of announcements after the replica's event loop has run a task.
+   * {@code top} is the replica's highest certified bundle, and {@code nowQuacked} its quack
+   * frontier.
    */
   void onStep(long top, long nowQuacked, long now) {
     if (nowQuacked > quacked) {
@@ -60,8 +62,8 @@ final class SourceRateBound {
   }
 
   /**
-   * Updates the bound when a built bundle, a certificate or a quack becomes durable. A quack counts
-   * as the certification of all bundles up to its number.
+   * Updates the allowed number of attestation resends when a newly built bundle, a certificate or a
+   * quack becomes durable. A quack counts as the certification of all bundles up to its number.
    */
   void onDurable(StoreWrite write, long now) {
     switch (write) {
@@ -101,9 +103,9 @@ final class SourceRateBound {
   }
 
   /**
-   * Returns the maximum number of announcements to one destination replica: one at the start, one
-   * per announcement interval while a bundle awaits its quack, and the responses to acks that show
-   * that the replica lags.
+   * Returns how many announcements the source replica may send to one destination replica. It may
+   * send one at the start, and one per announcement interval while a bundle awaits its quack. It
+   * may also respond, at a limited rate, to acks that show that the destination replica is behind.
    *
    * @param laggingAcks the number of such acks from that replica
    */
@@ -114,8 +116,9 @@ final class SourceRateBound {
   }
 
   /**
-   * Returns the maximum number of attestations to one local peer: one per bundle, plus the resends
-   * on connecting and, with back-off, while a bundle lacks a certificate.
+   * Returns how many attestations the source replica may send to one local peer: one per bundle,
+   * plus resends. It resends when a peer connects, and at growing intervals while a bundle lacks a
+   * certificate.
    */
   long attestationsMax(long bundles) {
     return bundles + resends;

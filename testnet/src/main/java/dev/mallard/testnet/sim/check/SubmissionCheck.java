@@ -13,14 +13,18 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.Arrays;
 
 /**
- * Checks that a crash between sending a transaction and learning its result does not make a replica
- * pay twice ([DLV-2]). A restarted replica does not know which transactions it sent, so it must
- * wait for the takeover timeout, in blocks, before it resubmits a delivery that was due before the
- * crash; a pending transaction executes in that time. The check ends once the Inbox has advanced.
- * It skips replicas with RPC faults and chains with reorgs, which may show an older Inbox state.
+ * Checks that a replica does not pay twice for a delivery that it submitted just before a crash
+ * ([DLV-2]). After a restart, the replica does not know which transactions it sent. It must
+ * therefore wait {@code takeoverBlocks} blocks, enough for a pending transaction to execute, before
+ * it submits the same entries again. The rule applies only until the Inbox accepts another
+ * delivery. Replicas with RPC faults and chains with reorgs are exempt, because the replica may
+ * then see an outdated Inbox state.
  */
 final class SubmissionCheck extends PairCheck {
-  /** The last entries that one replica submitted, and the state of its chain at its last start. */
+  /**
+   * The highest entry index that one replica has submitted, in total and before its latest start,
+   * and the time and chain state at that start.
+   */
   private static final class Account {
     long sentEarlier;
     long sent;
@@ -69,8 +73,9 @@ final class SubmissionCheck extends PairCheck {
   }
 
   /**
-   * Returns whether the wait after a restart has passed. Elapsed time counts in place of blocks
-   * only while the chain produced none.
+   * Returns whether a replica that restarted {@code blocks} blocks and {@code millis} milliseconds
+   * ago may resubmit a delivery. It must normally wait {@code takeoverBlocks} blocks, but elapsed
+   * time counts instead if the chain produces blocks only on demand or may have stalled.
    */
   private boolean isWaitOver(SimReplica replica, long blocks, long millis) {
     ChainProfile chain = plan.chain(replica.side());

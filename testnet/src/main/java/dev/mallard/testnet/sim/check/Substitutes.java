@@ -7,22 +7,24 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * Decides which replicas may carry a bundle in place of its scheduled pair ([DLV-5]). A replica
- * qualifies if the sender has been disconnected from each replica before it in the resend order, at
- * some time since the bundle was finalized.
+ * Decides which replicas may send or receive a bundle in place of its first pair ([DLV-5]). The
+ * schedule lists each bundle's senders and receivers in order. A replica may act as a substitute
+ * only if all replicas before it in that list have been disconnected from the sender at some time
+ * since the bundle was finalized.
  */
 final class Substitutes {
   /**
-   * The tolerance for an idle event loop, which polls so rarely that a peer may have reconnected in
-   * the meantime.
+   * How long before a bundle's finalization a disconnection may have ended and still justify
+   * sending in place of the peer. An idle event loop checks its connections rarely, so it notices a
+   * reconnection late.
    */
   private static final long POLL_LAG_MILLIS = 2 * SimReplica.IDLE_TICK_MILLIS;
 
   private Substitutes() {}
 
   /**
-   * Returns whether the sender and receiver are valid substitutes for the bundle's first scheduled
-   * pair.
+   * Returns whether {@code from} may send the bundle to {@code to} in place of the bundle's first
+   * pair, because the replicas scheduled before them were disconnected.
    */
   static boolean isSubstitute(SimReplica from, int to, long sequence) {
     ChainPair pair = from.pair();

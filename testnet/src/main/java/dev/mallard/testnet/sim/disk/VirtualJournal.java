@@ -21,9 +21,9 @@ import java.util.function.LongSupplier;
  * queue, grouping, batches and recovery; only the writer thread and the disk are simulated.
  *
  * <p>It models group commit: all commits that are waiting when the disk becomes free share one
- * fsync ([RECV-3]). Their futures complete after that fsync, in order, from the timeline ([G-3]).
- * After {@link #crash} this instance does nothing, and the restarted replica opens a new one on the
- * same disk.
+ * fsync ([RECV-3]). Their futures complete after that fsync, in order, in an event of the {@link
+ * Timeline} ([G-3]). After {@link #crash} this instance does nothing, and the restarted replica
+ * opens a new one on the same disk.
  */
 public final class VirtualJournal extends StoredJournal {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -40,9 +40,11 @@ public final class VirtualJournal extends StoredJournal {
   private enum State {
     /** No commit is waiting. */
     IDLE,
-    /** A group is about to begin, and commits made at the same instant still join it. */
+    /**
+     * A group commit is about to begin; commits made at the same virtual time are included in it.
+     */
     GATHERING,
-    /** A group's fsync is in flight, and new commits queue for the next group. */
+    /** The fsync of a group commit is in progress; new commits wait for the next one. */
     SYNCING,
     /** The replica has crashed. */
     CRASHED
@@ -104,8 +106,9 @@ public final class VirtualJournal extends StoredJournal {
   }
 
   /**
-   * Simulates a crash, after which no pending future completes. A group whose fsync is in flight
-   * counts as the newest unsynced batch when the survivors are chosen.
+   * Simulates a crash, after which no pending future completes. {@code outcome} decides how many
+   * unsynced write batches survive; a group commit whose fsync is in progress counts as the newest
+   * of them.
    */
   public void crash(CrashOutcome outcome) {
     if (state == State.CRASHED) {

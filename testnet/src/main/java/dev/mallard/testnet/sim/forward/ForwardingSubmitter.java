@@ -14,7 +14,7 @@ public record ForwardingSubmitter(DeliverySubmitter delegate, Submit replacement
     implements DeliverySubmitter {
   /** The function that replaces the delegate's {@code submit}. */
   public interface Submit {
-    /** Submits a delivery, under the contract of {@link DeliverySubmitter#submit}. */
+    /** Submits a delivery, as specified by {@link DeliverySubmitter#submit}. */
     Submission submit(Delivery delivery) throws ChainUnavailableException;
   }
 

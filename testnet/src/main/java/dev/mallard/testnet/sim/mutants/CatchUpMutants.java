@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Mutants whose catch-up traffic takes capacity from live traffic ([CATCH-1], [GC-2]). */
+/**
+ * Mutants that fetch or serve too many bundles when a replica catches up, which takes capacity from
+ * new bundles ([CATCH-1], [GC-2]).
+ */
 final class CatchUpMutants {
   /** A bundle count that no run reaches. */
   private static final int ALL_BUNDLES = 10_000;
@@ -26,8 +29,8 @@ final class CatchUpMutants {
   }
 
   /**
-   * Returns a mutant that responds to a fetch with all held bundles from the first requested bundle
-   * on.
+   * Returns a mutant that responds to a fetch with all consecutive bundles that it stores, starting
+   * at the first requested one, however few were requested.
    */
   static Mutant servingEverything() {
     return serving(requested -> ALL_BUNDLES);
@@ -77,7 +80,10 @@ final class CatchUpMutants {
     }
   }
 
-  /** Returns a mutant that treats a sender's highest certified bundle as quacked. */
+  /**
+   * Returns a mutant whose destination replicas treat every bundle that a source replica announces
+   * as certified as if it were quacked.
+   */
   static Mutant announcedIsQuacked() {
     return Replacing.arrival((to, from, message) -> {
       return switch (message) {

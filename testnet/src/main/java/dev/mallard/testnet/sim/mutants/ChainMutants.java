@@ -35,8 +35,8 @@ final class ChainMutants {
   }
 
   /**
-   * Returns an Inbox that executes every delivery in full, including entries that it has already
-   * executed.
+   * Returns contract logic whose Inbox executes every delivery in full, including entries that it
+   * has already executed.
    */
   static ContractLogic reexecuting(ContractLogic original) {
     return original.with(
@@ -64,7 +64,8 @@ final class ChainMutants {
   }
 
   /**
-   * Returns an Inbox that accepts certificates of any known epoch, not only of the epoch in force.
+   * Returns contract logic whose Inbox accepts certificates of any known epoch, not only of the
+   * epoch in force.
    */
   static ContractLogic acceptingAnyEpoch(ContractLogic original) {
     return original.with(
@@ -81,12 +82,15 @@ final class ChainMutants {
         });
   }
 
-  /** Returns an Inbox that accepts any certificate. */
+  /** Returns contract logic whose Inbox accepts any certificate. */
   static ContractLogic acceptingAnyCertificate(ContractLogic original) {
     return original.with(certificate -> true);
   }
 
-  /** Returns an application that refunds on every receipt, whatever the outcome. */
+  /**
+   * Returns contract logic whose token application refunds a transfer on every receipt, even if the
+   * transfer succeeded.
+   */
   static ContractLogic refundingAlways(ContractLogic original) {
     return original.with(
         new TransferApplication() {

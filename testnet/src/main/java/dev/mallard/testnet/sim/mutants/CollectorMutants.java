@@ -74,9 +74,9 @@ final class CollectorMutants {
   }
 
   /**
-   * Returns a mutant that, in a set with collectors, sends attestations only to peers whose rank
-   * satisfies {@code ranks}. A rank is a position in the bundle's collector order, or -1 for a peer
-   * that is not a collector.
+   * Returns a mutant that, in a validator set with collectors, sends attestations only to peers
+   * whose rank satisfies {@code ranks}. A peer's rank is its position in the bundle's list of
+   * collectors, or -1 if it is not in the list.
    */
   private static Mutant attestingTo(IntPredicate ranks) {
     return MessageMutants.sending((from, to, message) ->

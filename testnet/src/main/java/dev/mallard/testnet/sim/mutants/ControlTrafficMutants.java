@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Mutants that send more traffic than [G-5] allows. */
+/**
+ * Mutants that send unnecessary traffic. Without faults, each bundle must be sent between the
+ * chains only once, and the other traffic per bundle must not grow with time ([G-5]).
+ */
 final class ControlTrafficMutants {
   private ControlTrafficMutants() {}
 
@@ -61,8 +64,8 @@ final class ControlTrafficMutants {
   }
 
   /**
-   * Replaces an ack's phi-list with an empty list that is long enough to start at the first bundle,
-   * instead of after the cumulative number.
+   * Lengthens an ack's phi-list by one bit for each acknowledged bundle, as if the list began at
+   * the stream's first bundle, and clears all its bits. Other messages are returned unchanged.
    */
   static @Nullable PeerMessage phiFromFirstBundle(
       SimReplica from, ReplicaId to, PeerMessage message) {

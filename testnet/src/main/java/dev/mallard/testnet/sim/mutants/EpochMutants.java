@@ -97,8 +97,8 @@ final class EpochMutants {
   }
 
   /**
-   * Returns a mutant that never adopts a new remote validator set from its own Inbox, which always
-   * seems to be in the first epoch.
+   * Returns a mutant that never adopts a new remote validator set from its own Inbox, because its
+   * chain connector always reports the Inbox's epoch as the first.
    */
   static Mutant ignoringInboxEpoch() {
     return Replacing.chain((node, original) -> {

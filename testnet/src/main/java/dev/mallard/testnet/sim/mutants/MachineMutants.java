@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Mutants that build the state machines with wrong validator sets or schedules. */
+/**
+ * Mutants that build a replica's protocol state machines, such as its sender and receiver, with
+ * wrong validator sets or schedules.
+ */
 final class MachineMutants {
   private MachineMutants() {}
 
@@ -36,7 +39,10 @@ final class MachineMutants {
     return Altered.of(values, "topology", altered);
   }
 
-  /** Returns a mutant whose sender weighs acks by an altered destination validator set. */
+  /**
+   * Returns a mutant whose sender uses an altered destination validator set to add up the stake
+   * behind acks.
+   */
   static Mutant sender(UnaryOperator<StakeTable> mutation) {
     return Replacing.sender((values, quacked) -> {
       StakeTable destination = mutation.apply(values.topology().remoteTable());
@@ -72,13 +78,19 @@ final class MachineMutants {
         quacked);
   }
 
-  /** Returns a mutant whose receiver weighs announcements by an altered source validator set. */
+  /**
+   * Returns a mutant whose receiver uses an altered source validator set to add up the stake of the
+   * replicas that announce a quack.
+   */
   static Mutant receiver(UnaryOperator<StakeTable> mutation) {
     return Replacing.receiver((values, held) ->
         Replacing.UNMUTATED.receiver(withTables(values, same -> same, mutation), held));
   }
 
-  /** Returns a mutant whose certifier weighs attestations by an altered local validator set. */
+  /**
+   * Returns a mutant that uses an altered local validator set to add up the stake behind
+   * attestations when it builds certificates.
+   */
   static Mutant certifier(UnaryOperator<StakeTable> mutation) {
     return Replacing.certifier(values -> withTables(values, mutation, same -> same));
   }
@@ -138,14 +150,18 @@ final class MachineMutants {
     };
   }
 
-  /** Returns a schedule that omits each bundle's last resend pair, unless that is the only pair. */
+  /**
+   * Returns a schedule that omits the last of the sender-receiver pairs that take turns to transmit
+   * a bundle, unless it is the only one.
+   */
   static Schedule withoutLastPair(Schedule original) {
     return pairs(original, pairs -> pairs.subList(0, Math.max(1, pairs.size() - 1)));
   }
 
   /**
-   * Returns a schedule that omits each resend pair whose predecessor used up the stake of both its
-   * sender and its receiver. With equal stakes, only the first pair remains.
+   * Returns a schedule that omits from a bundle's list of sender-receiver pairs each pair whose
+   * sender and receiver both differ from those of the preceding pair. If all stakes are equal, only
+   * the first pair remains.
    */
   static Schedule equalStakesLost(Schedule original) {
     return pairs(

@@ -25,38 +25,43 @@ final class MutatedTables {
         new FaultModel(new Stake(u.max(BigInteger.ZERO)), new Stake(byzantine)));
   }
 
-  /** Returns the set with {@code u}, the stake that may fail, reduced by one unit. */
+  /** Returns the validator set with {@code u}, the stake that may fail, reduced by one unit. */
   static StakeTable oneLess(StakeTable table) {
     BigInteger u = table.faultModel().u().units().subtract(BigInteger.ONE);
     return withBounds(table, u, table.faultModel().r().units());
   }
 
-  /** Returns the set with {@code r}, the stake that may be Byzantine, reduced by one unit. */
+  /**
+   * Returns the validator set with {@code r}, the stake that may be Byzantine, reduced by one unit.
+   */
   static StakeTable oneByzantineLess(StakeTable table) {
     BigInteger r = table.faultModel().r().units().subtract(BigInteger.ONE);
     return withBounds(table, table.faultModel().u().units(), r);
   }
 
-  /** Returns the set with a fault model that tolerates no faults. */
+  /** Returns the validator set with a fault model that tolerates no faults. */
   static StakeTable faultFree(StakeTable table) {
     return withBounds(table, BigInteger.ZERO, BigInteger.ZERO);
   }
 
-  /** Returns the set with the CFT model: no stake is Byzantine, and just under half may crash. */
+  /**
+   * Returns the validator set with the crash fault tolerance (CFT) model: no stake is Byzantine,
+   * and just under half may crash.
+   */
   static StakeTable crashOnly(StakeTable table) {
     return rebuilt(table, table.stakes(), FaultModel.cft(table.total()));
   }
 
   /**
-   * Returns a BFT set in which each validator has one unit of stake, so that quorums count
-   * validators instead of stake.
+   * Returns a BFT validator set in which each validator has one unit of stake, so that quorums
+   * count validators instead of stake.
    */
   static StakeTable equalStakes(StakeTable table) {
     List<Stake> ones = table.stakes().stream().map(stake -> Stake.of(1)).toList();
     return rebuilt(table, ones, FaultModel.bft(Stake.of(ones.size())));
   }
 
-  /** Returns the set with all stake assigned to {@code self}. */
+  /** Returns the validator set with all stake assigned to {@code self}. */
   static StakeTable soleStaker(StakeTable table, ReplicaId self) {
     List<Stake> stakes =
         table.replicas().stream().map(each -> Stake.of(each.equals(self) ? 1 : 0)).toList();

@@ -6,11 +6,14 @@ import dev.mallard.testnet.sim.forward.ForwardingLoop;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 
-/** Mutants that remove the bound of a queue or table ([G-4]). */
+/**
+ * Mutants that remove the size limit of a queue or in-memory collection, so that a replica's memory
+ * use is unbounded ([G-4]).
+ */
 final class QueueMutants {
   private QueueMutants() {}
 
-  /** Returns a mutant whose loops accept every peer message, however long the queue is. */
+  /** Returns a mutant whose event loops accept every peer message, however long the queue is. */
   static Mutant unboundedLoopQueue() {
     return Replacing.ports((replica, original) ->
         Altered.of(

@@ -24,7 +24,10 @@ import dev.mallard.wire.PeerMessage;
 final class RemoteChainMutants {
   private RemoteChainMutants() {}
 
-  /** Returns a mutant that reads the Outbox stream to the wrong remote chain. */
+  /**
+   * Returns a mutant that, when asked for the Outbox entries addressed to one remote chain, reads
+   * those addressed to another.
+   */
   static Mutant wrongOutbox() {
     return Replacing.chain((node, original) -> {
       return new ForwardingConnector(original) {
@@ -38,7 +41,10 @@ final class RemoteChainMutants {
     });
   }
 
-  /** Returns a mutant that reads the Inbox state of the wrong remote chain. */
+  /**
+   * Returns a mutant that, when asked for the Inbox state of the stream from one remote chain,
+   * reads that of another.
+   */
   static Mutant wrongInbox() {
     return Replacing.chain((node, original) -> {
       return new ForwardingConnector(original) {
@@ -51,8 +57,8 @@ final class RemoteChainMutants {
   }
 
   /**
-   * Returns a mutant that, after a restart, loads the stored source state of the wrong remote
-   * chain.
+   * Returns a mutant that, after a restart, loads the stored state of the outgoing stream to the
+   * wrong remote chain.
    */
   static Mutant wrongRecords() {
     return Replacing.ports((replica, original) -> {
@@ -69,8 +75,9 @@ final class RemoteChainMutants {
   }
 
   /**
-   * Returns a mutant that attributes a remote peer's message to the validator with the same index
-   * on the remote chain of the message's stream, even if the peer belongs to another chain.
+   * Returns a mutant that confuses validators of different remote chains. If validator i of chain B
+   * sends a message about a stream with chain C, the mutant treats it as coming from validator i of
+   * chain C.
    */
   static Mutant wrongSender() {
     return new Mutant() {

@@ -99,7 +99,10 @@ final class Replacing {
         });
   }
 
-  /** Returns a mutant that builds the certifier from altered values. */
+  /**
+   * Returns a mutant that builds each replica's {@link Certifier} from the configuration that
+   * {@code replacement} returns.
+   */
   static Mutant certifier(UnaryOperator<ReplicaValues> replacement) {
     return machines(
         new StateMachines() {
@@ -110,7 +113,10 @@ final class Replacing {
         });
   }
 
-  /** Returns a mutant that submits deliveries according to the given turns. */
+  /**
+   * Returns a mutant that assigns delivery turns to replicas with the {@link DeliveryTurns} that
+   * {@code replacement} creates.
+   */
   static Mutant turns(Function<ReplicaValues, DeliveryTurns> replacement) {
     return machines(
         new StateMachines() {

@@ -23,7 +23,10 @@ import java.util.function.UnaryOperator;
 final class TableMutants {
   private TableMutants() {}
 
-  /** Returns a mutant that trusts former validators for bundles after the end of their epoch. */
+  /**
+   * Returns a mutant that accepts a former validator set's certificates even for bundles that come
+   * after the end of its epoch.
+   */
   static Mutant endlessEpochs() {
     return Replacing.machines(
         new StateMachines() {
@@ -63,7 +66,10 @@ final class TableMutants {
         });
   }
 
-  /** Returns a mutant that weighs acks by the first epoch's validator set. */
+  /**
+   * Returns a mutant that always uses the first epoch's validator set to add up the stake behind
+   * acks.
+   */
   static Mutant acksOfFirstEpoch() {
     return sender(same -> same, TableMutants::firstAsNewest);
   }
@@ -73,7 +79,10 @@ final class TableMutants {
     return sender(locals -> StakeTables.only(locals.known().getFirst()), same -> same);
   }
 
-  /** Returns a mutant that weighs announcements by the first epoch's validator set. */
+  /**
+   * Returns a mutant that always uses the first epoch's validator set to add up the stake of the
+   * source replicas that announce a quack.
+   */
   static Mutant announcementsOfFirstEpoch() {
     return Replacing.receiver(
         (values, held) -> newReceiver(values, firstAsNewest(values.topology().remotes()), held));

@@ -49,7 +49,10 @@ final class ValueMutants {
         p, Map.of("windowBundles", 4 * p.windowBundles(), "windowBytes", 4 * p.windowBytes()));
   }
 
-  /** Adds one slot to the schedule's quantum, so that it differs from the agreed value. */
+  /**
+   * Increases by one the number of slots in the transmission schedule's repeating cycle ({@code
+   * quantum}), so that replicas compute a wrong schedule.
+   */
   static C3bParameters otherQuantum(C3bParameters p) {
     return Altered.of(p, "quantum", p.quantum() + 1);
   }

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies a record by reflection, replacing components by name. Mutants, forgeries and plan edits
- * use it to change some values and keep the rest.
+ * Copies a record by reflection, replacing components by name. The simulator uses it to derive
+ * mutants, forged messages and modified {@link SimPlan}s.
  */
 public final class Altered {
   private Altered() {}

@@ -72,8 +72,8 @@ public sealed interface Fault {
    *
    * @param places the number of positions by which the stakes rotate
    * @param away the nodes that are not in the new validator set
-   * @param to the time from which this side's exited validators stop their nodes as soon as they
-   *     may, or {@link #FOREVER} if their nodes keep running
+   * @param to the time from which validators that have left this chain's set stop their nodes as
+   *     soon as that is safe, or {@link #FOREVER} if their nodes keep running
    */
   record NewEpoch(int side, int places, Set<Integer> away, long from, long to) implements Fault {
     public NewEpoch {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Generates a plan's random faults and chooses its Byzantine replicas. */
+/** Generates the random faults of a {@link SimPlan} and chooses its Byzantine replicas. */
 final class FaultGenerator {
   private final Random random;
   private final Set<FaultKind> kinds;
@@ -29,7 +29,7 @@ final class FaultGenerator {
   }
 
   /**
-   * Chooses Byzantine nodes with at most {@code r} stake on each side, and returns each node's
+   * Chooses Byzantine nodes with at most {@code r} stake on each chain, and returns each node's
    * misbehaviours.
    */
   Map<Integer, Set<Misbehaviour>> byzantine(SimPlan plan) {
@@ -112,7 +112,7 @@ final class FaultGenerator {
   }
 
   /**
-   * Adds permanent crashes, such that the crashed and the Byzantine replicas of a side together
+   * Adds permanent crashes, such that the crashed and the Byzantine replicas of each chain together
    * have at most {@code u} stake.
    */
   private void addPermanentCrashes(

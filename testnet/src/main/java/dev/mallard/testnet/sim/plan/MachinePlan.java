@@ -3,10 +3,10 @@ package dev.mallard.testnet.sim.plan;
 import dev.mallard.store.kv.StoreLimits;
 
 /**
- * The speed of the simulated machines. Each step takes a random time up to its bound; a bound of
- * zero makes it immediate.
+ * The speed of the simulated machines. Each operation takes a random time up to its bound; a bound
+ * of zero makes it immediate.
  *
- * @param lagMillis the longest delay before a loop starts queued work
+ * @param lagMillis the longest delay before an event loop starts queued work
  * @param workMillis the longest time for a signature operation or a disk read
  * @param fsyncMillis the longest time for a group commit
  * @param rpcMillis the longest time for a call to the chain

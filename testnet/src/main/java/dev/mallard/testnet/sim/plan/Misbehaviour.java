@@ -15,7 +15,7 @@ public enum Misbehaviour {
   ACKS_LOW,
   /** Sends a different random ack to each source replica. */
   ACKS_RANDOM,
-  /** Falsifies phi-lists only. */
+  /** Sends acks with the correct cumulative number but a random phi-list. */
   PHI_LIES,
   /** Sends no acks and shares no quacks. */
   NO_ACKS,
@@ -50,38 +50,39 @@ public enum Misbehaviour {
   /** Never submits a delivery, even in its turn. */
   SILENT_SUBMITTER,
   /**
-   * Submits each delivery with a mismatched certificate first, and twice more unchanged if that was
-   * not sent.
+   * Submits each delivery first with a bundle number that its certificate does not cover. If that
+   * produces no transaction, submits the correct delivery twice.
    */
   RUDE_SUBMITTER,
   /**
-   * Colludes to certify forged bundles with too little stake, and shares certificates that lack a
-   * signer.
+   * Sends forged bundles that only the Byzantine replicas have signed, and shares genuine
+   * certificates with one signature removed.
    */
   SHORT_CERTIFICATES,
   /**
    * Sends and submits forged bundles certified by another epoch's validators, and impersonates
-   * exited validators.
+   * validators that have left the set.
    */
   OTHER_EPOCH,
   /**
-   * Sends a remote peer messages about that peer's streams with a third chain. Generated only for
-   * runs with more than two chains.
+   * Sends a remote peer false acks and announcements about the streams between that peer's chain
+   * and a third chain. Generated only for runs with more than two chains.
    */
   MEDDLES;
 
   /**
-   * The misbehaviours of a replica that stays connected but sends nothing. This is the worst case
-   * for the other replicas that does not look like a crash.
+   * The misbehaviours of a replica that stays connected but sends nothing. Its peers cannot detect
+   * this from the connection, as they can a crash, so they must wait for timeouts.
    */
   public static final Set<Misbehaviour> SILENCE =
       Collections.unmodifiableSet(
           EnumSet.of(SILENT_SENDER, NO_ACKS, NO_BROADCAST, NO_ATTESTATIONS, SILENT_SUBMITTER));
 
   /**
-   * The misbehaviours that cannot lose a bundle, so that up to {@code r} stake with only these must
-   * cause no resend ([LOSS-1]). Forged copies are excluded: while a forged copy is being verified,
-   * a genuine copy from the same peer is ignored.
+   * The misbehaviours that cannot cause the loss of a bundle. If the Byzantine replicas have only
+   * these, they must not be able to trigger a resend ([LOSS-1]). Forging bundles is not among them,
+   * because a receiver ignores a peer's genuine copy while it verifies a forged copy from the same
+   * peer.
    */
   public static final Set<Misbehaviour> HARMLESS =
       EnumSet.of(

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.sim.plan;
 
 /**
- * The behaviour of the simulated network until the faults are healed.
+ * The behaviour of the simulated network. Loss, duplication and reordering stop at {@link
+ * SimPlan#healAtMillis}.
  *
  * @param delayMillis the minimum delay of a message
  * @param jitterMillis the maximum additional delay, drawn for each message

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A mutable copy of a plan. Removing a replica or a chain also removes the faults that refer to it.
+ * A mutable copy of a {@link SimPlan}. Removing a replica or a chain also removes the faults that
+ * refer to it.
  */
 public final class PlanBuilder {
   private static final BigInteger THREE = BigInteger.valueOf(3);
@@ -79,7 +80,7 @@ public final class PlanBuilder {
     faults.removeIf(fault -> fault instanceof Fault.Partition cut && cut.group().size() == nodes);
   }
 
-  /** Gives one unit of stake to each replica of a side that has any stake. */
+  /** Sets every non-zero stake on the chain with index {@code side} to one unit. */
   void equalStakes(int side) {
     List<Stake> stakes = sides.get(side).table().stakes();
     setStakes(side, stakes.stream().map(stake -> stake.isZero() ? stake : Stake.of(1)).toList());
@@ -106,8 +107,9 @@ public final class PlanBuilder {
   }
 
   /**
-   * Returns a fault model of the same kind as the table's for another total stake. Custom bounds
-   * are lowered only as far as the new total requires.
+   * Returns the validator set's fault model, adapted to the total stake {@code total}. A BFT or CFT
+   * model is recomputed. In any other model, {@code u} and {@code r} are lowered only as far as the
+   * new total requires.
    */
   static FaultModel rescaled(StakeTable table, Stake total) {
     FaultModel before = table.faultModel();
@@ -123,7 +125,7 @@ public final class PlanBuilder {
     return new FaultModel(new Stake(u), new Stake(r));
   }
 
-  /** Maps an old node or side number to its new one; empty if it was removed. */
+  /** Maps an old node or chain index to its new one; empty if the node or chain was removed. */
   private interface Numbering {
     Optional<Integer> of(int number);
 

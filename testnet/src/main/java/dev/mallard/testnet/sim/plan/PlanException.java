@@ -1,7 +1,8 @@
 package dev.mallard.testnet.sim.plan;
 
 /**
- * Thrown if a plan is invalid. The message names the location, the error and the allowed values.
+ * Thrown if the JSON of a {@link SimPlan} is malformed or describes an invalid run. The message
+ * gives the error and, where known, the line number or the allowed values.
  */
 public final class PlanException extends Exception {
   private static final long serialVersionUID = 1L;

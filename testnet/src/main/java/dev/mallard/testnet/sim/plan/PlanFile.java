@@ -41,8 +41,8 @@ public final class PlanFile {
           .build();
 
   /**
-   * Matches the start of a chain's profile, a flat JSON object, if the profile has no {@code
-   * production} property.
+   * Matches the start of a {@code "blocks"} JSON object that has no {@code "production"} property.
+   * The object describes a chain's block production, and must not contain nested objects.
    */
   private static final Pattern NO_PRODUCTION =
       Pattern.compile("\"blocks\"\\s*:\\s*\\{(?=\\s*\")(?![^}]*\"production\")");

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Generates a plan from a seed. Some runs have many kinds of fault, some only one kind, and some
- * none ("swarm testing"): a bug that one kind of fault masks shows up in runs without that kind.
+ * Generates a {@link SimPlan} from a seed. Some runs have many kinds of fault, some only one kind,
+ * and some none ("swarm testing"): a bug that one kind of fault masks shows up in runs without that
+ * kind.
  */
 public final class PlanGenerator {
   private static final int BIG_REPLICAS_MAX = 31;
@@ -29,14 +30,14 @@ public final class PlanGenerator {
   private static final int SMALL_REPLICAS_MAX = 7;
 
   /**
-   * The maximum size of a side in a run with three chains, where each node serves two remote
-   * chains.
+   * The maximum number of replicas per chain in a run with three chains, where each node serves two
+   * remote chains.
    */
   private static final int REPLICAS_OF_THREE_MAX = 4;
 
   /**
-   * The padding that, after the transfer's amount, fills the largest payload that the Outbox
-   * accepts.
+   * The most padding that a transfer's payload can have: the Outbox's payload limit minus the 8
+   * bytes of the amount.
    */
   private static final int PADDING_BYTES_MAX = SendRequest.PAYLOAD_BYTES_MAX - Long.BYTES;
 
@@ -128,7 +129,8 @@ public final class PlanGenerator {
     }
     draft.faults.addAll(faults.faults(faultFree, draft.byzantine));
     if (seed % (2 * COLLECTORS_ONE_IN) == 1) {
-      // Half of the runs with collectors exercise conflict relaying.
+      // In half of the runs with collectors, all Byzantine replicas equivocate, to test that
+      // conflicting attestations are relayed.
       addToByzantine(draft, Misbehaviour.EQUIVOCATES);
     }
     if (Math.floorMod(seed, EPOCHS_ONE_IN) == EPOCHS_ONE_IN - 1 && !kinds.isEmpty()) {
@@ -159,7 +161,7 @@ public final class PlanGenerator {
     if (draft.seed / EPOCHS_ONE_IN % TABLES_END_ONE_IN == 0) {
       addTablesEnd(draft, epochRandom);
     }
-    if (epochRandom.nextBoolean()) { // Byzantine replicas obtain the keys of exited validators.
+    if (epochRandom.nextBoolean()) { // Byzantine replicas get former validators' keys.
       addToByzantine(draft, Misbehaviour.OTHER_EPOCH);
     }
     if (epochRandom.nextBoolean()) {
@@ -173,15 +175,18 @@ public final class PlanGenerator {
         (_, acts) -> EnumSet.of(misbehaviour, acts.toArray(Misbehaviour[]::new)));
   }
 
-  /** Returns whether the side's stakes are small enough to be encoded in a validator set update. */
+  /**
+   * Returns whether the chain's total stake is small enough to be encoded in a validator set
+   * update.
+   */
   private static boolean fitsTableUpdate(SimPlan.Side side) {
     return side.table().total().units().bitLength() <= TableUpdate.STAKE_BITS_MAX;
   }
 
   /**
-   * Adds the expiry of one chain's trusted validator sets, unless that makes the plan invalid. The
-   * other chains end their epochs at the same time, because the council can install only a newer
-   * set.
+   * Adds a fault in which the remote validator sets that one chain trusts expire, unless that makes
+   * the plan invalid. All other chains start a new epoch at the moment of expiry, because the
+   * chain's council can replace an expired set only with a newer one.
    */
   private static void addTablesEnd(PlanBuilder draft, Random epochRandom) {
     int council = epochRandom.nextInt(draft.sides.size());
@@ -235,8 +240,8 @@ public final class PlanGenerator {
   }
 
   /**
-   * Draws a fault model: CFT, BFT, or random bounds {@code u} and {@code r} that the total stake
-   * allows.
+   * Chooses a random fault model: CFT, BFT, or random bounds {@code u} and {@code r} that the total
+   * stake allows.
    */
   private FaultModel model(Stake total) {
     return switch (random.nextInt(6)) {
@@ -289,8 +294,9 @@ public final class PlanGenerator {
   }
 
   /**
-   * Returns a side's block production. The selected seeds enumerate all combinations, with one
-   * base-3 digit for each side. This consumes no random number.
+   * Returns how the chain with index {@code side} produces blocks. It is regular except for one
+   * seed in {@code ON_DEMAND_ONE_IN}; those seeds cycle through all combinations of the three
+   * production modes over the chains. No random number is consumed.
    */
   private BlockProduction production(int side) {
     if (Math.floorMod(seed, ON_DEMAND_ONE_IN) != ON_DEMAND_ONE_IN - 1) {
@@ -347,8 +353,8 @@ public final class PlanGenerator {
   }
 
   /**
-   * Draws the machines' speed. One seed in four gets a journal queue of 1 to 4 commits, to exercise
-   * backpressure.
+   * Chooses random processing, disk and RPC delays for the simulated machines. One seed in four
+   * gets a journal queue of 1 to 4 commits, to exercise backpressure.
    */
   private MachinePlan machine() {
     int journalCommits = seed % 4 == 3 ? 1 + (int) (seed / 4 % 4) : MachinePlan.JOURNAL_COMMITS_MAX;

@@ -9,8 +9,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Validates a plan. The guarantees apply only if Byzantine stake is at most {@code r}, permanently
- * faulty stake is at most {@code u}, and all faults begin before healing.
+ * Validates a {@link SimPlan}. The protocol's guarantees apply only if Byzantine stake is at most
+ * {@code r}, permanently faulty stake is at most {@code u}, and all faults begin before {@link
+ * SimPlan#healAtMillis}, the time at which temporary faults end.
  */
 public final class PlanRules {
   private static final int COUNT_MAX = 1_000_000;
@@ -41,8 +42,8 @@ public final class PlanRules {
   }
 
   /**
-   * Returns an error if too much stake is Byzantine or permanently crashed in one epoch of a side,
-   * or else an empty string.
+   * Returns an error if too much stake is Byzantine or permanently crashed in the given validator
+   * set, or else an empty string.
    */
   private static String stakeError(SimPlan plan, int side, StakeTable table) {
     FaultModel model = table.faultModel();

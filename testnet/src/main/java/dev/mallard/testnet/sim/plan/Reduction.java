@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The strategies for shrinking a plan, most aggressive first. Each proposes candidates; the caller
- * checks whether they still fail.
+ * The strategies for simplifying a {@link SimPlan} whose run fails, most aggressive first. Each
+ * proposes simpler plans; the caller checks whether their runs still fail.
  */
 public enum Reduction {
   /** Removes faults: all of them, then halves, quarters and so on, down to single faults. */
@@ -38,7 +38,7 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** Removes half of a side's replicas, or a single replica. */
+  /** Removes half of the replicas of one of the first two chains, or any single replica. */
   REPLICAS {
     @Override
     public List<SimPlan> candidates(SimPlan plan) {
@@ -66,8 +66,8 @@ public enum Reduction {
     }
   },
   /**
-   * Reduces the number of transfers sent during the faults, or of those sent after healing (the
-   * probes).
+   * Reduces the number of transfers sent during the faults, or of those sent after the faults have
+   * ended.
    */
   TRANSFERS {
     @Override
@@ -105,8 +105,8 @@ public enum Reduction {
     }
   },
   /**
-   * Simplifies the environment: removes network faults, machine delays, older nodes, chain faults,
-   * padding, or failing and expiring transfers.
+   * Simplifies the environment: removes network faults, machine delays, nodes of older releases,
+   * chain faults, payload padding, or failing and expiring transfers.
    */
   WEATHER {
     @Override
@@ -156,7 +156,7 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** Equalizes the stakes of a side. */
+  /** Equalizes the non-zero stakes on one of the first two chains. */
   STAKES {
     @Override
     public List<SimPlan> candidates(SimPlan plan) {

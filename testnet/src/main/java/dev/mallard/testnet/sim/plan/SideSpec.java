@@ -11,14 +11,14 @@ import java.util.stream.IntStream;
 
 /**
  * Parses validator sets from the command line. Stakes are written as {@code
- * 40,30,20,10/25,25,25,25}. The fault model, given once or for each side, is {@code bft}, {@code
- * cft}, or u and r as in {@code 33:10}.
+ * 40,30,20,10/25,25,25,25}, with a slash between chains. The fault model, given once or for each
+ * chain, is {@code bft}, {@code cft}, or u and r as in {@code 33:10}.
  */
 public final class SideSpec {
   /** The maximum number of chains in a run. */
   public static final int SIDES_MAX = 4;
 
-  /** The maximum number of replicas that can be specified for a side. */
+  /** The maximum number of replicas that can be specified for one chain. */
   public static final int REPLICAS_MAX = 31;
 
   private static final String STAKES_REMEDY =
@@ -29,9 +29,9 @@ public final class SideSpec {
   private SideSpec() {}
 
   /**
-   * Returns the validator set of each side.
+   * Returns the validator set of each chain.
    *
-   * @param models one fault model for each side, or a single model for all sides
+   * @param models one fault model for each chain, or a single model for all chains
    * @throws IllegalArgumentException if a value is invalid; the message names it and the allowed
    *     values
    */
@@ -111,7 +111,7 @@ public final class SideSpec {
     return new BigInteger(text.trim());
   }
 
-  // The @FormatMethod annotation is not on the class path.
+  // Error Prone asks for @FormatMethod here, but that annotation is not on the class path.
   @SuppressWarnings("AnnotateFormatMethod")
   private static IllegalArgumentException invalid(String format, Object... values) {
     return new IllegalArgumentException(String.format(Locale.ROOT, format, values));

@@ -26,10 +26,11 @@ import java.util.stream.IntStream;
 /**
  * The complete input of a simulator run. Equal plans, including the seed, produce identical runs.
  *
- * @param sides the RSMs, each connected to all others. Nodes are numbered consecutively, starting
- *     with the first side
+ * @param sides the chains, each connected to all others. A {@code side} parameter is an index into
+ *     this list. Nodes are numbered consecutively from 0, starting with the first chain
  * @param faults the injected faults. All except permanent crashes end by {@code healAtMillis}
- * @param byzantine the misbehaviours of each Byzantine node, which continue after healing
+ * @param byzantine the misbehaviours of each Byzantine node, which continue after {@code
+ *     healAtMillis}
  */
 public record SimPlan(
     long seed,
@@ -83,7 +84,7 @@ public record SimPlan(
     return draft.plan();
   }
 
-  /** Returns a side's first validator set. */
+  /** Returns the first epoch's validator set of the chain with index {@code side}. */
   public StakeTable table(int side) {
     return sides.get(side).table();
   }
@@ -97,19 +98,25 @@ public record SimPlan(
     return Math.min(wire.versionOf(indexOf(node)), wire.versionOf(indexOf(other)));
   }
 
-  /** Returns whether a side's first validator set is large enough to use collectors ([CERT-4]). */
+  /**
+   * Returns whether the first validator set of the chain with index {@code side} is large enough to
+   * use collectors ([CERT-4]).
+   */
   public boolean hasCollectors(int side) {
     return table(side).size() > wire.allToAllMax();
   }
 
-  /** Returns whether two nodes use the older, released wire version, which has no collectors. */
+  /**
+   * Returns whether at least one of the two nodes runs an older release, so that their connection
+   * uses a wire version without collectors.
+   */
   public boolean usesOlderWireVersion(int node, int other) {
     return wireVersion(node, other) < WireFormat.VERSION_LINEAR;
   }
 
   /**
-   * Returns a side's validator sets in epoch order. The first set contains all of the side's
-   * replicas.
+   * Returns the validator sets of the chain with index {@code side}, in epoch order. The first set
+   * contains all of the chain's replicas.
    */
   public List<StakeTable> tables(int side) {
     List<StakeTable> tables = new ArrayList<>(List.of(table(side)));
@@ -150,12 +157,12 @@ public record SimPlan(
     return faults.stream().noneMatch(Fault.NewEpoch.class::isInstance);
   }
 
-  /** Returns the number of nodes on all sides. */
+  /** Returns the number of nodes on all chains. */
   public int nodes() {
     return nodeOf(sides.size(), 0);
   }
 
-  /** Returns the side that a node belongs to. */
+  /** Returns the index of the chain that a node belongs to. */
   public int sideOf(int node) {
     int side = 0;
     for (int left = node; left >= table(side).size(); side++) {
@@ -164,7 +171,7 @@ public record SimPlan(
     return side;
   }
 
-  /** Returns a node's index in its side's first validator set. */
+  /** Returns a node's index in its chain's first validator set. */
   public int indexOf(int node) {
     return node - nodeOf(sideOf(node), 0);
   }
@@ -174,7 +181,8 @@ public record SimPlan(
   }
 
   /**
-   * Returns the node number of the replica with the given index in a side's first validator set.
+   * Returns the node number of the replica at position {@code index} in the first validator set of
+   * chain {@code side}.
    */
   public int nodeOf(int side, int index) {
     int node = index;
@@ -185,8 +193,8 @@ public record SimPlan(
   }
 
   /**
-   * Returns this plan restricted to two sides, without the other sides and the faults that affect
-   * only those.
+   * Returns this plan restricted to the two chains with the given indexes. The other chains, and
+   * the faults that affect only them, are removed.
    */
   public SimPlan between(int one, int other) {
     PlanBuilder draft = new PlanBuilder(this);
@@ -206,15 +214,16 @@ public record SimPlan(
   }
 
   /**
-   * Returns the number of bundles in a delivery turn. It is small, so that a run has many turns.
+   * Returns the number of bundles in a delivery turn. It is 1 to 8 instead of a real node's 64, so
+   * that a run has many turns.
    */
   public int turnBundles() {
     return 1 + (int) (seed % 8);
   }
 
   /**
-   * Returns the capacity of the loops' and workers' queues. It is smaller than in a real node, so
-   * that runs reach it.
+   * Returns the capacity of the task queues of event loops and worker pools. It is smaller than in
+   * a real node, so that runs reach it.
    */
   public int queueMax() {
     return Math.max(QUEUE_MIN, QUEUE_PER_NODE * nodes());
@@ -234,23 +243,26 @@ public record SimPlan(
   }
 
   /**
-   * Returns whether the network neither loses nor duplicates messages, and the journal queue is too
-   * large to reject bundles.
+   * Returns whether the network neither loses nor duplicates messages, and the journal's commit
+   * queue has a real node's capacity, which no run fills.
    */
   public boolean isLosslessAndUnthrottled() {
     return net.isFaultless() && machine.journalCommits() == MachinePlan.JOURNAL_COMMITS_MAX;
   }
 
-  /** Returns whether a side's chain has no reorgs and no transaction pool faults. */
+  /**
+   * Returns whether the chain with index {@code side} has no reorgs and no transaction pool faults.
+   */
   public boolean hasFaultFreeChain(int side) {
     ChainProfile chain = chain(side);
     return chain.equals(chain.withoutFaults());
   }
 
   /**
-   * Returns whether the takeover timeout of {@code takeoverBlocks} blocks outlasts a bundle's
-   * broadcast to the submitter, its submission, its inclusion in a block and the notification of
-   * that block. Otherwise two replicas may pay for the same delivery in a fault-free run ([DLV-2]).
+   * Returns whether {@code takeoverBlocks}, the number of blocks after which another replica takes
+   * over a delivery, gives the scheduled replica enough time. That replica must receive the bundle
+   * and submit it, and the others must see the block that includes it. Otherwise two replicas may
+   * pay for the same delivery in a fault-free run ([DLV-2]).
    */
   public boolean isTakeoverTimeoutSafe(int side) {
     long broadcast = (long) net.delayMillis() + net.jitterMillis() + machine.workMillis();
@@ -285,17 +297,23 @@ public record SimPlan(
     return text.append("healed at ").append(healAtMillis).append(" ms").toString();
   }
 
-  /** Returns a node's name, made of its side and index, such as {@code a0} or {@code b3}. */
+  /**
+   * Returns a node's name, made of its chain's letter and its index, such as {@code a0} or {@code
+   * b3}.
+   */
   public String nameOf(int node) {
     return sideName(sideOf(node)) + indexOf(node);
   }
 
-  /** Returns a side's name: {@code a} for chain 1, {@code b} for chain 2, and so on. */
+  /**
+   * Returns the letter that names the chain with index {@code side}: {@code a} if its RSM ID is 1,
+   * {@code b} if it is 2, and so on.
+   */
   public String sideName(int side) {
     return Character.toString((char) ('a' + table(side).rsm().value() - 1));
   }
 
-  /** Returns the node numbers of a side. */
+  /** Returns the node numbers of the chain with index {@code side}. */
   public IntStream nodesOf(int side) {
     return IntStream.range(0, table(side).size()).map(i -> nodeOf(side, i));
   }

@@ -15,8 +15,8 @@ import org.apache.tuweni.bytes.Bytes;
  * the signer's address, zeros, and a 64-bit tag mixed from the digest, the address and a constant.
  *
  * <p>The scheme is not secure, but it has the properties that the protocol relies on: a signature
- * matches one digest and one address, and changing any bit invalidates it. Only a key's holder
- * signs with it, because no simulator code computes the tag for another replica's key.
+ * matches one digest and one address, and changing any bit invalidates it. Signatures are not
+ * forged, because the simulator creates them only from a private key.
  */
 public final class SimSignatures implements SignatureScheme {
   private static final int KEY_BYTES = 32;
@@ -27,7 +27,7 @@ public final class SimSignatures implements SignatureScheme {
 
   /** Returns a private key that is unique to the given RSM and zero-based replica index. */
   public static byte[] privateKey(long rsm, int replica) {
-    // Addresses ascend with the index, as in a validator set.
+    // The index fills the address's top bits, because a validator set is sorted by address.
     long place = (long) replica << (Long.SIZE - PLACE_BITS);
     return ByteBuffer.allocate(KEY_BYTES)
         .putLong(SeededRandom.mix(rsm))
@@ -69,7 +69,10 @@ public final class SimSignatures implements SignatureScheme {
     return BridgeAddress.of(Arrays.copyOfRange(privateKey, ADDRESS_AT, KEY_BYTES));
   }
 
-  /** Computes the 64-bit tag from the digest and the address at the start of {@code compact}. */
+  /**
+   * Computes the 64-bit checksum that ends a fake signature, from the signed digest and the
+   * signer's address. {@code compact} holds the signature's bytes, which start with that address.
+   */
   private static long tag(Hash32 digest, byte[] compact) {
     ByteBuffer address = ByteBuffer.wrap(compact);
     long tag = SeededRandom.mix(SECRET ^ address.getLong(0));

@@ -8,8 +8,8 @@ package dev.mallard.testnet.sim.plan;
  * @param paddingBytesMax the maximum size of the padding in a transfer's payload
  * @param failPermille the share of transfers whose recipient reverts, in thousandths
  * @param deadlinePermille the share of transfers with a short deadline, in thousandths
- * @param probes the number of transfers sent on each chain after healing, which must arrive within
- *     the liveness bound
+ * @param probes the number of transfers sent on each chain after the faults have ended, to check
+ *     that the streams still deliver in time
  */
 public record TrafficPlan(
     int transfers,

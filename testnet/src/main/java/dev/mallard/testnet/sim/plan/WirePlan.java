@@ -13,7 +13,10 @@ import dev.mallard.wire.WireFormat;
  *     peer
  */
 public record WirePlan(int releasedEvery, int allToAllMax) {
-  /** The plan in which all nodes have the current wire version and the default threshold. */
+  /**
+   * All nodes have the current wire version, and collectors are used from the same validator set
+   * size as in a real node.
+   */
   public static final WirePlan CURRENT = new WirePlan(0, Routing.ALL_TO_ALL_MAX);
 
   public WirePlan {
@@ -23,7 +26,7 @@ public record WirePlan(int releasedEvery, int allToAllMax) {
   }
 
   /**
-   * Returns the highest wire version of the replica with this index in its side's first validator
+   * Returns the highest wire version of the replica with this index in its chain's first validator
    * set.
    */
   public int versionOf(int index) {

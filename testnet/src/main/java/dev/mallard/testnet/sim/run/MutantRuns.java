@@ -19,7 +19,7 @@ public final class MutantRuns {
   private final RunLog log;
 
   /**
-   * The result of the search for one mutant.
+   * The result of running one mutant with successive seeds until a run detects it.
    *
    * @param seeds the number of seeds that were run, including the first that caused a violation
    * @param violation the first violation, or empty if the mutant survived
@@ -77,8 +77,8 @@ public final class MutantRuns {
   }
 
   /**
-   * Returns the median number of seeds needed. A surviving mutant counts with the number of seeds
-   * tried.
+   * Returns the median number of seeds needed to detect a mutant. For an undetected mutant, the
+   * number of seeds tried is used.
    */
   public static long median(List<SearchResult> results) {
     List<Long> seeds = results.stream().map(SearchResult::seeds).sorted().toList();

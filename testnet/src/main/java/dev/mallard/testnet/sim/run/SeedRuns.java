@@ -18,7 +18,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
-/** Runs a range of seeds in parallel. Each run executes on a single thread. */
+/**
+ * Runs one simulation for each seed in a range, in parallel. Each run executes on a single thread.
+ */
 public final class SeedRuns {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -40,7 +42,7 @@ public final class SeedRuns {
   public record Failure(long seed, String clause, String what, long atMillis) {}
 
   /**
-   * The results of a range of seeds.
+   * The combined results of the simulations of {@code count} seeds, starting at {@code from}.
    *
    * @param cpuMillis the total CPU time of all runs
    */

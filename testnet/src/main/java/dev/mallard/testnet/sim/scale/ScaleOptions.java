@@ -21,11 +21,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The parameters of a scale run, which simulates every combination of size, stake distribution and
- * silent share.
+ * The parameters of a scalability measurement, which simulates every combination of {@code sizes},
+ * {@code stakes} and {@code silentPercents}.
  *
- * @param sizes the numbers of replicas per side
- * @param silentPercents the percentages of each side's stake held by replicas that stay connected
+ * @param sizes the numbers of replicas per chain
+ * @param silentPercents the percentages of each chain's stake held by replicas that stay connected
  *     and receive messages, but send none
  * @param transfersMax the maximum number of transfers on each chain, sent at one per second
  * @param messagesMax the approximate budget of messages in one run, which reduces the number of
@@ -38,14 +38,14 @@ public record ScaleOptions(
     int transfersMax,
     long messagesMax) {
   /**
-   * The largest silent share. A larger share would exceed {@code r} in a BFT validator set, so the
-   * guarantees would not apply.
+   * The highest percentage of stake whose replicas may send no messages. More would exceed {@code
+   * r} in a BFT validator set, so the guarantees would not apply.
    */
   public static final int SILENT_PERCENT_MAX = 33;
 
   /**
-   * The minimum number of transfers. The first bundle alone is not representative, because every
-   * replica gets messages about it.
+   * The minimum number of transfers per chain. More than one is needed because a stream's first
+   * bundle causes extra messages to every replica, and so does not show the usual cost.
    */
   public static final int TRANSFERS_MIN = 3;
 
@@ -60,7 +60,7 @@ public record ScaleOptions(
         percent -> check("percent of the stake silent", percent, 0, SILENT_PERCENT_MAX));
   }
 
-  /** Returns the options used for docs/SCALE.md, from 4 to 1,000 replicas per side. */
+  /** Returns the options used for docs/SCALE.md, from 4 to 1,000 replicas per chain. */
   public static ScaleOptions defaults() {
     return new ScaleOptions(
         List.of(4, 10, 19, 50, 100, 300, 1000),
@@ -74,7 +74,10 @@ public record ScaleOptions(
     return new ScaleOptions(chosen, stakes, silentPercents, transfersMax, messagesMax);
   }
 
-  /** Returns a copy that sends exactly this many transfers at every size. */
+  /**
+   * Returns a copy that sends exactly this many transfers on each chain, whatever the number of
+   * replicas.
+   */
   public ScaleOptions withTransfers(int transfers) {
     check("transfers", transfers, TRANSFERS_MIN, 10_000);
     return new ScaleOptions(sizes, stakes, silentPercents, transfers, Long.MAX_VALUE);
@@ -87,8 +90,8 @@ public record ScaleOptions(
   }
 
   /**
-   * Returns a plan with two fault-free chains of {@code size} replicas each, of which up to {@code
-   * silentPercent} percent of the stake is silent.
+   * Returns a plan with two fault-free chains of {@code size} replicas each. On each chain,
+   * replicas with up to {@code silentPercent} percent of the stake stay connected but send nothing.
    */
   SimPlan plan(int size, ScaleStakes distribution, int silentPercent) {
     int transfers = Math.clamp(messagesMax / (8L * size * size), TRANSFERS_MIN, transfersMax);

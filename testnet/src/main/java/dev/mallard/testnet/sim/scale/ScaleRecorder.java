@@ -54,7 +54,10 @@ final class ScaleRecorder implements Checker {
     sums.merge(pair.trace().kindOf(from.node(), to, message), new Sum(1, bytes), Sum::plus);
   }
 
-  /** Returns whether the message's stream has finalized its second bundle. */
+  /**
+   * Returns whether the source chain has finalized at least two bundles of the stream that the
+   * message is about.
+   */
   private boolean isPastFirstBundle(PeerMessage message) {
     boolean isOfFirst = message.subject().equals(Optional.of(pair.bundles(0).stream()));
     return pair.bundles(isOfFirst ? 0 : 1).count() > 1;

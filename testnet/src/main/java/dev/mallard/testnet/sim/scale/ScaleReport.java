@@ -7,7 +7,7 @@ import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The results of a scale run, with one row for each simulated configuration. */
+/** The results of a {@link ScaleRun}, with one row for each simulated configuration. */
 public record ScaleReport(List<ScaleRow> runs) {
   private static final List<String> HEAD =
       List.of(

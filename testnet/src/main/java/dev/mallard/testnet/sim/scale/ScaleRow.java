@@ -4,12 +4,12 @@ import dev.mallard.testnet.sim.trace.Trace;
 import java.util.Map;
 
 /**
- * The measurements of one configuration in a scale run. Counts cover both streams and are the same
- * on every machine.
+ * The measurements of one configuration in a {@link ScaleRun}. Counts cover both streams and are
+ * the same on every machine.
  *
- * @param size the number of replicas per side
- * @param silentPercent the upper bound on the silent share of each side's stake
- * @param honest the number of honest replicas on both sides
+ * @param size the number of replicas per chain
+ * @param silentPercent the highest percentage of each chain's stake whose replicas send no messages
+ * @param honest the number of honest replicas on both chains
  * @param crossingsMax the highest number of times that any bundle was sent between the chains
  * @param messages the number of messages sent by honest replicas, by kind
  * @param bytes the size of those messages, by kind, excluding the bundles' entries
@@ -41,13 +41,17 @@ public record ScaleRow(
   }
 
   /**
-   * Returns the mean number of control messages per bundle, excluding each stream's first bundle.
+   * Returns the mean number of control messages (all messages except bundles) per bundle. Each
+   * stream's first bundle is not counted.
    */
   double controlMessagesPerBundle() {
     return (double) laterControl / Math.max(1, bundles - 2);
   }
 
-  /** Returns the mean number of control bytes that an honest replica sends per bundle. */
+  /**
+   * Returns the mean number of bytes that an honest replica sends per bundle, excluding the
+   * bundles' entries.
+   */
   double bytesPerReplicaAndBundle() {
     return (double) bytes.values().stream().mapToLong(Long::longValue).sum() / bundles / honest;
   }

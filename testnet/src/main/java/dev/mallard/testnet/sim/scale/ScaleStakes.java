@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The distribution of stake over a side's replicas. Amounts have 18 decimals, as on real chains.
+ * The distribution of stake over a chain's replicas. Amounts have 18 decimals, as on real chains.
  */
 public enum ScaleStakes {
   /** All replicas have the same stake. */

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs blocking code in virtual time. Each fiber is a thread, but only one of them or the timeline
- * runs at any moment, and the timeline decides which, so a run is deterministic. A fiber must not
+ * Runs blocking code in virtual time. Each fiber is a thread, but the {@link Timeline} resumes one
+ * fiber at a time and waits until it sleeps or ends, so a run is deterministic. A fiber must not
  * wait for a lock that a sleeping fiber holds.
  */
 public final class Fibers {

@@ -49,7 +49,7 @@ public final class FollowerTimer {
             boolean hinted = isHinted;
             isHinted = false;
             int wait = follower.poll(hinted);
-            if (pollId == latestPollId) { // No wake-up has scheduled another poll meanwhile.
+            if (pollId == latestPollId) { // wake() was not called during the poll.
               pollAfter(wait);
             }
           }

@@ -13,7 +13,10 @@ import java.util.PriorityQueue;
  * later events need a priority queue.
  */
 public final class Timeline {
-  /** The size of the ring of near events, in milliseconds. It must be a power of two. */
+  /**
+   * Events with a delay below this many milliseconds go into a ring buffer with one bucket per
+   * millisecond. It must be a power of two.
+   */
   private static final int NEAR_MILLIS = 1024;
 
   private record ScheduledEvent(long at, long order, Runnable event)
@@ -69,7 +72,8 @@ public final class Timeline {
     }
     now = next;
     if (farAt == next) {
-      // A far event was scheduled before any near event of the same time, so it runs first.
+      // If events in the priority queue and in the ring buffer are due at the same time, the one
+      // in the priority queue had the longer delay. It was thus scheduled first, and runs first.
       far.remove().event().run();
     } else {
       nearCount--;
@@ -79,7 +83,8 @@ public final class Timeline {
   }
 
   /**
-   * Returns the time of the first near event, or a time after {@code last} if none is due by then.
+   * Returns the time of the first event in the ring buffer {@code near}, or a time after {@code
+   * last} if none is due by then.
    */
   private long firstNear(long last) {
     long at = now;

@@ -9,11 +9,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of a run. It always computes a digest of the events, and keeps the events themselves
- * only if the run is traced.
+ * The events of a simulator run. It always computes a digest of the events, and keeps the events
+ * themselves only if {@code isTraced} is set.
  *
- * <p>Two runs of the same plan have the same digest on any machine, whether traced or not:
- * display-only events are not part of the digest.
+ * <p>Two runs of the same {@link SimPlan} have the same digest on any machine, whether traced or
+ * not: events that are recorded only for display are not part of the digest.
  */
 public final class Trace {
   /**
@@ -83,7 +83,7 @@ public final class Trace {
     CHANGED,
     /** The message is unsolicited: the protocol did not call for it. */
     UNASKED,
-    /** The message was not sent. */
+    /** The Byzantine replica withheld the message. */
     WITHHELD;
 
     /** Returns the text that describes this tampering in a trace. */
@@ -92,9 +92,9 @@ public final class Trace {
     }
   }
 
-  /** The type of an event. Its code is part of the digest. */
+  /** The type of an event. Its numeric code is hashed into the trace's digest. */
   public enum Kind {
-    /** An event that only its text describes, or a message without a kind of its own. */
+    /** A free-text note, or a peer message for which no other constant exists. */
     NOTE(1, "note"),
     /** A bundle sent to the remote chain, as a first transmission or a resend. */
     CROSSING(2, "bundle"),
@@ -113,20 +113,25 @@ public final class Trace {
     QUACKED(10, "quacked"),
     /** A delivery was executed on a chain. */
     DELIVERED(11, "delivered"),
-    /** A process starts. */
+    /** A node's process starts. */
     STARTS(12, "starts"),
-    /** A process is killed. */
+    /** A node's process is killed. */
     KILLED(13, "is killed"),
     /** A fault other than a crash begins or ends. */
     FAULT(14, "fault"),
-    /** A bundle's certificate is durable at a source replica. The event is display-only. */
+    /**
+     * A bundle's certificate is durable at a source replica. The event is not part of the trace's
+     * digest.
+     */
     CERTIFIED(15, "certified"),
     /**
-     * A block is finalized. The event is display-only; its sequence is the block number, and its
-     * text describes the block's bundles.
+     * A block is finalized. The event is not part of the trace's digest. Its {@code sequence} is
+     * the block number, and its text describes the block's bundles.
      */
     BLOCK(16, "block"),
-    /** A chain reorganizes. The event's sequence is the number of replaced blocks. */
+    /**
+     * A chain reorganizes. The event's {@code sequence} field holds the number of replaced blocks.
+     */
     REORG(17, "replaced blocks"),
     /** A chain refuses a delivery. */
     REFUSED(18, "refused delivery");
@@ -178,7 +183,10 @@ public final class Trace {
     this.isTraced = isTraced;
   }
 
-  /** Returns the negative pseudo node number that stands for a side's chain in events. */
+  /**
+   * Returns the negative pseudo node number that stands for the chain with index {@code side} in
+   * events.
+   */
   public static int chain(int side) {
     return -2 - side;
   }
@@ -204,7 +212,9 @@ public final class Trace {
     logForDisplay(kind, node, sequence, "");
   }
 
-  /** Records a display-only event if the run is traced. The digest does not change. */
+  /**
+   * Records an event for display if this trace keeps events. The event is not added to the digest.
+   */
   public void logForDisplay(Kind kind, int node, long sequence, String text) {
     if (isTraced) {
       long now = time.now();
@@ -344,7 +354,7 @@ public final class Trace {
     return count;
   }
 
-  /** Returns all events in order, or an empty list if the run is not traced. */
+  /** Returns all events in order, or an empty list if this trace keeps only the digest. */
   public List<Event> events() {
     return List.copyOf(events);
   }

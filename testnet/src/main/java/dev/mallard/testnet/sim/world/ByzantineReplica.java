@@ -266,8 +266,8 @@ final class ByzantineReplica {
   }
 
   /**
-   * Uses the keys of this side's exited validators to send the same false announcement and ack to
-   * one remote peer from each of them.
+   * Impersonates each validator that has left this replica's chain and stopped its node. In the
+   * name of each, it sends the same false announcement and ack to one random remote peer.
    */
   private void impersonateExitedValidators() {
     List<SimReplica> exitedValidators = pair.exitedValidators(self.side());
@@ -287,9 +287,9 @@ final class ByzantineReplica {
   }
 
   /**
-   * Sends several copies of a received message. Occasionally it also sends many attestations for
-   * future bundles, and at most {@code BURSTS_PER_START} times per process start more announcements
-   * than a loop can queue.
+   * Sends a random peer several copies of a received message. Occasionally it also sends many
+   * attestations for future bundles, or a burst of announcements that overflows a peer's event loop
+   * queue. There are at most {@code BURSTS_PER_START} such bursts after each start of the node.
    */
   private void flood() {
     repeat(FLOOD_MESSAGES, randomNode(), received.get(random.nextInt(received.size())));
@@ -322,8 +322,8 @@ final class ByzantineReplica {
   }
 
   /**
-   * Disconnects from a peer, sometimes for long enough that this peer alone suspects the replica to
-   * be down ([DLV-5]).
+   * Disconnects from a peer for a random time. If that is long enough, the peer considers this
+   * replica down and replaces it in the schedule, while the other peers do not ([DLV-5]).
    */
   private void hangUp(int peer) {
     if (peer != self.node()) {
@@ -332,8 +332,8 @@ final class ByzantineReplica {
   }
 
   /**
-   * Sends one local peer more fetches than its serving budget allows. Some fetches may also exceed
-   * the batch size.
+   * Sends one local peer more fetch requests than its rate limit allows. Some may also ask for more
+   * bundles than one request is allowed to.
    */
   private void fetchFlood() {
     int victim = randomNodeOf(self.side());
@@ -346,7 +346,8 @@ final class ByzantineReplica {
   }
 
   /**
-   * Sends a remote peer a false announcement or ack about that peer's stream with a third chain.
+   * Sends a remote peer a false announcement or ack about a stream between that peer's chain and a
+   * third chain.
    */
   private void sendAboutThirdChain(int peer) {
     SimNode victim = pair.replica(peer).process();
@@ -384,7 +385,7 @@ final class ByzantineReplica {
   }
 
   /**
-   * Returns a submitter that submits a falsified delivery first. Unless that transaction is sent,
+   * Returns a submitter that submits a falsified delivery first. If that produces no transaction,
    * it then submits the genuine delivery twice.
    */
   private static DeliverySubmitter falsifying(

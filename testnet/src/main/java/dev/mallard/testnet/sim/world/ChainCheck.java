@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /**
  * Checks the deliveries on one chain. Entries must execute once and in order ([DLV-1]), with a
  * single transaction in a fault-free run ([DLV-2]). Invalid certificates must have no effect
- * ([DLV-3]), and receipts must conserve value ([DLV-4]).
+ * ([DLV-3]), and transfers and refunds must conserve the token supply ([DLV-4]).
  */
 final class ChainCheck implements ChainObserver {
   private final ChainPair pair;

@@ -27,12 +27,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Two chains of a {@link World} and the two streams between them, with their replicas, ground truth
- * and checkers. Within a pair, the sides are 0 and 1, and nodes are numbered consecutively,
- * starting with side 0.
+ * Two chains of a {@link World} and the two streams between them, with their replicas, finalized
+ * bundles and checkers. Within a pair, the chains have the indexes 0 and 1, called {@code side},
+ * and nodes are numbered consecutively, starting with chain 0.
  *
- * <p>A pair has its own plan and is checked as if no other chain existed, so faults on other chains
- * must not affect it.
+ * <p>A pair has its own {@link SimPlan} and is checked as if no other chain existed, so faults on
+ * other chains must not affect it.
  */
 public final class ChainPair {
   private final World world;
@@ -47,17 +47,21 @@ public final class ChainPair {
   private final List<Checker> checkers;
   private final SupplyInvariant supply;
 
-  /** The interval at which a council polls for a new epoch of the other chain. */
+  /**
+   * The interval at which a simulated council, waiting to replace an expired remote validator set,
+   * checks whether the remote chain has a newer set.
+   */
   private static final long COUNCIL_POLL_MILLIS = 500;
 
   private final int[] endedEpochs = new int[2];
   private final long[] epochEndedAt = new long[2];
 
   /**
-   * Connects two of the world's sides.
+   * Connects two of the simulation's chains.
    *
-   * @param one the world's side that becomes side 0 of this pair
-   * @param other the world's side that becomes side 1; it must be greater than {@code one}
+   * @param one the index in {@code world} of the chain that gets index 0 in this pair
+   * @param other the index in {@code world} of the chain that gets index 1; it must be greater than
+   *     {@code one}
    */
   ChainPair(
       World world,
@@ -101,7 +105,7 @@ public final class ChainPair {
     return world;
   }
 
-  /** Returns the world's plan, restricted to these two chains. */
+  /** Returns the simulation's plan, restricted to this pair's two chains. */
   public SimPlan plan() {
     return plan;
   }
@@ -115,7 +119,10 @@ public final class ChainPair {
     return trace;
   }
 
-  /** Returns the clause coverage, which all pairs of the world share. */
+  /**
+   * Returns the counts of how often each protocol clause was checked. All chain pairs of a
+   * simulation share them.
+   */
   public Coverage coverage() {
     return world.coverage;
   }
@@ -129,22 +136,23 @@ public final class ChainPair {
     return world.chain(sides[side]);
   }
 
-  /** Returns the contracts on a side's chain that serve the other side. */
+  /** Returns the contracts on chain {@code side} (0 or 1) that serve this pair's other chain. */
   public VirtualContracts contracts(int side) {
     return contracts.get(side);
   }
 
   /**
-   * Makes the Inbox's trusted validator sets expire at the chain time {@code seconds}. {@code
-   * council} is the Inbox's side in the world's numbering.
+   * Makes the remote validator sets that one chain's Inbox trusts expire at the block timestamp
+   * {@code seconds}. {@code council} is that chain's index among all chains of the simulation.
    */
   void expireTables(int council, long seconds) {
     contracts(sideOf(council)).expireTablesAt(seconds);
   }
 
   /**
-   * Makes a council install the other chain's current validator set, as soon as that set is newer
-   * than the one that the Inbox has. {@code council} is a side in the world's numbering.
+   * Makes one chain's council replace the expired remote validator set in its Inbox, as soon as the
+   * remote chain has a newer set. {@code council} is the index of the council's chain among all
+   * chains of the simulation.
    */
   void renewTable(int council) {
     VirtualContracts here = contracts(sideOf(council));
@@ -167,19 +175,21 @@ public final class ChainPair {
     return World.inboxOf(sides[side]);
   }
 
-  /** Returns the finalized bundles of the stream from a side. */
+  /** Returns the finalized bundles of the stream whose source is chain {@code side} (0 or 1). */
   public FinalizedBundles bundles(int side) {
     return bundles.get(side);
   }
 
-  /** Returns the reference verifier for the certificates that arrive at a side. */
+  /**
+   * Returns an unmutated verifier for the certificates that chain {@code side} (0 or 1) receives.
+   */
   public CertificateVerifier verifier(int side) {
     return verifiers.get(side);
   }
 
   /**
-   * Returns the schedule of the stream from a side, as every replica should compute it in the first
-   * epoch ([SCHED-5]).
+   * Returns the transmission schedule of the stream whose source is chain {@code side} (0 or 1), as
+   * every replica should compute it in the first epoch ([SCHED-5]).
    */
   public TransmissionSchedule schedule(int side) {
     return schedules.get(side);
@@ -204,14 +214,17 @@ public final class ChainPair {
     return nodeOf(world.nodeOf(id));
   }
 
-  /** Converts a node number within this pair to the world's node number. */
+  /**
+   * Converts a node's number within this pair of chains to its number among all nodes of the
+   * simulation.
+   */
   int worldNodeOf(int node) {
     return world.plan.nodeOf(sides[plan.sideOf(node)], plan.indexOf(node));
   }
 
   /**
-   * Converts the world's node number to the number within this pair; the inverse of {@link
-   * #worldNodeOf}.
+   * Converts a node's number among all nodes of the simulation to its number within this pair of
+   * chains; the inverse of {@link #worldNodeOf}.
    */
   int nodeOf(int number) {
     int side = world.plan.sideOf(number) == sides[0] ? 0 : 1;
@@ -219,9 +232,10 @@ public final class ChainPair {
   }
 
   /**
-   * Returns how many of a side's epochs have ended, according to the other chain's finalized Inbox
-   * and all of that chain's running nodes. A node that starts later reads its chain first, so it
-   * also knows.
+   * Returns how many epochs of chain {@code side} (0 or 1) the other chain knows to have ended. The
+   * count rises only when that chain's finalized Inbox has a later epoch and none of its running
+   * nodes still trusts the previous one. Stopped nodes are ignored, because they read the Inbox
+   * when they start.
    */
   int endedEpochCount(int side) {
     Epoch present = contracts(1 - side).inboxFinalized().epoch();
@@ -242,9 +256,10 @@ public final class ChainPair {
   }
 
   /**
-   * Returns a side's permanently stopped validators whose last epoch all nodes have known to be
-   * over for two idle ticks. The delay reflects that real stake is unbonded only long after its
-   * epoch ([EPOCH-5]).
+   * Returns the validators of chain {@code side} (0 or 1) whose keys a Byzantine replica may use.
+   * They have stopped their nodes permanently, and the other chain knows that their last epoch has
+   * ended. The list is empty for {@code 2 * IDLE_TICK_MILLIS} after that chain learns of an epoch's
+   * end, which stands in for the unbonding period ([EPOCH-5]).
    */
   List<SimReplica> exitedValidators(int side) {
     int ended = endedEpochCount(side);
@@ -262,13 +277,19 @@ public final class ChainPair {
 
   // --- messages ---
 
-  /** Delivers a message in the name of an exited validator, as an attacker with its key could. */
+  /**
+   * Delivers a message in the name of a validator that has left the set, as an attacker with its
+   * key could.
+   */
   void impersonate(SimReplica exited, int to, PeerMessage message) {
     trace.onUnsolicited(message);
     replica(to).process().onMessage(exited.process().number(), message);
   }
 
-  /** Returns whether a side, in the world's numbering, belongs to this pair. */
+  /**
+   * Returns whether a chain belongs to this pair. {@code side} is its index among all chains of the
+   * simulation.
+   */
   boolean has(int side) {
     return side == sides[0] || side == sides[1];
   }
@@ -298,9 +319,12 @@ public final class ChainPair {
     world.network.hangUp(worldNodeOf(node), worldNodeOf(peer), millis);
   }
 
-  // --- ground truth for checkers ---
+  // --- reference values for checkers ---
 
-  /** Returns the function that computes the signed digest of acks sent to a side. */
+  /**
+   * Returns the function that computes the digest that is signed in acks sent to chain {@code side}
+   * (0 or 1).
+   */
   public AckDigest ackDigest(int side) {
     return world.ackDigest(sides[side]);
   }
@@ -322,8 +346,8 @@ public final class ChainPair {
   }
 
   /**
-   * Returns whether the plan cannot lose a bundle, in which case no bundle may be resent
-   * ([LOSS-1]).
+   * Returns whether the run has no fault or misbehaviour that could lose a bundle, in which case no
+   * bundle may be resent ([LOSS-1]).
    */
   public boolean isLossless() {
     return plan.faults().isEmpty()

@@ -10,7 +10,8 @@ import dev.mallard.wire.PeerMessage;
 import java.util.List;
 
 /**
- * Observes a run and throws a {@link Violation} if one of the clauses that it checks does not hold.
+ * Observes a run and throws a {@link Violation} if one of the protocol clauses that it checks does
+ * not hold.
  */
 public interface Checker {
   /** Called when an honest replica sends a message. */
@@ -37,10 +38,10 @@ public interface Checker {
   /** Called when the chain accepts an honest replica's delivery transaction into its pool. */
   default void onSubmitted(SimReplica replica, Delivery delivery) {}
 
-  /** Called after each step of an honest replica's loop. */
+  /** Called after each task or tick that an honest replica's event loop runs. */
   default void onStep(SimReplica replica, BridgeReplica running) {}
 
-  /** Called when an honest replica's loop halts permanently. */
+  /** Called when an honest replica's event loop halts permanently. */
   default void onHalt(SimReplica replica, Throwable cause) {}
 
   /** Called at the end of the run, after all messages have been delivered. */

@@ -6,13 +6,13 @@ import java.util.function.BiConsumer;
 
 /**
  * Tracks which nodes are connected; both ends see the same state. A killed process is noticed after
- * one network delay, a partition only after a silence timeout, and a new connection takes a round
- * trip.
+ * one network delay, a partition only after {@code SILENCE_MILLIS} without messages, and a new
+ * connection takes a round trip.
  */
 final class Connections {
   /**
-   * The silence after which a connection counts as lost. A real node waits 35 s; this is shorter so
-   * that simulated partitions outlast it.
+   * The time without messages after which a connection counts as lost. A real node waits 35 s; this
+   * is shorter so that simulated partitions outlast it.
    */
   private static final int SILENCE_MILLIS = 1_500;
 
@@ -76,7 +76,10 @@ final class Connections {
     link.isUp = false;
   }
 
-  /** Connects two nodes after a round trip, now that messages pass in both directions. */
+  /**
+   * Called when messages can pass in both directions between two nodes; connects them after one
+   * round trip.
+   */
   void onReachable(int one, int other) {
     change(one, other, /* willBeUp= */ true, 2 * delayMillis);
   }
@@ -87,7 +90,7 @@ final class Connections {
   }
 
   /**
-   * Closes the connection after the silence timeout, because a partition blocks at least one
+   * Closes the connection after {@code SILENCE_MILLIS}, because a partition blocks at least one
    * direction.
    */
   void onPartitioned(int one, int other) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Starts and ends each of the plan's faults at its scheduled time. */
+/** Starts and ends each fault of a {@code SimPlan} at its scheduled time. */
 final class FaultInjector {
   private static final int STALE_BLOCKS = 5;
   private static final int PER_MILLE_OF_LOGS = 300;
@@ -19,7 +19,7 @@ final class FaultInjector {
   private final World world;
   private final ValidatorExits exits;
 
-  /** The number of epochs that each side has ended. */
+  /** The number of epochs that have ended on each chain, by chain index. */
   private final int[] epochs;
 
   FaultInjector(World world) {
@@ -31,7 +31,8 @@ final class FaultInjector {
   void schedule() {
     for (Fault fault : world.plan.faults()) {
       if (fault instanceof Fault.TablesEnd end) {
-        // The expiry is part of the validator sets, so it is set in advance.
+        // An Inbox stores the expiry time with each trusted validator set, so the time is set
+        // before the run starts, not when the fault begins.
         long seconds = VirtualChain.EPOCH_SECONDS + end.from() / 1000;
         pairsOf(end.side()).forEach(pair -> pair.expireTables(end.side(), seconds));
       }

@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bundles of a stream's finalized source chain ([OUT-3]). Checkers use them as the ground
- * truth.
+ * The bundles of one stream, computed from the source chain's finalized blocks ([OUT-3]). Checkers
+ * use them as the ground truth.
  */
 public final class FinalizedBundles {
   private BundleBuilder builder;

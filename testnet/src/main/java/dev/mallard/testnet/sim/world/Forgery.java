@@ -67,7 +67,10 @@ final class Forgery {
         new SignedAck(stream, epoch, cumulative, signature), phi, randomCrossing(cumulative));
   }
 
-  /** Returns the quack with its number raised by {@code more}, but with the original signatures. */
+  /**
+   * Returns a copy of the quack that claims {@code more} additional bundles but keeps the original
+   * signatures, which are then invalid.
+   */
   static PeerMessage raised(PeerMessage.QuackMessage message, int more) {
     QuackCertificate proof = message.proof();
     long quacked = proof.quacked() + more;
@@ -126,8 +129,9 @@ final class Forgery {
   }
 
   /**
-   * Returns a false claim that a bundle has just arrived from a random source replica. Senders wait
-   * longer for pairs that such claims mark as slow ([LOSS-1]).
+   * Returns a false report, for use in an ack, that a bundle has just arrived from a random source
+   * replica. Source replicas use such reports to identify slow senders and receivers, and wait
+   * longer before they resend those replicas' bundles ([LOSS-1]).
    */
   private LastCrossing randomCrossing(long cumulative) {
     StakeTable sources = self.values().topology().remoteTable();
@@ -136,8 +140,9 @@ final class Forgery {
   }
 
   /**
-   * Returns the message with a change that its signature, its certificate or the receiver's
-   * validation should expose. Unsupported message types are returned unchanged.
+   * Returns a copy of the message with a random corruption, which the receiver should detect when
+   * it checks the signature, certificate or fields. Unsupported message types are returned
+   * unchanged.
    */
   PeerMessage mutated(PeerMessage message) {
     return switch (message) {
@@ -186,18 +191,19 @@ final class Forgery {
   }
 
   /**
-   * Returns a forged first-epoch bundle with a consistent accumulator, certified by all Byzantine
-   * replicas of this side. Their stake is at most {@code r}, which is too little for a certificate.
-   * The result is empty if there is no bundle yet, or the randomly chosen genuine bundle belongs to
-   * the first epoch.
+   * Returns a forged bundle that only the Byzantine replicas of this replica's chain have signed.
+   * Their stake is at most {@code r}, which is too little for a certificate. The forgery is an
+   * altered copy of a random finalized bundle, relabelled with the first epoch. The result is empty
+   * if there is no such bundle yet, or the chosen one is from the first epoch.
    */
   Optional<PeerMessage> shortCertificate() {
     return forgedBundle(Epoch.FIRST, this::certifyByColluders);
   }
 
   /**
-   * Returns a forged bundle with a consistent accumulator, certified by all validators of another
-   * epoch.
+   * Returns a forged bundle, certified by all validators of an ended or invented epoch. It is an
+   * altered copy of a random finalized bundle. The result is empty if there is no such bundle yet,
+   * or the chosen one is from the signers' epoch.
    */
   Optional<PeerMessage> ofAnotherEpoch() {
     FormerValidators former = former(self.side());
@@ -206,8 +212,8 @@ final class Forgery {
   }
 
   /**
-   * Returns validators that cannot be slashed: either third parties, or the validators of an epoch
-   * that all nodes know to have ended ([EPOCH-5]).
+   * Returns validators that cannot be slashed: either invented ones, or those of an epoch of chain
+   * {@code side} that the other chain knows to have ended ([EPOCH-5]).
    */
   private FormerValidators former(int side) {
     int endedEpochs = pair.endedEpochCount(side);
@@ -224,7 +230,7 @@ final class Forgery {
     }
     BuiltBundle real = pair.bundles(self.side()).bundle(1 + random.nextLong(count));
     if (real == null || real.header().epoch().equals(epoch)) {
-      return Optional.empty(); // A forgery must claim another epoch than the real bundle's.
+      return Optional.empty(); // The forged epoch must differ from the real bundle's.
     }
     List<OutboxEntry> entries = withRaisedGasLimit(real.entries());
     Hash32 acc = accAfter(real.header().stream(), real.header().accBefore(), entries);
@@ -263,13 +269,14 @@ final class Forgery {
   }
 
   /**
-   * Returns the delivery with an altered entry, certified by third parties or by the source's
-   * validators of an ended epoch. A delivery that is not the Inbox's next is returned unchanged.
+   * Returns the delivery with an altered entry, certified by invented validators or by the source's
+   * validators of an ended epoch. A delivery that does not start at the next entry that the Inbox
+   * expects is returned unchanged.
    */
   Delivery ofAnotherEpoch(Delivery delivery) {
     InboxState inbox = pair.contracts(self.side()).inboxLatest();
     if (inbox.count() != delivery.firstIndex() - 1) {
-      return delivery; // The delivery does not continue the Inbox's current accumulator.
+      return delivery; // The forgery needs the accumulator before the first entry.
     }
     List<OutboxEntry> entries = withRaisedGasLimit(delivery.entries());
     Hash32 acc = accAfter(delivery.stream(), inbox.acc(), entries);

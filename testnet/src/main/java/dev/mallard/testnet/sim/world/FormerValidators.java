@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
  * Byzantine replicas have obtained all of their keys ([DLV-3]).
  */
 public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
-  /** The epoch of validators that never take part in a run. No run has this many epochs. */
+  /**
+   * The epoch number given to invented validator sets. No simulator run reaches it, so it never
+   * matches a real epoch.
+   */
   static final Epoch EPOCH = new Epoch(1_000);
 
   private static final int KEYS_FROM = 1_000;
@@ -37,7 +40,10 @@ public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
         new StakeTable(inForce.rsm(), EPOCH, validators, inForce.faultModel()), keys);
   }
 
-  /** Returns the validators of an epoch of the run that has ended. */
+  /**
+   * Returns the validators in {@code table}, the set of an epoch that has ended, with keys to sign
+   * in their name.
+   */
   static FormerValidators ended(StakeTable table) {
     return new FormerValidators(table, keys(table, 0));
   }

@@ -9,12 +9,12 @@ import dev.mallard.testnet.sim.plan.SimPlan;
 import java.util.List;
 
 /**
- * Computes the time after healing within which all messages must be delivered ([G-2]). It is the
- * sum of the longest waits that the plan's parameters allow on the path of a message and of its
+ * Computes how soon after the faults end all messages must be delivered ([G-2]). The bound is the
+ * sum of the longest waits that the run's parameters allow on the path of a message and of its
  * receipt.
  */
 final class LivenessBound {
-  /** The certifier's longest interval between retransmissions of an attestation. */
+  /** The longest interval between a replica's retransmissions of an attestation. */
   private static final long ATTESTATION_RESEND_MILLIS = 8_000;
 
   /** The longest back-off of a repeatedly failing delivery, in blocks. */
@@ -22,7 +22,10 @@ final class LivenessBound {
 
   private LivenessBound() {}
 
-  /** Returns the bound for the slowest pair of chains. */
+  /**
+   * Returns how many milliseconds after the faults end all messages must be delivered. The slowest
+   * of the given chain pairs determines it.
+   */
   static long millis(List<ChainPair> pairs) {
     long oneWay =
         pairs.stream()
@@ -44,9 +47,11 @@ final class LivenessBound {
   }
 
   /**
-   * Returns the longest time that resends can take. Each round costs twice the loss timeout,
-   * because it needs two acks some time apart, and the later ack may wait for a heartbeat. Rounds
-   * continue from where the faults left them, so the sequence of pairs may be traversed twice.
+   * Returns the most milliseconds that resending a bundle can take, if its schedule has {@code
+   * pairs} sender-receiver pairs to try. Detecting a failed attempt needs two acks some time apart,
+   * so each attempt is allowed two loss timeouts plus the wait for a heartbeat ack. When the faults
+   * end, the attempts may be anywhere in the list of pairs, so two passes through the list are
+   * allowed.
    */
   private static long resends(C3bParameters c3b, StakeTable source, int pairs) {
     long heartbeats = (long) c3b.heartbeatMillis() * Math.max(source.size(), 4);

@@ -10,8 +10,9 @@ import dev.mallard.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deliberate bug that the simulator must detect. A mutant replaces the values, ports, state
- * machines or other components that honest nodes get. The default methods change nothing.
+ * A deliberate bug that the simulator must detect. A mutant replaces the configuration values, I/O
+ * interfaces, state machines or other components that honest nodes get. The default methods change
+ * nothing.
  */
 public interface Mutant {
   /** The unmutated code. */
@@ -22,7 +23,10 @@ public interface Mutant {
     return original;
   }
 
-  /** Returns the ports that a replica gets instead of {@code original}. */
+  /**
+   * Returns the interfaces to the chain, disk, peers and threads that a replica gets instead of
+   * {@code original}.
+   */
   default ReplicaPorts ports(SimReplica replica, ReplicaPorts original) {
     return original;
   }

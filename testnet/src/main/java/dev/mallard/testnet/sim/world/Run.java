@@ -13,7 +13,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a run in a {@link World}: injects the faults, heals them, and then requires all messages
+ * Executes a run in a {@link World}: injects the faults, ends them, and then requires all messages
  * to be delivered within the {@link LivenessBound} ([G-2]).
  */
 public final class Run {
@@ -34,7 +34,7 @@ public final class Run {
   }
 
   /**
-   * Advances virtual time until the faults are healed and all messages are delivered.
+   * Advances virtual time until the faults have ended and all messages are delivered.
    *
    * @throws Violation if a guarantee is violated
    */

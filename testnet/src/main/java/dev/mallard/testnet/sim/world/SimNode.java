@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One validator's simulated node process, wired like {@code RunningNode}. It has a disk, a peer
- * message router and a chain follower, which it shares among one {@link SimReplica} for each remote
- * chain. The disk survives restarts.
+ * One validator's simulated node process, wired like {@code RunningNode}. It runs one {@link
+ * SimReplica} for each remote chain. These replicas share the node's disk, peer message router and
+ * chain follower. The disk survives restarts.
  */
 public final class SimNode {
   private static final int POLL_MILLIS = 500;
@@ -201,12 +201,12 @@ public final class SimNode {
     return number;
   }
 
-  /** Returns the node's side in the world's numbering. */
+  /** Returns the index of the node's chain among all chains of the simulation. */
   int side() {
     return world.plan.sideOf(number);
   }
 
-  /** Returns the node's index in its side's first validator set. */
+  /** Returns the node's index in its chain's first validator set. */
   int index() {
     return world.plan.indexOf(number);
   }
@@ -235,8 +235,9 @@ public final class SimNode {
   }
 
   /**
-   * Returns the validator at the remote end of {@code stream} that has the same index as {@code
-   * from} has on its own chain. Returns {@code from} if it is local or there is no such validator.
+   * If {@code from} is validator i of a remote chain, returns validator i of the chain at the
+   * remote end of {@code stream}. Returns {@code from} if it is local or there is no such
+   * validator.
    */
   public ReplicaId sameIndexReplica(ReplicaId from, StreamId stream) {
     if (from.rsm().equals(table().rsm())) {

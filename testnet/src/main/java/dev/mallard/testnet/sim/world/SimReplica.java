@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link SimNode}'s replica in one {@link ChainPair}: the real {@link BridgeReplica}, running on
- * virtual loops, network and chain. Node numbers in this class are those of the pair.
+ * simulated event loops, network and chain. Node numbers in this class count only the nodes of the
+ * pair's two chains.
  */
 public final class SimReplica {
   private static final int DELIVERY_ENTRIES_MAX = 128;
@@ -152,8 +153,9 @@ public final class SimReplica {
   }
 
   /**
-   * Periodically passes the finalized local validator set to a source with uncertified bundles, as
-   * a real node does.
+   * Periodically reads the finalized local validator set, as a real node does, and passes it to the
+   * replica's outgoing stream if that stream has bundles without a certificate and has paused
+   * reading the Outbox.
    */
   private void pollRegistry(BridgeReplica running) {
     if (running == replica) {
@@ -312,7 +314,7 @@ public final class SimReplica {
         });
   }
 
-  /** The honest transport, which sends through the virtual network. */
+  /** The transport that sends this replica's messages, unaltered, through the virtual network. */
   private final class NodeTransport implements PeerTransport {
     @Override
     public boolean send(ReplicaId to, PeerMessage message) {
@@ -374,17 +376,17 @@ public final class SimReplica {
     return process.name();
   }
 
-  /** Returns this replica's node number within its pair. */
+  /** Returns this replica's node number within its {@link ChainPair}. */
   public int node() {
     return node;
   }
 
-  /** Returns this replica's side within its pair: 0 or 1. */
+  /** Returns the index of this replica's chain within its {@link ChainPair}: 0 or 1. */
   public int side() {
     return pair.plan().sideOf(node);
   }
 
-  /** Returns this replica's index in its side's first validator set. */
+  /** Returns this replica's index in its chain's first validator set. */
   public int index() {
     return pair.plan().indexOf(node);
   }
@@ -412,7 +414,7 @@ public final class SimReplica {
     return values;
   }
 
-  /** Returns the replica of the same pair that has the given identity. */
+  /** Returns the replica of the same {@link ChainPair} that has the given identity. */
   public SimReplica peer(ReplicaId other) {
     return pair.replica(pair.nodeOf(other));
   }

@@ -21,8 +21,8 @@ final class ValidatorExits {
   }
 
   /**
-   * Starts polling a side's honest nodes, and stops each node that may stop. Byzantine nodes keep
-   * running.
+   * Periodically checks the honest nodes of chain {@code side}, and permanently stops each one that
+   * has left the validator set and is no longer needed. Byzantine nodes keep running.
    */
   void watch(int side) {
     for (SimNode node : world.nodes) {
@@ -36,8 +36,9 @@ final class ValidatorExits {
   }
 
   /**
-   * Returns whether every connected chain has finalized an epoch after the node's last, and all
-   * bundles that the node holds have been executed.
+   * Returns whether a running node may stop permanently. Every connected chain's finalized Inbox
+   * must have reached an epoch after the last one in which the node is a validator, and all bundles
+   * that the node has received must be executed.
    */
   private boolean mayStop(SimNode node) {
     int last = lastEpoch(node);

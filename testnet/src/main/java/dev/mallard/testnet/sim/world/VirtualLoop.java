@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream's event loop in virtual time. It runs one step at a time, immediately or after a lag,
- * and ticks less often while idle, as a real node's loop does.
+ * A stream's event loop in virtual time. It runs one task at a time, immediately or after a
+ * simulated delay, and ticks less often while idle, as a real node's loop does.
  */
 public final class VirtualLoop implements StreamLoop {
 
@@ -39,8 +39,8 @@ public final class VirtualLoop implements StreamLoop {
   private int latestTickId;
 
   /**
-   * Creates a loop that calls {@code onStep} after every step and {@code onHalt} when it halts, so
-   * that checkers can observe both.
+   * Creates a loop that calls {@code onStep} after every task or tick and {@code onHalt} when it
+   * halts, so that checkers can observe both.
    */
   public VirtualLoop(Timeline time, Pace pace, Runnable onStep, Consumer<Throwable> onHalt) {
     this.time = time;
@@ -146,7 +146,10 @@ public final class VirtualLoop implements StreamLoop {
     }
   }
 
-  /** Moves the next tick earlier if work has made an idle loop busy. */
+  /**
+   * Moves the next tick earlier if it was scheduled at the longer idle interval and the loop's
+   * handler is no longer idle.
+   */
   private void tickSoonerIfBusy() {
     long due = Math.max(time.now(), lastTickAt + pace.tickMillis());
     if (driven != null && due < nextTickAt && !driven.isIdle()) {

@@ -88,8 +88,9 @@ final class VirtualNetwork {
   }
 
   /**
-   * Adds (+1) or removes (−1) a partition in one direction of a link. Overlapping partitions are
-   * counted, so the link recovers when the last ends.
+   * Starts ({@code change} = 1) or ends ({@code change} = -1) a partition that blocks messages from
+   * node {@code from} to node {@code to}. If partitions overlap, messages pass again only when the
+   * last one ends.
    */
   void cut(int from, int to, int change) {
     int link = from * nodes + to;

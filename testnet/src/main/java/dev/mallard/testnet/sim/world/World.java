@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class World {
   /**
-   * The number of bundles beyond the window that chain reads in flight may have added when a node
-   * is killed.
+   * The allowance for bundles that a source replica builds although its send window is full,
+   * because a read of the Outbox was already in progress.
    */
   public static final int READING_BUNDLES_MAX = 256;
 
@@ -84,7 +84,7 @@ public final class World {
     return BridgeKey.of(scheme, SimSignatures.privateKey(rsm, plan.indexOf(node)));
   }
 
-  /** Returns the Inbox address on a side's chain. */
+  /** Returns the Inbox address on the chain with index {@code side}. */
   static BridgeAddress inboxOf(int side) {
     byte[] address = new byte[BridgeAddress.ADDRESS_BYTES];
     address[0] = (byte) (0xA0 + side);
@@ -129,14 +129,15 @@ public final class World {
     node.replicas().forEach(each -> each.pair().trace().log(kind, each.node(), 0, ""));
   }
 
-  /** Records the start or end of a fault in the trace of every pair. */
+  /** Records the start or end of a fault in the trace of every {@link ChainPair}. */
   void log(String text) {
     pairs.forEach(pair -> pair.trace().log(Trace.Kind.FAULT, Trace.NO_NODE, 0, text));
   }
 
   /**
-   * Returns the pair that a message belongs to. For a message within one chain, the message's
-   * stream selects among that chain's pairs.
+   * Returns the pair of chains that a message belongs to. If sender and receiver are on the same
+   * chain, it is the pair whose stream the message is about, or else the first pair that contains
+   * the chain.
    */
   ChainPair pairOf(int from, int to, PeerMessage message) {
     if (pairs.size() == 1) {
@@ -183,12 +184,18 @@ public final class World {
     };
   }
 
-  /** Returns the function that computes the signed digest of acks sent to a side. */
+  /**
+   * Returns the function that computes the digest that is signed in acks sent to the chain with
+   * index {@code side}.
+   */
   AckDigest ackDigest(int side) {
     return ackDigests.get(side);
   }
 
-  /** Returns the function that computes the signed digest of attestations for a side's Inbox. */
+  /**
+   * Returns the function that computes the digest that is signed in attestations for the Inbox on
+   * the chain with index {@code side}.
+   */
   AttestationDigest attestationDigest(int side) {
     return attestationDigests.get(side);
   }

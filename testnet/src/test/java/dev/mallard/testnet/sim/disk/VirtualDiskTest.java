@@ -36,7 +36,8 @@ final class VirtualDiskTest {
       List.of(JournalColumns.INBOUND, JournalColumns.CURSOR, JournalColumns.ATTESTED);
 
   /**
-   * The bytes that keys consist of: few, so that keys collide, and on both sides of the sign bit.
+   * The byte values used in random keys. There are few, so that keys collide, and some have the
+   * sign bit set, to test unsigned ordering.
    */
   private static final byte[] KEY_BYTES = {0, 1, 0x7f, (byte) 0x80, (byte) 0xff};
 

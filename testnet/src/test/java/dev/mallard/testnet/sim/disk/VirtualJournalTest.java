@@ -51,7 +51,7 @@ final class VirtualJournalTest {
         disk, Records.identity(), StoreLimits.defaults(), timeline, () -> SYNC_MILLIS);
   }
 
-  /** The result of a commit: its failure, if it was refused. */
+  /** Holds the exception of a commit that failed; empty if the commit succeeded or is pending. */
   private static final class CommitResult {
     private Optional<Throwable> failure = Optional.empty();
   }
@@ -71,7 +71,7 @@ final class VirtualJournalTest {
 
   private void runUntil(long millis) {
     while (timeline.advance(millis)) {
-      // The scheduled events record their own results.
+      // Each call of advance runs one event.
     }
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the JSON format of plans, and loads saved plans for other tests. */
+/** Tests the JSON format of {@link SimPlan}, and loads saved plans for other tests. */
 public class PlanFileTest {
   private static final int SEEDS = 400;
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
- * Checks that each mutant is detected by its saved plan, and that the unmutated code passes the
- * same plan.
+ * Checks that the {@link SimPlan} saved for each mutant detects that mutant, and that the unmutated
+ * code passes the same plan.
  */
 @Tag("compute")
 final class SavedMutantPlansTest {

@@ -18,7 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs a fixed sample of the seeds and mutant searches that {@code ./mallard sim} runs at length.
+ * Runs the simulator on a fixed range of seeds, with and without mutants. {@code ./mallard sim}
+ * does the same for any range.
  */
 @Tag("compute")
 class SeedRunsTest {
@@ -26,8 +27,9 @@ class SeedRunsTest {
   private static final int JOBS = 2;
 
   /**
-   * Enough seeds for the hardest mutant: loss reports by exactly r stake matter in only one run of
-   * several thousand.
+   * The most seeds to try per mutant. The hardest mutant to detect resends a bundle when {@code r}
+   * stake, instead of {@code r + 1}, reports it lost; only one run in several thousand exposes
+   * that.
    */
   private static final int MUTANT_SEEDS_MAX = 8_000;
 

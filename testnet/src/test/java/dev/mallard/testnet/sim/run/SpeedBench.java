@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Measures the CPU time of simulator runs with four replicas per side, about 200 bundles and random
- * faults, after a warm-up. Run {@code main} with the test class path.
+ * Measures the CPU time of simulator runs with four replicas per chain, about 200 bundles and
+ * random faults, after a warm-up. Run {@code main} with the test class path.
  *
  * <p>On two otherwise idle cores, the median was 27 ms, the mean 28 ms and the maximum 48 ms, at
  * 480,000 events per CPU second. The target is at most 50 ms per run.

@@ -134,8 +134,8 @@ final class ArrowLayer extends Layer {
   }
 
   /**
-   * Draws the bundle's number at the start of its arrow, unless it would overlap the previous
-   * number.
+   * Draws the bundle's number at the start of its arrow, unless it would overlap the number last
+   * drawn for the same sender.
    */
   private void number(Trace.Event event, int side, int round) {
     double x = scale.x(event.at());

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Formats bundle transmissions between the chains as timeline lines, with sender, receiver, round
- * and outcome.
+ * Formats bundle transmissions between the chains as lines of the text timeline, with sender,
+ * receiver, attempt number and outcome.
  */
 final class CrossingLines {
   private record Sending(long at, int from, int to, long sequence) {}
@@ -41,7 +41,10 @@ final class CrossingLines {
     this.names = names;
   }
 
-  /** Adds an untampered transmission. {@code MessageCounts} counts the tampered transmissions. */
+  /**
+   * Adds a bundle transmission that no Byzantine replica tampered with. {@code MessageCounts}
+   * reports the tampered ones.
+   */
   void on(Trace.Event event) {
     if (event.fate() == Trace.Fate.ENDED) {
       ended.add(event);

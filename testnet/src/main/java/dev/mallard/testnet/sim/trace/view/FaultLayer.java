@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Draws each fault as a shaded area on the affected lane, beneath the arrows. */
+/**
+ * Draws faults in a run's diagram as shaded areas on the rows of the affected replicas or chains.
+ */
 final class FaultLayer extends Layer {
   private static final long BEGINNING_MILLIS = 100;
   private static final double NAMED_WIDTH_MIN = 34;
@@ -73,7 +75,10 @@ final class FaultLayer extends Layer {
     };
   }
 
-  /** Returns the smaller side of a partition, which is drawn as cut off. */
+  /**
+   * Returns the nodes to draw as unreachable in a network partition: {@code group} or all other
+   * nodes, whichever are fewer. It is {@code group} if there are no others.
+   */
   private List<Integer> smallerPart(Set<Integer> group) {
     List<Integer> inside = group.stream().sorted().toList();
     List<Integer> outside =
@@ -107,7 +112,8 @@ final class FaultLayer extends Layer {
     svg.close();
   }
 
-  // Downtime is read from the trace, not from the plan, because disk faults also stop processes.
+  // Draws the periods in which nodes are down. They are read from the trace, not from the
+  // planned crashes, because disk faults also stop processes.
 
   private void drawDown() {
     Map<Integer, Long> since = new HashMap<>();

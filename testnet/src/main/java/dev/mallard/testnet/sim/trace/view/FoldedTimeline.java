@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Condenses a run's events into a readable timeline, with a line for each stage of a bundle and
- * only counts of control messages.
+ * Condenses a run's events into a readable timeline, with lines for when each bundle is certified,
+ * sent, stored, quacked and executed. Frequent messages such as acks are only counted.
  */
 final class FoldedTimeline {
   private final SimPlan plan;

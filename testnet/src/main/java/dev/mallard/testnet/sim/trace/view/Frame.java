@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Draws the background of a diagram: title, lanes and time axis, with the healing time and any
- * violation.
+ * Draws the background of a diagram: the title, a row for each replica and chain, and the time
+ * axis. It also marks the time at which the faults end, and any violated guarantee.
  */
 final class Frame extends Layer {
   private static final long[] AXIS_STEPS_MILLIS = {100, 200, 500, 1_000, 2_000, 5_000, 10_000};
@@ -58,7 +58,7 @@ final class Frame extends Layer {
         plan.net().isReordering() ? ", reordered" : "");
   }
 
-  // --- lanes ---
+  // --- rows of replicas and chains ---
 
   void lanes() {
     for (int node = 0; node < plan.nodes(); node++) {
@@ -140,7 +140,7 @@ final class Frame extends Layer {
     svg.text(x + shift, scale.bottom() + 12, attributes, label);
   }
 
-  /** Draws the violation's message, if there is one, below the lanes. */
+  /** Draws the error message at the bottom of the diagram if the run violated a guarantee. */
   void footer() {
     result
         .violation()

@@ -3,7 +3,10 @@ package dev.mallard.testnet.sim.trace.view;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.plan.SimPlan;
 
-/** One layer of the diagram of a run's first two chains. */
+/**
+ * Base class for drawing one kind of element, such as arrows or faults, in the SVG diagram of a
+ * simulator run. The diagram shows only the first two chains.
+ */
 abstract class Layer {
   final Simulation.Result result;
   final SimPlan plan;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.trace.view;
 
-/** Draws the two-row legend of a diagram's arrows, marks and shades. */
+/** Draws the two-row legend of a diagram's arrows, symbols and shaded areas. */
 final class Legend {
   private static final double FIRST_ROW = 80;
   private static final double SECOND_ROW = 104;

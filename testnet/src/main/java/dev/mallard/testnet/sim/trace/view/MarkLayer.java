@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Draws the marks for each stage of a bundle (certified, held, quacked, executed), and the chains'
- * blocks.
+ * Draws a symbol where a bundle is certified, stored, quacked or executed. It also draws blocks,
+ * reorgs, refused deliveries and tampered messages.
  */
 final class MarkLayer extends Layer {
   private static final double BLOCK_WIDTH = 7;
@@ -62,7 +62,7 @@ final class MarkLayer extends Layer {
 
   /**
    * Marks a message that a Byzantine replica withheld or altered. Altered bundles are skipped,
-   * because they are drawn as arrows.
+   * because {@link ArrowLayer} draws them.
    */
   private void markTampering(Trace.Event event) {
     boolean isBundle = event.kind() == Trace.Kind.CROSSING || event.kind() == Trace.Kind.LOCAL_COPY;

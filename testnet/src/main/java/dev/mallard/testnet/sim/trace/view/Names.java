@@ -32,7 +32,7 @@ final class Names {
     return nodes.stream().sorted().map(this::of).collect(Collectors.joining(" "));
   }
 
-  /** Returns the name of the stream whose source is the given side. */
+  /** Returns the name of the stream whose source is the chain with index {@code side} (0 or 1). */
   static String stream(int side) {
     return side == 0 ? "a-b" : "b-a";
   }

@@ -5,8 +5,8 @@ import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
 
 /**
- * Maps times and lanes to the coordinates of a diagram. Time runs from left to right, and lanes
- * from top to bottom.
+ * Maps times, replicas and chains to the coordinates of a diagram. Time runs from left to right,
+ * and each replica and chain has its own row.
  */
 record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
   static final double LEFT = 148;
@@ -21,7 +21,10 @@ record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
   private static final double PLOT_WIDTH_MIN = 1_200;
   private static final double PLOT_WIDTH_MAX = 5_600;
 
-  /** The width for each transmission that keeps consecutive arrows distinguishable. */
+  /**
+   * The diagram width to allow for each bundle transmission between the chains, so that consecutive
+   * arrows can be told apart.
+   */
   private static final double PIXELS_PER_CROSSING = 22;
 
   private static final double PIXELS_PER_MILLI_MAX = 0.4;
@@ -59,7 +62,7 @@ record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
     return CHAIN_LANE;
   }
 
-  /** Returns the y coordinate of the middle of a replica's lane. */
+  /** Returns the y coordinate of the middle of a replica's row in the diagram. */
   double y(int node) {
     double index = plan.indexOf(node) + 0.5;
     return plan.sideOf(node) == 0
@@ -67,7 +70,7 @@ record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
         : chainY(1) + CHAIN_LANE / 2 + index * laneHeight();
   }
 
-  /** Returns the y coordinate of the middle of a chain's lane. */
+  /** Returns the y coordinate of the middle of a chain's row in the diagram. */
   double chainY(int side) {
     double first = TOP + size(0) * laneHeight() + CHAIN_LANE / 2;
     return side == 0 ? first : first + CHAIN_LANE + GAP;

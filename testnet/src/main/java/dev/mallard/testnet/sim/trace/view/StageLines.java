@@ -12,8 +12,8 @@ import java.util.TreeSet;
 
 /**
  * Merges {@code HELD}, {@code CERTIFIED}, {@code QUACKED} and {@code STARTS} events into timeline
- * lines. One line covers the bundles that reach a stage at the same time, and the replicas that
- * reach it within a second.
+ * lines. One replica's simultaneous events of one kind share a line. Replicas of one chain share a
+ * line if they report the same kind of event for the same bundles within a second.
  */
 final class StageLines {
   private static final long MERGE_WINDOW_MILLIS = 1_000;

@@ -47,7 +47,8 @@ final class Style {
   private Style() {}
 
   /**
-   * Returns the CSS class of the stream from a side: {@code ab} for side 0, otherwise {@code ba}.
+   * Returns the CSS class of the stream from the chain with index {@code source}: {@code ab} for
+   * chain 0, otherwise {@code ba}.
    */
   static String stream(int source) {
     return source == 0 ? "ab" : "ba";

@@ -5,8 +5,8 @@ import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
 
 /**
- * Renders a traced run as an SVG sequence diagram. Replicas and chains are lanes, time runs to the
- * right, bundles are arrows and faults are shaded. Acks and attestations are not drawn, but the
+ * Renders a traced run as an SVG sequence diagram. Each replica and chain has a row, time runs to
+ * the right, bundles are arrows and faults are shaded. Acks and attestations are not drawn, but the
  * resulting quacks and certificates are.
  */
 public final class TracePicture {

@@ -24,13 +24,19 @@ public final class TraceText {
 
   /** The level of detail of a timeline. */
   public enum Detail {
-    /** Lists faults and the stages of each bundle, and only counts other messages. */
+    /**
+     * Lists faults and each bundle's progress from finalization to execution. Frequent messages
+     * such as acks are only counted.
+     */
     FOLDED,
     /** Lists every event. */
     ALL
   }
 
-  /** Returns the run's timeline, followed by its plan and verdict. */
+  /**
+   * Returns the run's timeline, followed by its parameters and faults, and by whether all
+   * guarantees held.
+   */
   public static String of(Simulation.Result result, Detail detail) {
     StringBuilder text = new StringBuilder(head(result)).append(LEGEND).append('\n');
     for (Line line : lines(result, detail)) {
