@@ -54,7 +54,7 @@ final class BftNode implements TestNode, AutoCloseable {
 
   /**
    * Returns the chain binary named by {@code -Dmallard.bft-chain} or {@code MALLARD_BFT_CHAIN}, or,
-   * if neither is set, the {@code chain} program of this repository's Go module.
+   * if neither is set, builds and returns the Go program in {@code testnet/src/main/chain}.
    */
   static Path binary() throws Exception {
     String named = System.getenv().getOrDefault("MALLARD_BFT_CHAIN", "");
