@@ -196,7 +196,7 @@ public final class Mallard extends CommandGroup {
         new ValidatorCommand(),
         new CouncilCommand(),
         new RecoverCommand(),
-        new CheckCommand(new ConfiguredParts()),
+        new CheckCommand(new ConfiguredNodeDependencies()),
         new NodeCommand(MallardNode::start, ExitHook.ofProcess()),
         new StatusCommand(),
         new DoctorCommand(),

@@ -129,7 +129,7 @@ final class Acknowledger {
    * Called when bundles have become durable, or enough source replicas have announced a higher
    * bundle number.
    */
-  void onNews() {
+  void resetAckBackoff() {
     sweeps.resetSweepBackoff();
   }
 

@@ -82,7 +82,7 @@ public final class StreamReceiver {
   private StakeTable destination;
   private int self;
   private SourceProgress progress;
-  private BroadcastBudget crossings;
+  private BroadcastBudget broadcastBudget;
   private OfferCheck check;
   private ServeBudget serves;
 
@@ -137,7 +137,7 @@ public final class StreamReceiver {
     self = destination.indexOf(replica).orElse(NO_INDEX);
     progress = new SourceProgress(source, quacked);
     schedules.clear();
-    crossings = new BroadcastBudget(source.size() + 1);
+    broadcastBudget = new BroadcastBudget(source.size() + 1);
     check = new OfferCheck(stream, sources, source, parameters, held, progress);
     fetches.onPeers(destination, destinations.former(), source.replicas());
     serves =
@@ -211,7 +211,7 @@ public final class StreamReceiver {
     if (sender != NO_INDEX
         && !(verdict instanceof OfferVerdict.Invalid)
         && parameters.isLossTimeoutMeasured()
-        && crossings.isNew(sender, sequence)) {
+        && broadcastBudget.isNew(sender, sequence)) {
       acks.onReceivedFromSource(from, sequence);
     }
     switch (verdict) {
@@ -296,7 +296,7 @@ public final class StreamReceiver {
       }
     }
     fetches.onProgress();
-    acks.onNews();
+    acks.resetAckBackoff();
     if (held.cumulative() > before) {
       onHeldAdvanced(out);
     }
@@ -311,7 +311,7 @@ public final class StreamReceiver {
     relays.onBroadcast(bundle.sequence(), clock.now());
     // All former validators of the source share one extra index, and so one broadcast limit.
     int sender = source.indexOf(from).orElse(source.size());
-    if (crossings.takeBroadcast(sender, isFirstReceiver(bundle.header()))
+    if (broadcastBudget.takeBroadcast(sender, isFirstReceiver(bundle.header()))
         && destination.size() > 1) {
       out.accept(new Effect.BroadcastBundle(bundle));
     }
@@ -394,7 +394,7 @@ public final class StreamReceiver {
     long top = Math.min(announced.top(), C3bParameters.SEQUENCE_MAX);
     long quacked = Math.min(announced.quacked(), C3bParameters.SEQUENCE_MAX);
     if (progress.onAnnounced(sender, top, quacked)) {
-      acks.onNews();
+      acks.resetAckBackoff();
     }
     acks.onAnnounced(sender);
   }

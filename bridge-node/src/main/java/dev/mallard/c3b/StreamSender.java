@@ -267,12 +267,12 @@ public final class StreamSender {
    * validators resend them if they turn out to be lost.
    */
   private void onValidatorSetsChanged(Consumer<Effect.Sender> out) {
-    List<CertifiedBundle> flight = window.inFlightBundles();
+    List<CertifiedBundle> bundlesInFlight = window.inFlightBundles();
     List<CertifiedBundle> waiting = window.waiting();
     boolean wasStarted = isStarted;
     initialize(quacked());
     isStarted = false;
-    flight.forEach(window::enqueue);
+    bundlesInFlight.forEach(window::enqueue);
     admit(out);
     isStarted = wasStarted;
     waiting.forEach(window::enqueue);

@@ -263,9 +263,9 @@ public final class Certifier {
       recordAttestation(replica, bundle, signed, out);
     }
     AttestationRoute route = bundle.route();
-    boolean isOwed =
+    boolean isCertificateUnshared =
         !route.isShared && route.collectors.contains(self) && collectors.isCollecting(replica);
-    if (!replica.equals(self) && (isRepeated || isOwed)) {
+    if (!replica.equals(self) && (isRepeated || isCertificateUnshared)) {
       bundle
           .certificate()
           .filter(certificate ->

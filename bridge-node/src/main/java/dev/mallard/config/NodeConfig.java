@@ -88,8 +88,8 @@ public record NodeConfig(
       int headAgeSecondsMax,
       Optional<CaFile> rpcCa) {
     /** Creates a configuration without a private CA. */
-    public Chain(RsmId id, ConfiguredChain place, int pollMillis, int headAgeSecondsMax) {
-      this(id, place, pollMillis, headAgeSecondsMax, Optional.empty());
+    public Chain(RsmId id, ConfiguredChain familyConfig, int pollMillis, int headAgeSecondsMax) {
+      this(id, familyConfig, pollMillis, headAgeSecondsMax, Optional.empty());
     }
 
     /** Returns the Inbox address that certificates for this chain are bound to. */

@@ -360,7 +360,7 @@ public final class DeliveryPlan {
   /**
    * Returns the bundles to submit now, or empty if this replica should not submit. After a
    * non-empty result the caller must call {@link #onSent}, {@link #onNotSent} or {@link
-   * #onNothingSent}.
+   * #onSendDeferred}.
    */
   public Optional<Range> next() {
     long from = Math.max(accepted, sent) + 1;
@@ -398,7 +398,7 @@ public final class DeliveryPlan {
    * block. Typically the bundles have already been delivered, in a block that {@link #onInbox} has
    * not reported yet.
    */
-  public void onNothingSent() {
+  public void onSendDeferred() {
     isPreparing = false;
     notBeforeBlock = block + 1;
   }

@@ -96,7 +96,7 @@ final class RunningNode implements AutoCloseable {
    * are finalized. A read is skipped if the worker's queue is full; the next read covers the same
    * blocks.
    */
-  private final ThreadWorkers display = new ThreadWorkers("unfinal", 1, 1);
+  private final ThreadWorkers unfinalWorker = new ThreadWorkers("unfinal", 1, 1);
 
   private final UnfinalFollower unfinal;
   private final PeerNetwork network;
@@ -194,7 +194,7 @@ final class RunningNode implements AutoCloseable {
   }
 
   private void showUnfinal(ChainHeads heads) {
-    boolean _ = display.offer(() -> unfinal.read(heads));
+    boolean _ = unfinalWorker.offer(() -> unfinal.read(heads));
   }
 
   private void saveTrusted(BelievedTable trusted) {
@@ -397,7 +397,7 @@ final class RunningNode implements AutoCloseable {
   public void close() {
     followerThread.close();
     ledgerWatches.forEach(LedgerLinkWatch::checkWithdrawal);
-    display.close();
+    unfinalWorker.close();
     network.close();
     links.forEach(ChainLink::close);
     signing.close();

@@ -128,7 +128,7 @@ final class ReceiveTest {
 
   @Test
   @Tag("RECV-1")
-  void aFalseCopyDoesNotSuppressTheTrueOneBehindIt() {
+  void anInvalidCopyDoesNotSuppressALaterValidCopy() {
     ReceiverHarness harness = harness();
     OfferedBundle bad = harness.stream.withForgedBody(1);
     harness.step(new Input.BundleOffered(PEER, bad));

@@ -66,7 +66,7 @@ final class DeliveryDeadlinesTest {
     failed.onFailed();
     assertEquals(afterFailure, secondsToSubmit(failed, hasEmptyBlocks, NEVER));
     DeliveryPlan deferred = due(0);
-    deferred.onNothingSent();
+    deferred.onSendDeferred();
     assertEquals(afterNothing, secondsToSubmit(deferred, hasEmptyBlocks, NEVER));
   }
 

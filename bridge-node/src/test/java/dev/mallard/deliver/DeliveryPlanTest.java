@@ -335,7 +335,7 @@ class DeliveryPlanTest {
     plan.onInbox(0, 100);
     plan.onHeld(1);
     plan.next();
-    plan.onNothingSent();
+    plan.onSendDeferred();
     assertEquals(Optional.empty(), plan.next());
     plan.onInbox(0, 101);
     assertTrue(plan.next().isPresent());

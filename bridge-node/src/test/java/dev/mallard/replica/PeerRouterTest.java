@@ -255,7 +255,7 @@ class PeerRouterTest {
 
   @Test
   @Tag("RECV-1")
-  void aMessageFromTheWrongSideIsAFaultAndDoesNotBlockTheConnection() {
+  void aMessageFromTheWrongChainIsAFaultAndDoesNotBlockTheConnection() {
     StreamId in = OUT.reverse();
     List<PeerMessage> forbiddenFromRemotes =
         List.of(

@@ -54,7 +54,7 @@ class ReleasedStoreTest {
       assertEquals(
           Map.of(1L, new TransferDelay(4, TransferDelay.State.PAUSE, 9_600)),
           store.messages().delayed(OUT, true));
-      assertEquals(Map.of(1L, 3L), store.messages().untakenAnswers(OUT));
+      assertEquals(Map.of(1L, 3L), store.messages().unhandledResponses(OUT));
       assertEquals(
           Optional.of(Bytes.of(9, 8)),
           store.messages().find(IN, 2).orElseThrow().status().reason());

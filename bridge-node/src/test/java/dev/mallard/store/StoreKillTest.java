@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class StoreKillTest {
   private static final int KILLS = 12;
-  private static final int CUTS = 12;
-  private static final int STEPS_TO_CUT = 60;
+  private static final int TRUNCATIONS = 12;
+  private static final int COMMITS_BEFORE_TRUNCATION = 60;
   private static final int STEPS_BEFORE_KILL_MAX = 1_500;
 
   @TempDir Path folder;
@@ -65,17 +65,17 @@ class StoreKillTest {
     Random random = new Random(seed);
     try (BridgeStore store =
         BridgeStore.open(folder, StoreFixtures.identity(), StoreLimits.defaults())) {
-      for (long number = 1; number <= STEPS_TO_CUT; number++) {
+      for (long number = 1; number <= COMMITS_BEFORE_TRUNCATION; number++) {
         StoreFixtures.await(store.commit(StoreChild.step(number)));
       }
     }
     byte[] log = Files.readAllBytes(writeAheadLog(folder));
     long lastBefore = 0;
-    for (int length : random.ints(CUTS, 0, log.length).sorted().toArray()) {
+    for (int length : random.ints(TRUNCATIONS, 0, log.length).sorted().toArray()) {
       String context = "cut at " + length + " of seed " + seed;
       Path cut = copy(library.resolve("cut-" + length));
       Files.write(writeAheadLog(cut), Arrays.copyOf(log, length));
-      lastBefore = checkReopened(cut, lastBefore, STEPS_TO_CUT, context);
+      lastBefore = checkReopened(cut, lastBefore, COMMITS_BEFORE_TRUNCATION, context);
     }
     assertTrue(lastBefore > 0, "no cut left a commit; seed " + seed);
   }

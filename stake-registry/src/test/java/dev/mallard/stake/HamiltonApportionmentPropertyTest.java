@@ -69,7 +69,7 @@ class HamiltonApportionmentPropertyTest {
       @ForAll("stakes") List<Stake> stakes,
       @ForAll @IntRange(min = 1, max = 500) int quantum,
       @ForAll Random random) {
-    Assume.that(!hasTiedUnequals(stakes, quantum));
+    Assume.that(!hasDifferentStakesWithEqualRemainders(stakes, quantum));
     List<Stake> shuffled = new ArrayList<>(stakes);
     Collections.shuffle(shuffled, random);
     assertEquals(
@@ -81,7 +81,7 @@ class HamiltonApportionmentPropertyTest {
    * Returns whether two different stakes have exact shares of the slots with the same fractional
    * part. Such a tie is broken by index, so the result depends on the input order.
    */
-  private static boolean hasTiedUnequals(List<Stake> stakes, int quantum) {
+  private static boolean hasDifferentStakesWithEqualRemainders(List<Stake> stakes, int quantum) {
     BigInteger total = stakes.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add);
     if (total.signum() == 0) {
       return false;

@@ -28,9 +28,9 @@ import java.util.function.Consumer;
  */
 public final class ChainQueries implements AutoCloseable {
   /** The maximum number of concurrent queries per stream. */
-  private static final int CONCURRENT_QUOTES_MAX = 16;
+  private static final int CONCURRENT_QUERIES_MAX = 16;
 
-  private static final int QUOTES_WAITING_MAX = 64;
+  private static final int QUERIES_WAITING_MAX = 64;
   private static final int READS_WAITING_MAX = 4;
   private static final int CLIENT_PER_SECOND = 5;
   private static final int CLIENT_BURST = 20;
@@ -39,7 +39,7 @@ public final class ChainQueries implements AutoCloseable {
 
   private final BridgeGuide guide;
   private final BlockingExecutor reads;
-  private final Map<StreamId, BlockingExecutor> quotes = new HashMap<>();
+  private final Map<StreamId, BlockingExecutor> streamExecutors = new HashMap<>();
   private final InternalErrorLog errorLog;
   private final TokenBuckets<Client> clientRates;
   private final TokenBucket totalRate;
@@ -53,9 +53,10 @@ public final class ChainQueries implements AutoCloseable {
     for (RsmId from : guide.chains()) {
       for (RsmId to : guide.chains()) {
         if (!from.equals(to)) {
-          quotes.put(
+          streamExecutors.put(
               new StreamId(from, to),
-              new BlockingExecutor(threads, CONCURRENT_QUOTES_MAX, QUOTES_WAITING_MAX, eventLoop));
+              new BlockingExecutor(
+                  threads, CONCURRENT_QUERIES_MAX, QUERIES_WAITING_MAX, eventLoop));
         }
       }
     }
@@ -70,7 +71,7 @@ public final class ChainQueries implements AutoCloseable {
    * queried.
    */
   public boolean canQuery(StreamId stream) {
-    return quotes.containsKey(stream);
+    return streamExecutors.containsKey(stream);
   }
 
   /** Returns whether any chains are configured. If not, also responds with status 404. */
@@ -108,7 +109,7 @@ public final class ChainQueries implements AutoCloseable {
     if (!clientRates.tryAcquire(exchange.request().client())) {
       exchange.sendProblem(Problem.RATE_LIMITED);
     } else if (!totalRate.tryAcquire(1, System.nanoTime())
-        || !Objects.requireNonNull(quotes.get(stream))
+        || !Objects.requireNonNull(streamExecutors.get(stream))
             .trySubmit(query, onResult, cause -> onFailure.accept(problem(cause)))) {
       exchange.sendProblem(Problem.BUSY);
     }
@@ -140,7 +141,7 @@ public final class ChainQueries implements AutoCloseable {
   @Override
   public void close() {
     reads.close();
-    quotes.values().forEach(BlockingExecutor::close);
+    streamExecutors.values().forEach(BlockingExecutor::close);
     guide.close();
   }
 }

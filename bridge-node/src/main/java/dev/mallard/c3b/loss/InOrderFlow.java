@@ -17,7 +17,7 @@ final class InOrderFlow {
 
   private long countingSince = StepClock.LONG_AGO;
   private long bundles;
-  private long flowedAt = StepClock.LONG_AGO;
+  private long lastSteadyProgressAt = StepClock.LONG_AGO;
 
   /**
    * Records that the cumulative ack has advanced by {@code count} bundles, none of which was
@@ -30,7 +30,7 @@ final class InOrderFlow {
     }
     bundles += count;
     if (bundles >= BUNDLES_MIN) {
-      flowedAt = now;
+      lastSteadyProgressAt = now;
       countingSince = StepClock.LONG_AGO;
     }
   }
@@ -39,7 +39,7 @@ final class InOrderFlow {
    * Returns the time at which the replica last acknowledged {@code BUNDLES_MIN} bundles in order
    * within one timeout.
    */
-  long flowedAt() {
-    return flowedAt;
+  long lastSteadyProgressAt() {
+    return lastSteadyProgressAt;
   }
 }

@@ -84,7 +84,7 @@ public final class LossDetector {
     /**
      * The certification time of the newest bundle that this destination replica has acknowledged.
      */
-    private long heldCertifiedAt = StepClock.LONG_AGO;
+    private long newestAckedCertifiedAt = StepClock.LONG_AGO;
 
     /**
      * Whether the delay measurement for the ack being processed is finished. It ensures that {@code
@@ -110,7 +110,7 @@ public final class LossDetector {
      */
     private long waitLimitMillis(OutboundBundle bundle) {
       long base = delays.timeoutMillis();
-      boolean isSilent = heldCertifiedAt < bundle.openedAt() + base;
+      boolean isSilent = newestAckedCertifiedAt < bundle.openedAt() + base;
       return isSilent ? delays.timeoutMillis(bundle.round()) : base;
     }
   }
@@ -285,7 +285,7 @@ public final class LossDetector {
    */
   public void onHeld(int receiver, OutboundBundle bundle) {
     ReceiverState state = receivers[receiver];
-    state.heldCertifiedAt = Math.max(state.heldCertifiedAt, bundle.certifiedAt());
+    state.newestAckedCertifiedAt = Math.max(state.newestAckedCertifiedAt, bundle.certifiedAt());
     if (!state.isMeasured && isValidSample(bundle.sequence())) {
       state.isMeasured = true;
       sample(state, bundle.pair(), delayMillis(bundle.sequence()));
@@ -339,7 +339,7 @@ public final class LossDetector {
    */
   private boolean isOverdue(OutboundBundle bundle, ReceiverState state) {
     return state.checkedAt >= bundle.openedAt() + state.waitLimitMillis(bundle)
-        && state.checkedAt >= state.flow.flowedAt() + state.delays.timeoutMillis()
+        && state.checkedAt >= state.flow.lastSteadyProgressAt() + state.delays.timeoutMillis()
         && state.checkedAt >= bundle.certifiedAt() + slowPairs.timeoutMillis(bundle.pair());
   }
 

@@ -13,9 +13,9 @@ import java.util.TreeSet;
  */
 public final class StakeFrontier {
   /** The number reported by a replica, kept while it exceeds {@link #frontier()}. */
-  private record Mark(long value, int replica) implements Comparable<Mark> {
+  private record ReplicaValue(long value, int replica) implements Comparable<ReplicaValue> {
     @Override
-    public int compareTo(Mark that) {
+    public int compareTo(ReplicaValue that) {
       int byValue = Long.compare(value, that.value);
       return byValue != 0 ? byValue : Integer.compare(replica, that.replica);
     }
@@ -24,7 +24,7 @@ public final class StakeFrontier {
   private final Stake threshold;
   private final long[] values;
   private final StakeTally beyond;
-  private final TreeSet<Mark> marks = new TreeSet<>();
+  private final TreeSet<ReplicaValue> valuesBeyondFrontier = new TreeSet<>();
   private long frontier;
 
   /**
@@ -57,9 +57,9 @@ public final class StakeFrontier {
       return false;
     }
     if (before > frontier) {
-      marks.remove(new Mark(before, replica));
+      valuesBeyondFrontier.remove(new ReplicaValue(before, replica));
     }
-    marks.add(new Mark(value, replica));
+    valuesBeyondFrontier.add(new ReplicaValue(value, replica));
     beyond.add(replica);
     return advance();
   }
@@ -67,10 +67,10 @@ public final class StakeFrontier {
   private boolean advance() {
     boolean isMoved = false;
     while (beyond.reaches(threshold)) {
-      frontier = marks.first().value();
+      frontier = valuesBeyondFrontier.first().value();
       isMoved = true;
-      while (!marks.isEmpty() && marks.first().value() == frontier) {
-        beyond.remove(marks.removeFirst().replica());
+      while (!valuesBeyondFrontier.isEmpty() && valuesBeyondFrontier.first().value() == frontier) {
+        beyond.remove(valuesBeyondFrontier.removeFirst().replica());
       }
     }
     return isMoved;
@@ -91,6 +91,8 @@ public final class StakeFrontier {
    * value} must be greater than {@link #frontier()}.
    */
   public int[] replicasAt(long value) {
-    return marks.tailSet(new Mark(value, 0), true).stream().mapToInt(Mark::replica).toArray();
+    return valuesBeyondFrontier.tailSet(new ReplicaValue(value, 0), true).stream()
+        .mapToInt(ReplicaValue::replica)
+        .toArray();
   }
 }

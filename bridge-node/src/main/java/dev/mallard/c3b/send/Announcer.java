@@ -26,7 +26,7 @@ public final class Announcer {
   private final long[] respondedAt;
   private final long[] responseGapMillis;
   private int next;
-  private int owed;
+  private int remainingInSweep;
   private long sweepGapMillis;
   private long silentSince = StepClock.LONG_AGO;
 
@@ -47,7 +47,7 @@ public final class Announcer {
     this.respondedAt = new long[receivers];
     this.responseGapMillis = new long[receivers];
     this.next = self % receivers;
-    this.owed = receivers;
+    this.remainingInSweep = receivers;
     this.sweepGapMillis = gapMillisMin;
     Arrays.fill(responseGapMillis, gapMillisMin);
   }
@@ -78,12 +78,12 @@ public final class Announcer {
    */
   public void sendDue(
       long now, boolean isOutstanding, IntPredicate isBehind, IntConsumer announce) {
-    if (owed == 0 && isOutstanding && now - silentSince >= sweepGapMillis) {
-      owed = receivers;
+    if (remainingInSweep == 0 && isOutstanding && now - silentSince >= sweepGapMillis) {
+      remainingInSweep = receivers;
       silentSince = now;
       sweepGapMillis = Backoff.next(sweepGapMillis, gapMillisMax);
     }
-    for (int sent = 0; owed > 0 && sent < stepReplicas; owed--) {
+    for (int sent = 0; remainingInSweep > 0 && sent < stepReplicas; remainingInSweep--) {
       int replica = next;
       next = (next + 1) % receivers;
       if (isBehind.test(replica)) {

@@ -110,12 +110,12 @@ public final class AdminCalls {
   }
 
   private List<String> openArguments(DeployedChain remote) throws IOException {
-    BridgeAddress outbox = ChainConnection.namedOutbox(local, remote);
+    BridgeAddress outbox = ChainConnection.remoteOutboxForOpening(local, remote);
     return List.of(remote.id().toString(), outbox.toHex(), remote.file().inbox().toHex());
   }
 
   private static List<String> reanchorArguments(Divergence divergence) {
-    Divergence.Anchor anchor = divergence.anchor();
+    Divergence.RewindTarget anchor = divergence.rewindTarget();
     return List.of(
         divergence.source().id().toString(),
         Long.toString(anchor.count()),

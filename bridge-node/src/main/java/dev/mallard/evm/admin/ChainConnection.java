@@ -129,7 +129,8 @@ public final class ChainConnection {
         .filter(choice -> !choice.fitsAsRecorded())
         .ifPresent(choice -> steps.add(planBundleLimits(choice.fitting())));
     steps.addAll(
-        planOpening(namedOutbox(local, remote), remote.file().inbox(), describeLimits(limits)));
+        planOpening(
+            remoteOutboxForOpening(local, remote), remote.file().inbox(), describeLimits(limits)));
     return local.plan(steps).remaining();
   }
 
@@ -145,7 +146,8 @@ public final class ChainConnection {
    * therefore zero if the remote contracts are version 1, or have already opened their stream with
    * the version 1 format.
    */
-  static BridgeAddress namedOutbox(DeployedChain local, DeployedChain remote) throws IOException {
+  static BridgeAddress remoteOutboxForOpening(DeployedChain local, DeployedChain remote)
+      throws IOException {
     BigInteger own = local.number();
     boolean usesVersion2 =
         remote.firstEpoch(own).signum() == 0
@@ -225,7 +227,8 @@ public final class ChainConnection {
    * sets: setting the message price, and registering the remote TokenBridge, the tokens and their
    * rate limits. Both chains' first epochs must be finalized.
    */
-  public List<String> lastSteps(WritableChain remote, BigInteger weiPerGas) throws IOException {
+  public List<String> describeFinalSteps(WritableChain remote, BigInteger weiPerGas)
+      throws IOException {
     return planBinding(remote, weiPerGas).steps().stream().map(Step::description).toList();
   }
 

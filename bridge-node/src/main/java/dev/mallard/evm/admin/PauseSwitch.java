@@ -125,7 +125,7 @@ public final class PauseSwitch {
    * Returns empty if the user's account is the guardian. Otherwise returns a message that names the
    * guardian and tells the user how to send the call from that account.
    */
-  public Optional<String> otherGuardian(boolean pauses) throws IOException {
+  public Optional<String> describeOtherGuardian(boolean pauses) throws IOException {
     String guardian = callView(guarded.guardian());
     if (isSame(guardian, deployment.wallet().address())) {
       return Optional.empty();

@@ -69,7 +69,7 @@ public final class RecoveryStatus {
 
   /** Returns whether no recovery step remains. */
   public boolean isHealthy() {
-    return !needsAnchor()
+    return !needsReanchor()
         && rewind.isEmpty()
         && payouts.isEmpty()
         && slashable.isEmpty()
@@ -77,7 +77,7 @@ public final class RecoveryStatus {
         && refunds.waiting().isEmpty();
   }
 
-  private boolean needsAnchor() {
+  private boolean needsReanchor() {
     return divergence.hasDiverged() || hasForgedSet;
   }
 
@@ -127,14 +127,16 @@ public final class RecoveryStatus {
         source.id(),
         destination.id(),
         isHealthy(),
-        needsAnchor(),
+        needsReanchor(),
         hasForgedSet,
         divergence.sent().count(),
         state.count(),
         state.sequence(),
         refunds.inFlight(),
         divergence.hasDiverged()
-            ? Optional.of(new Position(divergence.anchor().count(), divergence.anchor().sequence()))
+            ? Optional.of(
+                new Position(
+                    divergence.rewindTarget().count(), divergence.rewindTarget().sequence()))
             : Optional.empty(),
         forged.stream()
             .map(held -> new ForgedEntry(held.entry().index(), held.delivery().transaction()))
@@ -149,7 +151,7 @@ public final class RecoveryStatus {
   public List<String> lines() throws IOException {
     AcceptedHistory.State state = divergence.accepted().state();
     List<String> lines = new ArrayList<>();
-    String verdict = needsAnchor() ? "DIVERGED" : "the Inbox agrees with the Outbox";
+    String verdict = needsReanchor() ? "DIVERGED" : "the Inbox agrees with the Outbox";
     lines.add("Chain " + source.id() + " to chain " + destination.id() + ": " + verdict);
     lines.add(
         "  sent: count "
@@ -158,7 +160,7 @@ public final class RecoveryStatus {
             + divergence.sent().lastBlock());
     lines.add("  accepted: count " + state.count() + ", sequence " + state.sequence());
     if (divergence.hasDiverged()) {
-      Divergence.Anchor anchor = divergence.anchor();
+      Divergence.RewindTarget anchor = divergence.rewindTarget();
       lines.add(
           "  last common delivery: count " + anchor.count() + ", sequence " + anchor.sequence());
       if (forged.isEmpty()) {
@@ -195,7 +197,7 @@ public final class RecoveryStatus {
       lines.add("  no signer can be slashed: the source's Outbox does not know this Inbox");
     }
     if (isLapsed) {
-      String remedy = needsAnchor() ? "" : "; " + notice.describeWithdrawal();
+      String remedy = needsReanchor() ? "" : "; " + notice.describeWithdrawal();
       lines.add("  " + notice.describeLapse() + remedy);
     }
     if (!isHealthy()) {
@@ -227,13 +229,13 @@ public final class RecoveryStatus {
     if (refunds.inFlight() > 0 && canPause(source, destination)) {
       return "the source's guardian holds payouts: " + pauseCommand(source, destination, true);
     }
-    if (rewind.isPresent() || (!needsAnchor() && !payouts.isEmpty())) {
+    if (rewind.isPresent() || (!needsReanchor() && !payouts.isEmpty())) {
       return "any account runs `mallard recover unwind`";
     }
     boolean isPaused = callView(destination.bridge().isPaused(source.number()));
     boolean isAnnounced = notice.readyAt().isPresent() && !isLapsed;
     boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
-    if (needsAnchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
+    if (needsReanchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
       return "the guardian holds payouts: " + pauseCommand(destination, source, true);
     }
     if (!slashable.isEmpty()) {
@@ -251,7 +253,7 @@ public final class RecoveryStatus {
     }
     if (!destination.version().has(REWIND)) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a"
-                 + " successor";
+          + " successor";
     }
     if (certificates.exceedsFaultBound(callView(source.registry().epoch()))) {
       return "new validators bond on chain "

@@ -34,13 +34,13 @@ import org.web3j.tx.Contract;
  * the {@link ChainFile} can be written before the first transaction, and an interrupted run resumes
  * from that file.
  *
- * @param end the chain and the deploying account, with a file that {@link #predictChainFile} made
- *     in this or an earlier run
+ * @param deployment the chain and the deploying account, with a file that {@link #predictChainFile}
+ *     made in this or an earlier run
  * @param guardian the address of the account that may pause the bridge temporarily
  * @param rules the permanent parameters of the StakeRegistry
  */
 public record ContractDeployment(
-    WritableChain end, String guardian, RegistryRules rules, Safeguards safeguards) {
+    WritableChain deployment, String guardian, RegistryRules rules, Safeguards safeguards) {
   private static final int CONTRACTS = 4;
 
   /**
@@ -70,17 +70,17 @@ public record ContractDeployment(
    * contracts, so it can be started again with a new chain file. Returns false if the StakeRegistry
    * holds a bond, because the old chain file is needed to find it.
    */
-  public static boolean isAbandoned(WritableChain end) throws IOException {
-    return end.isDeployed(end.outbox())
-        && end.version().isOutdated()
-        && !end.isDeployed(end.bridge())
-        && !isNonZero(callView(end.outbox().inbox()))
-        && end.isAdmin()
-        && end.chain().balance(end.file().registry().toHex()).signum() == 0;
+  public static boolean isAbandoned(WritableChain deployment) throws IOException {
+    return deployment.isDeployed(deployment.outbox())
+        && deployment.version().isOutdated()
+        && !deployment.isDeployed(deployment.bridge())
+        && !isNonZero(callView(deployment.outbox().inbox()))
+        && deployment.isAdmin()
+        && deployment.chain().balance(deployment.file().registry().toHex()).signum() == 0;
   }
 
-  private static boolean isVersion1(WritableChain end) throws IOException {
-    return end.isDeployed(end.outbox()) && !end.version().protectsHolders();
+  private static boolean isVersion1(WritableChain deployment) throws IOException {
+    return deployment.isDeployed(deployment.outbox()) && !deployment.version().protectsHolders();
   }
 
   /**
@@ -90,17 +90,17 @@ public record ContractDeployment(
    */
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
-    if (!end.isDeployed(end.bridge())) {
+    if (!deployment.isDeployed(deployment.bridge())) {
       lines.add(
           "the administrator is "
-              + Keys.toChecksumAddress(end.wallet().address())
+              + Keys.toChecksumAddress(deployment.wallet().address())
               + " until it hands over");
       lines.add(
           "the guardian is "
               + Keys.toChecksumAddress(guardian)
               + " until the administrator names another");
     }
-    if (!end.isDeployed(end.registry())) {
+    if (!deployment.isDeployed(deployment.registry())) {
       lines.addAll(rules.describe());
     }
     return lines;
@@ -112,7 +112,7 @@ public record ContractDeployment(
    * values.
    */
   public List<String> describeSafeguards() throws IOException {
-    return end.isDeployed(end.outbox())
+    return deployment.isDeployed(deployment.outbox())
         ? List.of()
         : List.of(
             safeguards.describeNotice(), safeguards.describeStakeRules(rules.stakeLocation()));
@@ -120,18 +120,18 @@ public record ContractDeployment(
 
   /** Returns all steps of the deployment, including those that an earlier run has completed. */
   public TransactionPlan transactionPlan() throws IOException {
-    if (end.isDeployed(end.outbox())
-        && !end.isDeployed(end.bridge())
-        && end.version().isOutdated()) {
+    if (deployment.isDeployed(deployment.outbox())
+        && !deployment.isDeployed(deployment.bridge())
+        && deployment.version().isOutdated()) {
       throw new IOException(
           "an earlier release left version "
-              + end.version()
+              + deployment.version()
               + " contracts unfinished, and versions cannot be mixed: deploy again with another"
               + " file");
     }
     boolean usesStakingModule = rules.stakeLocation() == RegistryRules.StakeLocation.STAKING_MODULE;
     BridgeAddress staking = usesStakingModule ? stakingContractAddress() : BridgeAddress.ZERO;
-    ChainFile file = end.file();
+    ChainFile file = deployment.file();
     Address outbox = new Address(file.outbox().toHex());
     Address inbox = new Address(file.inbox().toHex());
     Address guardianAddress = new Address(guardian);
@@ -164,7 +164,7 @@ public record ContractDeployment(
     if (usesStakingModule) {
       steps.add(deploy("CosmosStaking", 250_000, staking, CosmosStaking.BINARY, List.of()));
     }
-    if (!isVersion1(end)) {
+    if (!isVersion1(deployment)) {
       steps.addAll(settings());
     } else if (!safeguards.equals(Safeguards.DEFAULT)) {
       throw new IOException(
@@ -175,11 +175,13 @@ public record ContractDeployment(
         new Step(
             "register the Inbox and the StakeRegistry with the Outbox",
             90_000,
-            () -> end.isDeployed(end.outbox()) && isNonZero(callView(end.outbox().inbox())),
-            end.transaction(
-                end.outbox(),
-                end.outbox().setWriters(file.inbox().toHex(), file.registry().toHex()))));
-    return end.plan(steps);
+            () ->
+                deployment.isDeployed(deployment.outbox())
+                    && isNonZero(callView(deployment.outbox().inbox())),
+            deployment.transaction(
+                deployment.outbox(),
+                deployment.outbox().setWriters(file.inbox().toHex(), file.registry().toHex()))));
+    return deployment.plan(steps);
   }
 
   /**
@@ -188,8 +190,8 @@ public record ContractDeployment(
    * completes the deployment and allows epochs to begin and chains to be connected.
    */
   private List<Step> settings() {
-    Outbox outbox = end.outbox();
-    StakeRegistry registry = end.registry();
+    Outbox outbox = deployment.outbox();
+    StakeRegistry registry = deployment.registry();
     List<Step> steps = new ArrayList<>();
     if (!safeguards.notice().equals(Safeguards.DEFAULT.notice())) {
       BigInteger notice = BigInteger.valueOf(safeguards.notice().toSeconds());
@@ -216,7 +218,7 @@ public record ContractDeployment(
         setting(
             "tell the Outbox which TokenBridge may hold and cancel payouts",
             outbox,
-            outbox.setBridge(end.file().bridge().toHex()),
+            outbox.setBridge(deployment.file().bridge().toHex()),
             () -> isNonZero(callView(outbox.bridge()))));
     return steps;
   }
@@ -234,7 +236,10 @@ public record ContractDeployment(
   private Step setting(
       String description, Contract to, RemoteFunctionCall<?> call, Step.Check isSet) {
     return new Step(
-        description, 80_000, () -> end.isDeployed(to) && isSet.holds(), end.transaction(to, call));
+        description,
+        80_000,
+        () -> deployment.isDeployed(to) && isSet.holds(),
+        deployment.transaction(to, call));
   }
 
   /**
@@ -242,11 +247,11 @@ public record ContractDeployment(
    * in the chain file. The address is derived from the nonce that created the Outbox.
    */
   private BridgeAddress stakingContractAddress() throws IOException {
-    for (BigInteger nonce = end.wallet().nonce();
+    for (BigInteger nonce = deployment.wallet().nonce();
         nonce.signum() >= 0;
         nonce = nonce.subtract(BigInteger.ONE)) {
-      if (end.wallet().contractAt(nonce).equals(end.file().outbox())) {
-        return end.wallet().contractAt(nonce.add(BigInteger.valueOf(CONTRACTS)));
+      if (deployment.wallet().contractAt(nonce).equals(deployment.file().outbox())) {
+        return deployment.wallet().contractAt(nonce.add(BigInteger.valueOf(CONTRACTS)));
       }
     }
     throw wrongAccountError();
@@ -258,19 +263,19 @@ public record ContractDeployment(
     return new Step(
         "deploy the " + name,
         gas,
-        () -> end.chain().hasCode(address.toHex()),
+        () -> deployment.chain().hasCode(address.toHex()),
         () -> {
-          if (!end.wallet().contractAt(end.wallet().nonce()).equals(address)) {
+          if (!deployment.wallet().contractAt(deployment.wallet().nonce()).equals(address)) {
             throw wrongAccountError();
           }
-          end.chain().deploy(end.wallet(), binary, arguments);
+          deployment.chain().deploy(deployment.wallet(), binary, arguments);
         });
   }
 
   private IOException wrongAccountError() {
     return new IOException(
         "account "
-            + end.wallet().address()
+            + deployment.wallet().address()
             + " did not start this deployment, or has sent other transactions since; restart with"
             + " another file");
   }

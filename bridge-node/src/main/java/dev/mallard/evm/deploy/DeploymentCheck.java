@@ -32,13 +32,13 @@ public final class DeploymentCheck {
   private static final String REMEDY =
       "correct the chain file, or get it again from that chain's administrator";
 
-  private final DeployedChain side;
+  private final DeployedChain deployment;
   private final ChainFile file;
   private final List<Finding> findings = new ArrayList<>();
 
-  private DeploymentCheck(DeployedChain side) {
-    this.side = side;
-    this.file = side.file();
+  private DeploymentCheck(DeployedChain deployment) {
+    this.deployment = deployment;
+    this.file = deployment.file();
   }
 
   /**
@@ -47,8 +47,8 @@ public final class DeploymentCheck {
    *
    * @throws IOException if the chain is unreachable
    */
-  public static List<Finding> run(DeployedChain side) throws IOException {
-    DeploymentCheck check = new DeploymentCheck(side);
+  public static List<Finding> run(DeployedChain deployment) throws IOException {
+    DeploymentCheck check = new DeploymentCheck(deployment);
     check.run();
     return List.copyOf(check.findings);
   }
@@ -62,7 +62,7 @@ public final class DeploymentCheck {
       checkCouncils();
     }
     if (findings.isEmpty()) {
-      ContractsVersion version = side.version();
+      ContractsVersion version = deployment.version();
       add(Severity.OK, "version " + version + ", and they point at each other", "");
       for (String weakness : version.weaknesses()) {
         add(
@@ -77,8 +77,8 @@ public final class DeploymentCheck {
   }
 
   private void checkAddresses() throws IOException {
-    if (side.chain().chainId() != file.id().value()) {
-      add(Severity.ERROR, "the rpc serves chain " + side.chain().chainId(), REMEDY);
+    if (deployment.chain().chainId() != file.id().value()) {
+      add(Severity.ERROR, "the rpc serves chain " + deployment.chain().chainId(), REMEDY);
       return;
     }
     for (var contract :
@@ -87,7 +87,7 @@ public final class DeploymentCheck {
             Map.entry("inbox", file.inbox()),
             Map.entry("registry", file.registry()),
             Map.entry("bridge", file.bridge()))) {
-      if (!side.chain().hasCode(contract.getValue().toHex())) {
+      if (!deployment.chain().hasCode(contract.getValue().toHex())) {
         add(
             Severity.ERROR,
             "there is no contract at " + contract.getKey() + " " + contract.getValue().toHex(),
@@ -95,7 +95,7 @@ public final class DeploymentCheck {
       }
     }
     for (BridgeAddress token : file.tokens()) {
-      if (!token.equals(BridgeAddress.ZERO) && !side.chain().hasCode(token.toHex())) {
+      if (!token.equals(BridgeAddress.ZERO) && !deployment.chain().hasCode(token.toHex())) {
         add(Severity.ERROR, "there is no contract at token " + token.toHex(), REMEDY);
       }
     }
@@ -106,31 +106,31 @@ public final class DeploymentCheck {
    * other. The kind is recognised by a view function that only that contract has.
    */
   private void checkPointers() throws IOException {
-    requireKind("outbox", file.outbox(), "Outbox", side.outbox().source());
-    requireKind("inbox", file.inbox(), "Inbox", side.inbox().destination());
-    requireKind("bridge", file.bridge(), "TokenBridge", side.bridge().chain());
+    requireKind("outbox", file.outbox(), "Outbox", deployment.outbox().source());
+    requireKind("inbox", file.inbox(), "Inbox", deployment.inbox().destination());
+    requireKind("bridge", file.bridge(), "TokenBridge", deployment.bridge().chain());
     if (!findings.isEmpty()) {
       return;
     }
-    if (!isNonZero(callView(side.outbox().inbox()))) {
+    if (!isNonZero(callView(deployment.outbox().inbox()))) {
       add(Severity.ERROR, "the deployment is unfinished", "repeat `mallard deploy`");
       return;
     }
-    requireSame("Outbox's inbox", side.outbox().inbox(), file.inbox());
-    requireSame("Outbox's registry", side.outbox().registry(), file.registry());
-    requireSame("Inbox's outbox", side.inbox().outbox(), file.outbox());
-    requireSame("StakeRegistry's outbox", side.registry().outbox(), file.outbox());
-    requireSame("TokenBridge's outbox", side.bridge().outbox(), file.outbox());
-    requireSame("TokenBridge's inbox", side.bridge().inbox(), file.inbox());
-    if (side.version().has(NOTICE) && isNonZero(callView(side.outbox().bridge()))) {
-      requireSame("Outbox's bridge", side.outbox().bridge(), file.bridge());
+    requireSame("Outbox's inbox", deployment.outbox().inbox(), file.inbox());
+    requireSame("Outbox's registry", deployment.outbox().registry(), file.registry());
+    requireSame("Inbox's outbox", deployment.inbox().outbox(), file.outbox());
+    requireSame("StakeRegistry's outbox", deployment.registry().outbox(), file.outbox());
+    requireSame("TokenBridge's outbox", deployment.bridge().outbox(), file.outbox());
+    requireSame("TokenBridge's inbox", deployment.bridge().inbox(), file.inbox());
+    if (deployment.version().has(NOTICE) && isNonZero(callView(deployment.outbox().bridge()))) {
+      requireSame("Outbox's bridge", deployment.outbox().bridge(), file.bridge());
     }
   }
 
   private void requireKind(
       String key, BridgeAddress address, String contract, RemoteFunctionCall<BigInteger> chainId)
       throws IOException {
-    if (!callViewIfImplemented(chainId).equals(Optional.of(side.number()))) {
+    if (!callViewIfImplemented(chainId).equals(Optional.of(deployment.number()))) {
       add(Severity.ERROR, key + " " + address.toHex() + " is not the " + contract, REMEDY);
     }
   }
@@ -144,8 +144,8 @@ public final class DeploymentCheck {
   }
 
   private void checkCouncils() throws IOException {
-    ChainClient chain = side.chain();
-    for (String admin : side.admins()) {
+    ChainClient chain = deployment.chain();
+    for (String admin : deployment.admins()) {
       if (!chain.isContract(admin)) {
         continue;
       }
@@ -164,14 +164,14 @@ public final class DeploymentCheck {
   }
 
   private void checkSafeguards() throws IOException {
-    StakeRegistry registry = side.registry();
+    StakeRegistry registry = deployment.registry();
     RegistryRules.StakeLocation stakeLocation =
         isNonZero(callView(registry.stakeModule()))
             ? RegistryRules.StakeLocation.STAKING_MODULE
             : RegistryRules.StakeLocation.REGISTRY;
     Safeguards found =
         new Safeguards(
-            seconds(callView(side.outbox().noticeSeconds())),
+            seconds(callView(deployment.outbox().noticeSeconds())),
             callView(registry.stakeFloor()),
             seconds(callView(registry.growthSeconds())),
             callView(registry.needsAdmission()));
@@ -184,7 +184,7 @@ public final class DeploymentCheck {
     for (String shortened : delays) {
       add(Severity.WARNING, shortened, "bridge nothing of value");
     }
-    if (!isNonZero(callView(side.outbox().bridge()))) {
+    if (!isNonZero(callView(deployment.outbox().bridge()))) {
       add(
           Severity.WARNING,
           "the Outbox does not name the TokenBridge, which can neither prolong a pause nor cancel",

@@ -110,30 +110,31 @@ public final class GatewayContract {
    * recorder} saves the updated chain file only after the gateway exists, so an interrupted run
    * leaves at most an unused contract.
    */
-  public static Step installStep(WritableChain end, Recorder recorder) {
-    return new Step("deploy the ERC-7786 gateway", DEPLOY_GAS, () -> recorder.record(install(end)));
+  public static Step installStep(WritableChain deployment, Recorder recorder) {
+    return new Step(
+        "deploy the ERC-7786 gateway", DEPLOY_GAS, () -> recorder.record(install(deployment)));
   }
 
   /**
    * Deploys a gateway with the wallet's account as its administrator, and returns the chain file
    * with the gateway's address added.
    */
-  public static ChainFile install(WritableChain end) throws IOException {
-    ChainClient chain = end.chain();
+  public static ChainFile install(WritableChain deployment) throws IOException {
+    ChainClient chain = deployment.chain();
     String build = ContractBuild.code(chain.profile().evmVersion(), Gateway.BINARY);
-    byte[] code = creationCode(build, end.file(), end.wallet().address());
+    byte[] code = creationCode(build, deployment.file(), deployment.wallet().address());
     String installer =
-        chain.deploy(end.wallet(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
-    return end.file().withGateway(create2Address(installer, code));
+        chain.deploy(deployment.wallet(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
+    return deployment.file().withGateway(create2Address(installer, code));
   }
 
   /**
    * Returns a text that tells the user, before the gateway is deployed, which account will be its
    * administrator and what that account can do. The administrator cannot be changed later.
    */
-  public static String describePermanent(WritableChain end) {
+  public static String describePermanent(WritableChain deployment) {
     return "the gateway's administrator is "
-        + Eip55.checksummed(BridgeAddress.fromHex(end.wallet().address()))
+        + Eip55.checksummed(BridgeAddress.fromHex(deployment.wallet().address()))
         + "; it can only link each other chain once, also after a hand-over";
   }
 

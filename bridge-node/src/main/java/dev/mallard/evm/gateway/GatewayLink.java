@@ -160,16 +160,16 @@ public final class GatewayLink {
    * Returns a plan for each missing gateway link that can be created now, if a wallet in {@code
    * ends} belongs to the administrator of the gateway that lacks the link.
    */
-  public List<TransactionPlan> planLinks(List<WritableChain> ends) throws IOException {
-    return plans(linkable, ends);
+  public List<TransactionPlan> planLinks(List<WritableChain> deployments) throws IOException {
+    return plans(linkable, deployments);
   }
 
   /**
-   * Describes the missing gateway links that the wallet of {@code end} can create once the two
-   * chains are connected.
+   * Describes the missing gateway links that the wallet of {@code deployment} can create once the
+   * two chains are connected.
    */
-  public List<String> stepsAfterConnection(WritableChain end) throws IOException {
-    return plans(missing, List.of(end)).stream()
+  public List<String> stepsAfterConnection(WritableChain deployment) throws IOException {
+    return plans(missing, List.of(deployment)).stream()
         .flatMap(plan -> plan.steps().stream())
         .map(Step::description)
         .toList();
@@ -183,13 +183,14 @@ public final class GatewayLink {
     return !missing.isEmpty();
   }
 
-  private static List<TransactionPlan> plans(List<OneWayLink> links, List<WritableChain> ends)
-      throws IOException {
+  private static List<TransactionPlan> plans(
+      List<OneWayLink> links, List<WritableChain> deployments) throws IOException {
     List<TransactionPlan> plans = new ArrayList<>();
     for (OneWayLink link : links) {
-      for (WritableChain end : ends) {
-        if (end.id().equals(link.from().chain()) && link.from().isAdministeredBy(end.wallet())) {
-          plans.add(link.from().planLink(end.wallet(), link.to()));
+      for (WritableChain deployment : deployments) {
+        if (deployment.id().equals(link.from().chain())
+            && link.from().isAdministeredBy(deployment.wallet())) {
+          plans.add(link.from().planLink(deployment.wallet(), link.to()));
         }
       }
     }

@@ -45,7 +45,7 @@ public final class GatewayMessages {
 
   private final GatewayContract gateway;
   private final Gateway contract;
-  private final DeployedChain side;
+  private final DeployedChain deployment;
 
   /** The sending and the receiving application of a message. */
   public record Parties(BridgeAddress sender, BridgeAddress recipient) {
@@ -78,7 +78,7 @@ public final class GatewayMessages {
   public GatewayMessages(GatewayContract gateway) {
     this.gateway = gateway;
     this.contract = gateway.wrapper();
-    this.side = gateway.side();
+    this.deployment = gateway.side();
   }
 
   /**
@@ -171,7 +171,8 @@ public final class GatewayMessages {
    * @throws IOException if the gateway does not store the message, or the message would fail again
    */
   public TransactionPlan planRetry(Wallet payer, MessageId id) throws IOException {
-    List<Gateway.MessageFailedEventResponse> stored = stored(id, side.file().deploymentBlock());
+    List<Gateway.MessageFailedEventResponse> stored =
+        stored(id, deployment.file().deploymentBlock());
     if (stored.isEmpty()) {
       throw new IOException(
           "the gateway of chain "
@@ -211,7 +212,7 @@ public final class GatewayMessages {
     BigInteger source = BigInteger.valueOf(id.stream().source().value());
     BigInteger index = BigInteger.valueOf(id.index());
     return newest(
-        side.events(contract, Gateway.MESSAGEFAILED_EVENT, source, index).since(fromBlock),
+        deployment.events(contract, Gateway.MESSAGEFAILED_EVENT, source, index).since(fromBlock),
         1,
         log -> {
           var failure = Gateway.getMessageFailedEventFromLog(log);
@@ -222,17 +223,19 @@ public final class GatewayMessages {
   private List<Log> dueLogs(Hash32 id) throws IOException {
     if (callView(contract.isUnpaid(id.toBytes()))) {
       return List.of(
-          side.events(contract, Gateway.PAYMENTDUE_EVENT, new BigInteger(1, id.toBytes()))
+          deployment
+              .events(contract, Gateway.PAYMENTDUE_EVENT, new BigInteger(1, id.toBytes()))
               .newest()
               .orElseThrow(() ->
                   new IOException(
                       "the RPC of chain "
-                          + side.id()
+                          + deployment.id()
                           + " lacks the log of "
                           + id.toHex()
                           + ": use one that keeps all logs")));
     }
-    return side.chain()
+    return deployment
+        .chain()
         .receipt(id.toHex())
         .map(
             receipt -> EventLogs.of(receipt.getLogs(), gateway.address(), Gateway.PAYMENTDUE_EVENT))
@@ -262,7 +265,7 @@ public final class GatewayMessages {
 
   private boolean isVoid(Gateway.MessageFailedEventResponse failure) throws IOException {
     return !Hash32.of(failure.entryHash).equals(Hash32.ZERO)
-        && callView(side.inbox().isVoid(failure.source, failure.entryHash));
+        && callView(deployment.inbox().isVoid(failure.source, failure.entryHash));
   }
 
   /**
@@ -289,8 +292,10 @@ public final class GatewayMessages {
   }
 
   private EventQuery recent(Event event, long blocks) throws IOException {
-    long first = side.chain().latestBlock() - blocks + 1;
-    return side.events(contract, event).since(Math.max(side.file().deploymentBlock(), first));
+    long first = deployment.chain().latestBlock() - blocks + 1;
+    return deployment
+        .events(contract, event)
+        .since(Math.max(deployment.file().deploymentBlock(), first));
   }
 
   /**

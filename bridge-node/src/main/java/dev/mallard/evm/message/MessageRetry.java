@@ -28,13 +28,13 @@ public final class MessageRetry {
    */
   private static final long GAS = 2_300_000;
 
-  private final WritableChain end;
+  private final WritableChain destinationChain;
   private final Inbox inbox;
   private final Sent sent;
   private final RemoteFunctionCall<?> call;
 
   private MessageRetry(Sent sent, WritableChain destination) {
-    this.end = destination;
+    this.destinationChain = destination;
     this.inbox = destination.inbox();
     this.sent = sent;
     this.call = inbox.retry(BigInteger.valueOf(sent.stream().source().value()), sent.forInbox());
@@ -142,18 +142,20 @@ public final class MessageRetry {
 
   private Optional<String> obstacle() throws IOException {
     BigInteger until = sent.keptUntil(inbox);
-    if (until.compareTo(ChainTime.now(end.chain())) < 0) {
+    if (until.compareTo(ChainTime.now(destinationChain.chain())) < 0) {
       return Optional.of("the Inbox kept it only until " + ChainTime.instant(until));
     }
-    if (end.chain().hasCode(end.wallet().address())) {
+    if (destinationChain.chain().hasCode(destinationChain.wallet().address())) {
       return Optional.of(
           "the Inbox accepts no retry from an account with code (EIP-7702): use another --key");
     }
-    return end.wallet().revertReason(inbox, call);
+    return destinationChain.wallet().revertReason(inbox, call);
   }
 
   private TransactionPlan toPlan(String description) {
-    return end.plan(
-        List.of(new Step(description, GAS, () -> !isKept(), end.transaction(inbox, call))));
+    return destinationChain.plan(
+        List.of(
+            new Step(
+                description, GAS, () -> !isKept(), destinationChain.transaction(inbox, call))));
   }
 }

@@ -30,7 +30,7 @@ public final class FeeSource implements AutoCloseable {
   private final GovernanceSource destination;
   private final Optional<GovernanceSource> source;
   private final RecentDeliveries recent;
-  private Optional<LossNote.Side> lastSource = Optional.empty();
+  private Optional<LossNote.ChainInputs> lastSource = Optional.empty();
 
   /**
    * Creates an instance without sending a request.
@@ -73,7 +73,7 @@ public final class FeeSource implements AutoCloseable {
    * with their cost. Blocks on RPC requests.
    */
   public FeeReport read() throws IOException {
-    LossNote.Side destinationSide =
+    LossNote.ChainInputs destinationSide =
         destination.read(chain -> {
           recent.update(chain);
           return side(chain, stream.source());
@@ -88,7 +88,7 @@ public final class FeeSource implements AutoCloseable {
    * allows message prices. While the source is unreachable, it returns the values that were last
    * read, or empty if none were.
    */
-  private Optional<LossNote.Side> readSource() {
+  private Optional<LossNote.ChainInputs> readSource() {
     try {
       if (source.isPresent()) {
         lastSource = Optional.of(source.get().read(chain -> side(chain, stream.destination())));
@@ -99,12 +99,12 @@ public final class FeeSource implements AutoCloseable {
     }
   }
 
-  private static LossNote.Side side(PinnedChain chain, RsmId other) throws IOException {
+  private static LossNote.ChainInputs side(PinnedChain chain, RsmId other) throws IOException {
     BigInteger centre =
         PriceBounds.read(chain, BigInteger.valueOf(other.value()))
             .map(bounds -> bounds.range().centre().weiPerGas())
             .orElse(BigInteger.ZERO);
-    return new LossNote.Side(chain.version(), centre);
+    return new LossNote.ChainInputs(chain.version(), centre);
   }
 
   @Override

@@ -24,7 +24,7 @@ public final class LossNote {
    * @param centreWei the centre of the Outbox's {@link PriceRange} for messages to the other chain,
    *     in wei per gas; zero if no price is set
    */
-  public record Side(ContractsVersion version, BigInteger centreWei) {}
+  public record ChainInputs(ContractsVersion version, BigInteger centreWei) {}
 
   /**
    * Returns a report that compares the deliveries' fees with their cost.
@@ -33,7 +33,7 @@ public final class LossNote {
    *     read that chain
    */
   public static FeeReport of(
-      StreamId stream, DeliveryTotals cost, Optional<Side> source, Side destination) {
+      StreamId stream, DeliveryTotals cost, Optional<ChainInputs> source, ChainInputs destination) {
     if (cost.deliveries() == 0) {
       return new FeeReport(false, "no recent delivery carried a message");
     }
@@ -46,7 +46,7 @@ public final class LossNote {
     // Those prices become the centres of the allowed price ranges, so their ratio is that rate.
     Optional<BigDecimal> implied =
         source
-            .map(Side::centreWei)
+            .map(ChainInputs::centreWei)
             .filter(wei -> wei.signum() > 0 && destination.centreWei().signum() > 0)
             .map(wei ->
                 new BigDecimal(destination.centreWei())

@@ -19,7 +19,7 @@ public record Divergence(
    * delivery that matches a bundle that the source really sent. Both are zero if no delivery
    * matches.
    */
-  public record Anchor(long count, long sequence) {}
+  public record RewindTarget(long count, long sequence) {}
 
   /**
    * Reads both histories. The Inbox is read first, so that every genuine entry in it is already in
@@ -41,25 +41,25 @@ public record Divergence(
   }
 
   /** Returns the last genuine state of the Inbox, to which a rewind must go back. */
-  public Anchor anchor() {
+  public RewindTarget rewindTarget() {
     if (!hasDiverged()) {
-      return new Anchor(accepted.state().count(), accepted.state().sequence());
+      return new RewindTarget(accepted.state().count(), accepted.state().sequence());
     }
     List<Delivery> effective = accepted.effective();
     for (int position = effective.size() - 1; position >= 0; position--) {
       Delivery delivery = effective.get(position);
       if (accepted.lastEffectiveIndex(position) == delivery.count()
           && sent.endsBundle(delivery.count(), delivery.sequence(), delivery.acc())) {
-        return new Anchor(delivery.count(), delivery.sequence());
+        return new RewindTarget(delivery.count(), delivery.sequence());
       }
     }
-    return new Anchor(0, 0);
+    return new RewindTarget(0, 0);
   }
 
   /** Returns the Inbox's current entries that the source did not send. */
   public List<AcceptedEntry> forged() throws IOException {
     return hasDiverged()
-        ? accepted.entriesAfter(anchor().count()).stream()
+        ? accepted.entriesAfter(rewindTarget().count()).stream()
             .filter(held -> !sent.isSent(held.entry().index(), held.entry().hash()))
             .toList()
         : List.of();
@@ -69,7 +69,7 @@ public record Divergence(
    * Returns the block of the first delivery that was not genuine, even if a rewind has undone it,
    * or empty if all were genuine.
    */
-  public OptionalLong firstFalseBlock() {
+  public OptionalLong firstForgedBlock() {
     return accepted.all().stream()
         .filter(delivery -> !sent.endsBundle(delivery.count(), delivery.sequence(), delivery.acc()))
         .mapToLong(Delivery::block)

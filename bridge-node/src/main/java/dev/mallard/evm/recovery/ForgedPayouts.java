@@ -26,7 +26,7 @@ public final class ForgedPayouts {
    */
   public static List<Payout> find(Divergence divergence, List<AcceptedEntry> forged)
       throws IOException {
-    OptionalLong since = divergence.firstFalseBlock();
+    OptionalLong since = divergence.firstForgedBlock();
     if (since.isEmpty()) {
       return List.of();
     }

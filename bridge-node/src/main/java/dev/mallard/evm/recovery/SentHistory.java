@@ -34,9 +34,9 @@ public final class SentHistory {
   private final List<Long> bundleEnds = new ArrayList<>(List.of(0L));
 
   /** The entries of the block that is being read, which are not yet split into bundles. */
-  private final List<OutboxEntry> uncut = new ArrayList<>();
+  private final List<OutboxEntry> unbundled = new ArrayList<>();
 
-  private long uncutBlock = -1;
+  private long unbundledBlock = -1;
   private long lastBlock;
 
   /** Reads the whole stream from the source's logs. */
@@ -69,23 +69,23 @@ public final class SentHistory {
 
   private void add(Log log) {
     long block = log.getBlockNumber().longValueExact();
-    if (block != uncutBlock) {
+    if (block != unbundledBlock) {
       cut();
-      uncutBlock = block;
+      unbundledBlock = block;
     }
     SentSearch.Sent sent = SentSearch.read(source.file(), log);
-    uncut.add(sent.entry());
+    unbundled.add(sent.entry());
     hashes.add(sent.hash());
     accs.add(KeccakAccumulator.extend(accs.getLast(), hashes.getLast()));
   }
 
   private void cut() {
     int from = 0;
-    while (from < uncut.size()) {
-      from = limits.cut(uncut, from);
-      bundleEnds.add(uncut.get(from - 1).index());
+    while (from < unbundled.size()) {
+      from = limits.cut(unbundled, from);
+      bundleEnds.add(unbundled.get(from - 1).index());
     }
-    uncut.clear();
+    unbundled.clear();
   }
 
   /** Returns the number of entries that were sent. */

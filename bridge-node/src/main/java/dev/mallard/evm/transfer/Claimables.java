@@ -24,10 +24,10 @@ public final class Claimables {
    * payouts that are not yet reported to their source, and the delayed payouts whose recipient is
    * the user's own account.
    */
-  public static List<Claimable> all(List<WritableChain> ends) throws IOException {
+  public static List<Claimable> all(List<WritableChain> chains) throws IOException {
     List<Claimable> found = new ArrayList<>();
-    for (WritableChain local : ends) {
-      for (WritableChain remote : ends) {
+    for (WritableChain local : chains) {
+      for (WritableChain remote : chains) {
         if (!local.equals(remote)) {
           found.addAll(findOnChain(local, remote, Optional.empty(), local.wallet().address()));
           found.addAll(new DeferredCancellations(remote, local).all());
@@ -78,10 +78,10 @@ public final class Claimables {
    * Returns the last sent entry of each stream that has undelivered entries. An undelivered entry
    * may report a cancelled payout, so more claims may open once these entries are delivered.
    */
-  public static List<MessageId> inFlight(List<WritableChain> ends) throws IOException {
+  public static List<MessageId> inFlight(List<WritableChain> chains) throws IOException {
     List<MessageId> last = new ArrayList<>();
-    for (WritableChain from : ends) {
-      for (WritableChain to : ends) {
+    for (WritableChain from : chains) {
+      for (WritableChain to : chains) {
         long sent = from.sentTo(to);
         if (sent > to.acceptedFrom(from)) {
           last.add(new MessageId(new StreamId(from.id(), to.id()), sent));

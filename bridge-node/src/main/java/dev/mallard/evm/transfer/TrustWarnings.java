@@ -59,7 +59,7 @@ final class TrustWarnings {
     }
     if (onSource.notice().isOnlyRemote()
         && onDestination.flatMap(set -> set.notice().readyAt()).isEmpty()) {
-      warnings.add(reported(onSource.notice(), isDeposit));
+      warnings.add(remoteAnnouncement(onSource.notice(), isDeposit));
     }
     return warnings;
   }
@@ -105,7 +105,7 @@ final class TrustWarnings {
    * source, but that the destination's contracts do not confirm. Either the destination is
    * unreachable, or its announcement has ended and the source has not learned that yet.
    */
-  private static Quote.Warning reported(ReplacementNotice notice, boolean isFatal) {
+  private static Quote.Warning remoteAnnouncement(ReplacementNotice notice, boolean isFatal) {
     return new Quote.Warning(
         REPLACEMENT,
         QuoteWarnings.sentence(notice.describeRemote()),

@@ -91,9 +91,9 @@ public final class KeyReuse {
     if (ownDigests == Digests.NAMED) {
       return;
     }
-    Set<BridgeAddress> writers = new LinkedHashSet<>();
-    Optional<String> gap = search(key, writers);
-    for (BridgeAddress writer : writers) {
+    Set<BridgeAddress> otherRegistries = new LinkedHashSet<>();
+    Optional<String> gap = search(key, otherRegistries);
+    for (BridgeAddress writer : otherRegistries) {
       boolean isRisky = false;
       try {
         Optional<String> outbox = outboxOf(writer);
@@ -127,29 +127,29 @@ public final class KeyReuse {
   }
 
   /**
-   * Searches the chain's logs for registrations of the key, and adds to {@code writers} each
-   * contract that logged one, except the registry that the key is about to join. Returns why the
-   * search may be incomplete, or empty if it is complete.
+   * Searches the chain's logs for registrations of the key, and adds to {@code otherRegistries}
+   * each contract that logged one, except the registry that the key is about to join. Returns why
+   * the search may be incomplete, or empty if it is complete.
    */
-  private Optional<String> search(BridgeAddress key, Set<BridgeAddress> writers) {
+  private Optional<String> search(BridgeAddress key, Set<BridgeAddress> otherRegistries) {
     String word = "0x" + "0".repeat(24) + key.toHex().substring(2);
     TimedWait wait = new TimedWait(SEARCH_TIMEOUT, lines, InstantSource.system());
     try {
       return chain
           .logsAnywhere(REGISTRATION_TOPICS, word)
-          .newest(1, chain.latestBlock(), log -> addAndCheckLimit(log, writers), wait)
+          .newest(1, chain.latestBlock(), log -> addAndCheckLimit(log, otherRegistries), wait)
           .map(last -> CONTRACTS_MAX + " or more contracts name it");
     } catch (IOException failed) {
       return Optional.of(String.valueOf(failed.getMessage()));
     }
   }
 
-  private boolean addAndCheckLimit(Log log, Set<BridgeAddress> writers) {
+  private boolean addAndCheckLimit(Log log, Set<BridgeAddress> otherRegistries) {
     BridgeAddress writer = BridgeAddress.fromHex(log.getAddress());
     if (!writer.equals(registry)) {
-      writers.add(writer);
+      otherRegistries.add(writer);
     }
-    return writers.size() >= CONTRACTS_MAX;
+    return otherRegistries.size() >= CONTRACTS_MAX;
   }
 
   /**

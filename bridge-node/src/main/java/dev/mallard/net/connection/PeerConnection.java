@@ -56,7 +56,7 @@ final class PeerConnection implements FrameReader.Sink {
   /** The phases of a connection. A connection never returns to an earlier phase. */
   private enum State {
     /** The connection waits for the peer's Hello. The dialing side sends its Hello first. */
-    GREETING,
+    AWAITING_HELLO,
     /**
      * The connection serves only peer discovery: both nodes exchange contacts and then disconnect.
      */
@@ -78,7 +78,7 @@ final class PeerConnection implements FrameReader.Sink {
   private final InboundPressure pressure;
   private final long startNanos = System.nanoTime();
   private final Consumer<ReplicaId> onAuthenticated;
-  private State state = State.GREETING;
+  private State state = State.AWAITING_HELLO;
 
   /** The peer that was dialed or that the Hello identified, or null while the peer is unknown. */
   private @Nullable KnownPeer peer;
@@ -282,7 +282,7 @@ final class PeerConnection implements FrameReader.Sink {
 
   @Override
   public int frameBytesMax() {
-    return state == State.GREETING
+    return state == State.AWAITING_HELLO
         ? context.limits().wire().helloFrameBytesMax()
         : context.limits().wire().frameBytesMax();
   }
@@ -300,7 +300,7 @@ final class PeerConnection implements FrameReader.Sink {
       case DecodedFrame.Decoded(List<PeerMessage> messages) -> {
         context.traffic().onReceived(messages);
         switch (state) {
-          case GREETING -> onHandshakeFrame(messages);
+          case AWAITING_HELLO -> onHandshakeFrame(messages);
           case VISIT -> onVisitFrame(messages);
           default -> onMessages(messages, content.size());
         }
@@ -512,7 +512,7 @@ final class PeerConnection implements FrameReader.Sink {
   }
 
   private void fault(PeerFault fault, String reason) {
-    if (peer != null && state != State.GREETING) {
+    if (peer != null && state != State.AWAITING_HELLO) {
       // Blame the peer only once its Hello has authenticated it.
       peer.onFault(fault, reason);
     }

@@ -36,7 +36,7 @@ public final class ContactGossip {
   private final TokenBucket fullBookRate;
 
   /** The connected peers that have not been sent every contact. */
-  private final Set<ReplicaId> behind = new HashSet<>();
+  private final Set<ReplicaId> peersMissingContacts = new HashSet<>();
 
   private long caughtUpNanos;
 
@@ -60,10 +60,10 @@ public final class ContactGossip {
    */
   public synchronized void onConnected(ReplicaId peer, long nowNanos) {
     if (fullBookRate.tryAcquire(1, nowNanos)) {
-      behind.remove(peer);
+      peersMissingContacts.remove(peer);
       sendAll(peer, book.allMessages());
     } else {
-      behind.add(peer);
+      peersMissingContacts.add(peer);
       sendAll(peer, book.messages(List.of(self)));
     }
   }
@@ -84,14 +84,15 @@ public final class ContactGossip {
       for (int i = 0; i < peers.size(); i++) {
         sendAll(peers.get(i), i < FAN_OUT ? updates : own);
       }
-      behind.addAll(peers.subList(Math.min(FAN_OUT, peers.size()), peers.size()));
+      peersMissingContacts.addAll(peers.subList(Math.min(FAN_OUT, peers.size()), peers.size()));
     }
     if (nowNanos - caughtUpNanos >= CATCH_UP_NANOS) {
       caughtUpNanos = nowNanos;
-      behind.retainAll(new HashSet<>(connected));
-      if (!behind.isEmpty()) {
-        ReplicaId peer = List.copyOf(behind).get(random.nextInt(behind.size()));
-        behind.remove(peer);
+      peersMissingContacts.retainAll(new HashSet<>(connected));
+      if (!peersMissingContacts.isEmpty()) {
+        ReplicaId peer =
+            List.copyOf(peersMissingContacts).get(random.nextInt(peersMissingContacts.size()));
+        peersMissingContacts.remove(peer);
         sendAll(peer, book.allMessages());
       }
     }

@@ -81,7 +81,7 @@ public final class ChainStatus {
    * Tracks, for each outgoing stream, the consecutive Outbox reads for which the RPC returned
    * inconsistent data.
    */
-  private final Map<StreamId, LastingFault> suspects = new ConcurrentHashMap<>();
+  private final Map<StreamId, LastingFault> inconsistentReads = new ConcurrentHashMap<>();
 
   private volatile @Nullable BlockRef readTo;
   private volatile @Nullable Funds funds;
@@ -290,7 +290,9 @@ public final class ChainStatus {
   }
 
   void onSuspect(StreamId outgoing, String reason, long nowMillis) {
-    suspects.computeIfAbsent(outgoing, _ -> new LastingFault()).onFailure(reason, nowMillis);
+    inconsistentReads
+        .computeIfAbsent(outgoing, _ -> new LastingFault())
+        .onFailure(reason, nowMillis);
   }
 
   /**
@@ -311,7 +313,7 @@ public final class ChainStatus {
    * count of inconsistent reads.
    */
   void onProgress(StreamId outgoing) {
-    suspects.remove(outgoing);
+    inconsistentReads.remove(outgoing);
   }
 
   /**
@@ -409,7 +411,7 @@ public final class ChainStatus {
     }
     return stall(now, nowMillis)
         .or(() ->
-            suspects.values().stream()
+            inconsistentReads.values().stream()
                 .flatMap(suspect -> suspect.lasting(nowMillis).stream())
                 .findFirst()
                 .flatMap(reason ->

@@ -41,7 +41,7 @@ public final class LedgerLinkWatch {
    * A bundle number that the destination has quacked, and that this node expects to build from the
    * local ledger. It advances to the current quack frontier once that bundle is built.
    */
-  private long unbuilt;
+  private long awaitedBundle;
 
   private long headAfterAck = UNKNOWN;
 
@@ -115,8 +115,8 @@ public final class LedgerLinkWatch {
    * bundle sent earlier.
    */
   private void checkAcks(SourceStatus source, long head) {
-    if (source.built() >= unbuilt) {
-      unbuilt = source.quacked();
+    if (source.built() >= awaitedBundle) {
+      awaitedBundle = source.quacked();
       headAfterAck = UNKNOWN;
     } else if (headAfterAck == UNKNOWN) {
       headAfterAck = head;
@@ -125,7 +125,7 @@ public final class LedgerLinkWatch {
           "forgery " + outgoing,
           outgoing.source(),
           "the other chain's nodes acknowledge bundle "
-              + unbuilt
+              + awaitedBundle
               + ", and the last one sent was "
               + source.built());
     }

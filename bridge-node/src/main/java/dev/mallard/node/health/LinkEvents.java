@@ -193,9 +193,9 @@ final class LinkEvents implements LinkListener {
             index.onFailure(outgoing, answer.index(), answer.answer());
           }
           if (answer.handled()) {
-            retryable.onAnswerHandled(answer.index(), answer.entry());
+            retryable.onReceiptHandled(answer.index(), answer.entry());
           } else {
-            retryable.onAnswerUnhandled(answer.index(), answer.entry(), wall);
+            retryable.onReceiptUnhandled(answer.index(), answer.entry(), wall);
           }
           index.onOutcomes(
               outgoing,
@@ -244,7 +244,7 @@ final class LinkEvents implements LinkListener {
           onFinal(
               outgoing, answer.index(), List.of(answer.outcome()), MessageStage.RECEIPT, answer);
           if (answer.handled()) {
-            retryable.onAnswerHandled(answer.index(), answer.entry());
+            retryable.onReceiptHandled(answer.index(), answer.entry());
             retryable.onRetryFinalized(answer.entry());
           }
         }

@@ -45,7 +45,7 @@ final class RetryableMessages {
     this.index = index;
     this.stream = stream;
     index
-        .untakenAnswers(stream.reverse())
+        .unhandledResponses(stream.reverse())
         .values()
         .forEach(answer -> open.put(answer, nowMillis + WATCHED_MILLIS));
   }
@@ -71,7 +71,7 @@ final class RetryableMessages {
    *
    * @param answer the index of the receipt's entry
    */
-  void onAnswerUnhandled(long message, long answer, long nowMillis) {
+  void onReceiptUnhandled(long message, long answer, long nowMillis) {
     open.put(answer, nowMillis + WATCHED_MILLIS);
     index.onAnswer(stream.reverse(), message, answer);
   }
@@ -80,7 +80,7 @@ final class RetryableMessages {
    * Records that the sender of a message handled the message's receipt, whose entry index is {@code
    * answer}. Has an effect only if an earlier failure to handle it is being tracked.
    */
-  void onAnswerHandled(long message, long answer) {
+  void onReceiptHandled(long message, long answer) {
     if (open.containsKey(answer)) {
       index.onAnswer(stream.reverse(), message, 0);
     }

@@ -9,18 +9,18 @@ import java.util.ArrayDeque;
  * is reached, the error is about 1/30 of the maximum wait given to the constructor. Thread-safe.
  */
 final class WaitClock {
-  private static final int MARKS_MAX = 64;
-  private static final int MARKS_PER_WAIT = 30;
+  private static final int SAMPLES_MAX = 64;
+  private static final int SAMPLES_PER_WAIT = 30;
 
   private final long waitMillisMax;
-  private final ArrayDeque<Mark> marks = new ArrayDeque<>();
+  private final ArrayDeque<Sample> samples = new ArrayDeque<>();
 
   /**
    * A sample of the newest known message at one instant.
    *
    * @param last the number of the newest message
    */
-  private record Mark(long last, long atMillis) {}
+  private record Sample(long last, long atMillis) {}
 
   /** Creates a clock whose {@link #isTooLong} reports waits that exceed {@code waitMillisMax}. */
   WaitClock(long waitMillisMax) {
@@ -36,23 +36,24 @@ final class WaitClock {
    *     none is pending
    */
   synchronized long waited(long known, long done, long nowMillis) {
-    while (!marks.isEmpty() && marks.getFirst().last() <= done) {
-      marks.removeFirst();
+    while (!samples.isEmpty() && samples.getFirst().last() <= done) {
+      samples.removeFirst();
     }
-    while (!marks.isEmpty() && marks.getLast().last() > known) { // A reorg removed these messages.
-      marks.removeLast();
+    while (!samples.isEmpty()
+        && samples.getLast().last() > known) { // A reorg removed these messages.
+      samples.removeLast();
     }
-    if (known > done && isMarkDue(known, nowMillis)) {
-      marks.addLast(new Mark(known, nowMillis));
+    if (known > done && isSampleDue(known, nowMillis)) {
+      samples.addLast(new Sample(known, nowMillis));
     }
-    return marks.isEmpty() ? 0 : nowMillis - marks.getFirst().atMillis();
+    return samples.isEmpty() ? 0 : nowMillis - samples.getFirst().atMillis();
   }
 
-  private boolean isMarkDue(long known, long nowMillis) {
-    return marks.isEmpty()
-        || (marks.size() < MARKS_MAX
-            && known > marks.getLast().last()
-            && nowMillis - marks.getLast().atMillis() >= waitMillisMax / MARKS_PER_WAIT);
+  private boolean isSampleDue(long known, long nowMillis) {
+    return samples.isEmpty()
+        || (samples.size() < SAMPLES_MAX
+            && known > samples.getLast().last()
+            && nowMillis - samples.getLast().atMillis() >= waitMillisMax / SAMPLES_PER_WAIT);
   }
 
   boolean isTooLong(long waitedMillis) {

@@ -317,7 +317,7 @@ final class DeliveryRunner {
 
   private void onNothingToDo() {
     lastError = "";
-    plan.onNothingSent();
+    plan.onSendDeferred();
   }
 
   /**
@@ -431,7 +431,7 @@ final class DeliveryRunner {
       plan.onNotSent();
       fail(reason);
     } else {
-      plan.onNothingSent();
+      plan.onSendDeferred();
       lastError = reason;
     }
   }

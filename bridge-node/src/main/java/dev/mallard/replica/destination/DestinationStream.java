@@ -76,7 +76,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   private final SharedBytes.Account memory;
   private final RollbackDetector rollbackDetector = new RollbackDetector();
   private final VerificationQueue unverified = new VerificationQueue(this::verify);
-  private boolean isProbing;
+  private boolean isCheckingForgery;
   private long crossed;
   private long finalCount;
   private volatile String halted = "";
@@ -167,7 +167,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
           } else {
             broadcasts.onReceivedFrom(from, message.bundle().header().sequence());
           }
-          probe(message.bundle());
+          checkForForgery(message.bundle());
           long bytes = message.bundle().body().sizeBytes();
           if (memory.hasCapacity(bytes)
               && journal.hasCapacity(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
@@ -242,18 +242,20 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
    * proves that the source's validators have certified a forgery. This needs a separate check,
    * because {@link StreamReceiver} rejects such a bundle without verifying it.
    */
-  private void probe(OfferedBundle bundle) {
-    if (!isProbing && inbox.divergence().isEmpty() && inbox.contradicts(bundle.header())) {
-      isProbing =
+  private void checkForForgery(OfferedBundle bundle) {
+    if (!isCheckingForgery && inbox.divergence().isEmpty() && inbox.contradicts(bundle.header())) {
+      isCheckingForgery =
           workers.offer(
-              () -> onProbed(bundle, verifier.verify(bundle) instanceof BundleVerdict.Verified),
-              () -> onProbed(bundle, false));
+              () ->
+                  onForgeryChecked(
+                      bundle, verifier.verify(bundle) instanceof BundleVerdict.Verified),
+              () -> onForgeryChecked(bundle, false));
     }
   }
 
-  private void onProbed(OfferedBundle bundle, boolean isCertified) {
+  private void onForgeryChecked(OfferedBundle bundle, boolean isCertified) {
     loop.post(() -> {
-      isProbing = false;
+      isCheckingForgery = false;
       if (isCertified) {
         inbox.onCertified(bundle.header());
       }

@@ -24,7 +24,7 @@ public final class SharedBytes {
     return new Account();
   }
 
-  private long loan(long held) {
+  private long borrowedFor(long held) {
     return Math.max(0, held - reserve);
   }
 
@@ -40,7 +40,7 @@ public final class SharedBytes {
      */
     public boolean hasCapacity(long bytes) {
       synchronized (SharedBytes.this) {
-        long more = loan(held + bytes) - loan(held);
+        long more = borrowedFor(held + bytes) - borrowedFor(held);
         return held == 0 || more == 0 || borrowed + more <= poolBytes;
       }
     }
@@ -55,7 +55,7 @@ public final class SharedBytes {
     /** Sets the stream's total usage. */
     public void set(long bytes) {
       synchronized (SharedBytes.this) {
-        borrowed += loan(bytes) - loan(held);
+        borrowed += borrowedFor(bytes) - borrowedFor(held);
         held = bytes;
       }
     }

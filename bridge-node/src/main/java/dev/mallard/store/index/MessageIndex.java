@@ -163,7 +163,7 @@ public interface MessageIndex {
    * result maps each message's index to the index of the reverse stream's entry that carried the
    * response.
    */
-  default Map<Long, Long> untakenAnswers(StreamId stream) throws StoreException {
+  default Map<Long, Long> unhandledResponses(StreamId stream) throws StoreException {
     return Map.of();
   }
 

@@ -291,12 +291,12 @@ final class MessageSearch {
             outcome,
             stages.reason(stream, index),
             delay,
-            receipt.isEmpty() ? Optional.empty() : untakenAnswers(stream, index, stages),
+            receipt.isEmpty() ? Optional.empty() : unhandledResponses(stream, index, stages),
             stages.times(stream, index)));
   }
 
-  private static Optional<MessageId> untakenAnswers(StreamId stream, long index, StageTable stages)
-      throws StoreException {
+  private static Optional<MessageId> unhandledResponses(
+      StreamId stream, long index, StageTable stages) throws StoreException {
     return stages
         .find(stream, StageTable.UNHANDLED_RESPONSE, index)
         .filter(answer -> answer.note().getLong(0) != 0)
@@ -373,10 +373,10 @@ final class MessageSearch {
   }
 
   /**
-   * Implements {@link MessageIndex#untakenAnswers}. Only the newest {@code scanMax} records of
+   * Implements {@link MessageIndex#unhandledResponses}. Only the newest {@code scanMax} records of
    * unhandled responses are examined.
    */
-  Map<Long, Long> untakenAnswers(StreamId stream) throws StoreException {
+  Map<Long, Long> unhandledResponses(StreamId stream) throws StoreException {
     return newest(
         new StageTable.StreamKind(stream, StageTable.UNHANDLED_RESPONSE),
         range -> Optional.of(range.note().getLong(0)).filter(entry -> entry != 0));

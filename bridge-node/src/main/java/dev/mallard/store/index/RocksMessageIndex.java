@@ -187,8 +187,8 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   }
 
   @Override
-  public Map<Long, Long> untakenAnswers(StreamId stream) throws StoreException {
-    return search.untakenAnswers(stream);
+  public Map<Long, Long> unhandledResponses(StreamId stream) throws StoreException {
+    return search.unhandledResponses(stream);
   }
 
   @Override

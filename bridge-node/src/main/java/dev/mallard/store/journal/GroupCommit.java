@@ -71,12 +71,12 @@ public final class GroupCommit implements AutoCloseable {
 
   private void commit(List<QueuedCommit> group) {
     group.forEach(steps::add);
-    List<JournalSteps.CommitResult> settled = steps.write();
+    List<JournalSteps.CommitResult> results = steps.write();
     thread.withLock(() -> {
       queue.release(group);
       return true;
     });
-    settled.forEach(JournalSteps.CommitResult::complete);
+    results.forEach(JournalSteps.CommitResult::complete);
   }
 
   /** Writes the queued commits, then stops the journal thread. */

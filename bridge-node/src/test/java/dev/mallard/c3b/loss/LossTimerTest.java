@@ -46,7 +46,7 @@ final class LossTimerTest {
 
   /** Earlier fast samples must not make the current, slower deliveries look like losses. */
   @Test
-  void theTimeoutFollowsAtOnceWhenAQuickNetworkBecomesSlow() {
+  void timeoutGrowsImmediatelyWhenAFastNetworkBecomesSlow() {
     LossTimer timer = new LossTimer(3_000, 1_000, 30_000);
     for (int i = 0; i < 100; i++) {
       timer.onSample(100);

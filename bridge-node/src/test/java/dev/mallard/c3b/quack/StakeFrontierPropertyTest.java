@@ -16,13 +16,13 @@ import net.jqwik.api.constraints.Size;
 
 final class StakeFrontierPropertyTest {
   /** Four validators with 100 units of stake in total, of which 33 may fail or be Byzantine. */
-  private static final StakeTable GRADED = Tables.bft(2, 40, 30, 20, 10);
+  private static final StakeTable UNEQUAL_STAKES = Tables.bft(2, 40, 30, 20, 10);
 
   @Property(tries = 300)
   @Tag("QUACK-1")
   void theFrontierIsTheHighestNumberThatEnoughStakeHasReached(
       @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 79) Integer> reports) {
-    StakeTable table = GRADED;
+    StakeTable table = UNEQUAL_STAKES;
     Stake quack = new Quorum(table).quack();
     StakeFrontier frontier = new StakeFrontier(table, quack, 0);
     long[] highest = new long[table.size()];

@@ -32,12 +32,12 @@ final class LossNoteTest {
         0);
   }
 
-  private static LossNote.Side side(ContractsVersion version, long centre) {
-    return new LossNote.Side(version, BigInteger.valueOf(centre));
+  private static LossNote.ChainInputs side(ContractsVersion version, long centre) {
+    return new LossNote.ChainInputs(version, BigInteger.valueOf(centre));
   }
 
   private static FeeReport note(
-      DeliveryTotals cost, LossNote.Side source, LossNote.Side destination) {
+      DeliveryTotals cost, LossNote.ChainInputs source, LossNote.ChainInputs destination) {
     return LossNote.of(STREAM, cost, Optional.of(source), destination);
   }
 

@@ -37,9 +37,9 @@ class RetryableMessagesTest {
         StoreLimits.defaults());
   }
 
-  private static Map<Long, Long> untaken(BridgeStore store) {
+  private static Map<Long, Long> unhandledReceipts(BridgeStore store) {
     try {
-      return store.messages().untakenAnswers(OUT);
+      return store.messages().unhandledResponses(OUT);
     } catch (StoreException e) {
       throw new AssertionError(e);
     }
@@ -47,23 +47,25 @@ class RetryableMessagesTest {
 
   @Test
   @Tag("CATCH-1")
-  void aRestartedNodeSeesASuccessfulRetryOfAnAnswer() throws Exception {
+  void aRestartedNodeSeesASuccessfulRetryOfAReceipt() throws Exception {
     try (BridgeStore store = open()) {
       RetryableMessages retryable = new RetryableMessages(store.messages(), IN, 0);
-      retryable.onAnswerHandled(6, 11);
+      retryable.onReceiptHandled(6, 11);
       assertFalse(retryable.isAnyOpen(0), "a handled receipt is not tracked");
-      retryable.onAnswerUnhandled(7, 12, 0);
+      retryable.onReceiptUnhandled(7, 12, 0);
       assertTrue(retryable.isAnyOpen(DAY));
       assertFalse(retryable.isAnyOpen(DAY + 1), "tracking must end, because it reads every block");
-      waitFor("the unhandled receipt is stored", () -> untaken(store).equals(Map.of(7L, 12L)));
+      waitFor(
+          "the unhandled receipt is stored",
+          () -> unhandledReceipts(store).equals(Map.of(7L, 12L)));
     }
     try (BridgeStore store = open()) {
       RetryableMessages kept = new RetryableMessages(store.messages(), IN, 0);
-      kept.onAnswerHandled(7, 12);
+      kept.onReceiptHandled(7, 12);
       assertTrue(kept.isAnyOpen(0), "a reorg may still undo the retry");
       kept.onRetryFinalized(12);
       assertFalse(kept.isAnyOpen(0));
-      waitFor("the retry is stored", () -> untaken(store).isEmpty());
+      waitFor("the retry is stored", () -> unhandledReceipts(store).isEmpty());
     }
   }
 }

@@ -411,10 +411,10 @@ class MessageDetailsIndexTest {
     assertEquals(Optional.of(new MessageId(IN, 12)), find(OUT, 1).status().untakenAnswer());
     close();
     open();
-    assertEquals(Map.of(1L, 12L), index.untakenAnswers(OUT));
+    assertEquals(Map.of(1L, 12L), index.unhandledResponses(OUT));
     index.onAnswer(OUT, 1, 0);
     waitFor("the response is handled", () -> has(OUT, m -> m.status().untakenAnswer().isEmpty()));
-    assertEquals(Map.of(), index.untakenAnswers(OUT));
+    assertEquals(Map.of(), index.unhandledResponses(OUT));
   }
 
   private static UnfinalEntries unfinalizedBlock(long block, long message, Hash32 transaction) {

@@ -27,7 +27,7 @@ public final class RangePager {
    * After this many empty responses in a row, the requested key range is widened by a factor of 256
    * per request instead of 4.
    */
-  private static final int SMALL_STEPS = 8;
+  private static final int SLOW_GROWTH_REQUESTS = 8;
 
   private final Source source;
   private KeyRange lastRange = KeyRange.below(Key.EMPTY);
@@ -75,7 +75,7 @@ public final class RangePager {
                 .add(BigInteger.ONE)
                 .shiftLeft(1);
       } else if (2 * found <= keysMax) {
-        width = width.shiftLeft(misses < SMALL_STEPS ? 2 : Byte.SIZE);
+        width = width.shiftLeft(misses < SLOW_GROWTH_REQUESTS ? 2 : Byte.SIZE);
       }
       if (isLast) {
         return read;

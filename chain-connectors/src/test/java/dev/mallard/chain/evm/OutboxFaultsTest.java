@@ -121,7 +121,7 @@ final class OutboxFaultsTest {
         }
       });
     }
-    requireReadUpTo(
+    assertReadStopsAtDroppedLog(
         2,
         6,
         (method, params, reply) -> {
@@ -136,7 +136,7 @@ final class OutboxFaultsTest {
    * before it and marks their last block as incomplete. Then asserts that a read without the fault
    * returns the remaining entries, up to index {@code all}.
    */
-  private void requireReadUpTo(long kept, long all, MisbehavingRpc.Rewriter rewriter)
+  private void assertReadStopsAtDroppedLog(long kept, long all, MisbehavingRpc.Rewriter rewriter)
       throws Exception {
     proxy.inject(rewriter);
     OutboxRead.Progress part = assertInstanceOf(OutboxRead.Progress.class, read(chain, start));
@@ -157,7 +157,7 @@ final class OutboxFaultsTest {
     bridge.send(2);
     bridge.send(2);
     anvil.mine(60);
-    requireReadUpTo(
+    assertReadStopsAtDroppedLog(
         1,
         4,
         (method, params, response) -> {

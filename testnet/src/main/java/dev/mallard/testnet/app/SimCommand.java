@@ -241,19 +241,19 @@ final class SimCommand extends DevCommand {
   }
 
   private int runMutants() throws IOException, InterruptedException {
-    List<MutantRuns.SearchResult> caught =
+    List<MutantRuns.SearchResult> searches =
         new MutantRuns(PlanGenerator::draw, new RunLog(out()))
             .run(Mutants.all(), options.runs, options.jobs);
-    long found = caught.stream().filter(c -> c.violation().isPresent()).count();
+    long found = searches.stream().filter(c -> c.violation().isPresent()).count();
     println(
         found
             + " of "
-            + caught.size()
+            + searches.size()
             + " mutants were found; median "
-            + MutantRuns.median(caught)
+            + MutantRuns.median(searches)
             + " seeds");
-    write(RunJson.of(caught));
-    return exitCode(found == caught.size());
+    write(RunJson.of(searches));
+    return exitCode(found == searches.size());
   }
 
   private int runScale() throws IOException {

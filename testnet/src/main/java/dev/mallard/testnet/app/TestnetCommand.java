@@ -126,8 +126,8 @@ final class TestnetCommand extends DevCommand {
       @Mixin FolderOption folder,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = NAMES) List<String> names)
       throws IOException {
-    for (NetworkProcesses.Controls part : parts(folder, names)) {
-      part.kill().run();
+    for (NetworkProcesses.Controls process : processes(folder, names)) {
+      process.kill().run();
     }
     return done("killed " + String.join(", ", names));
   }
@@ -140,8 +140,8 @@ final class TestnetCommand extends DevCommand {
       @Mixin FolderOption folder,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = NAMES) List<String> names)
       throws IOException {
-    for (NetworkProcesses.Controls part : parts(folder, names)) {
-      part.restart().run();
+    for (NetworkProcesses.Controls process : processes(folder, names)) {
+      process.restart().run();
     }
     return done("restarted " + String.join(", ", names));
   }
@@ -173,10 +173,10 @@ final class TestnetCommand extends DevCommand {
    * Returns the kill and restart controls of the named processes. An unknown name causes a usage
    * error here, before any process is affected.
    */
-  private List<NetworkProcesses.Controls> parts(FolderOption folder, List<String> names)
+  private List<NetworkProcesses.Controls> processes(FolderOption folder, List<String> names)
       throws IOException {
-    NetworkProcesses parts = new NetworkProcesses(folder.network());
-    return parseOrUsageError(() -> names.stream().map(parts::find).toList());
+    NetworkProcesses processes = new NetworkProcesses(folder.network());
+    return parseOrUsageError(() -> names.stream().map(processes::find).toList());
   }
 
   private int side(LocalNetwork network, long chain) {

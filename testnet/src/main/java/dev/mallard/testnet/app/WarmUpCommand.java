@@ -37,10 +37,10 @@ final class WarmUpCommand implements Callable<Integer> {
       List<Integer> ports = FreePorts.pick(3);
       Path config = StandaloneNode.write(folder, ports.get(0), ports.get(1), ports.get(2));
       ConfigResult reading = ConfigFile.read(config, Map.of(), Map.of());
-      if (!(reading instanceof ConfigResult.Valid sound)) {
+      if (!(reading instanceof ConfigResult.Valid valid)) {
         throw new IOException("the warm-up node's configuration is invalid: " + reading);
       }
-      MallardNode node = MallardNode.start(sound.config());
+      MallardNode node = MallardNode.start(valid.config());
       try {
         exerciseApi(new NodeApi("http://127.0.0.1:" + ports.get(1), NodeApi.newHttpClient()));
       } finally {

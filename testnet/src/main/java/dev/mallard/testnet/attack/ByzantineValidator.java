@@ -79,7 +79,7 @@ final class ByzantineValidator {
     this.outgoing = new StreamId(local.chain(), remote.chain());
     this.incoming = new StreamId(remote.chain(), local.chain());
     this.attestations =
-        new AttestationDigest(remote.chain(), remote.inbox(), namedOutbox(side, remote.chain()));
+        new AttestationDigest(remote.chain(), remote.inbox(), outboxInDigest(side, remote.chain()));
     this.acks = new AckDigest(remote.chain());
   }
 
@@ -87,7 +87,7 @@ final class ByzantineValidator {
    * Returns the address of this chain's Outbox if the signed digest of attestations for the given
    * destination includes that address ([CERT-1]), and otherwise empty.
    */
-  private static Optional<BridgeAddress> namedOutbox(NetworkState.Side side, RsmId destination)
+  private static Optional<BridgeAddress> outboxInDigest(NetworkState.Side side, RsmId destination)
       throws IOException {
     String address = side.contracts().orElseThrow().outbox();
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {

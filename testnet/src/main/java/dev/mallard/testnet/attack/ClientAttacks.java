@@ -93,15 +93,15 @@ final class ClientAttacks {
    * addresses.
    */
   private static void trickle(AttackContext context) {
-    hold(context, SLOW_CLIENTS, "GET /v1/status" + HOST + "X-Slow: ");
+    holdOpen(context, SLOW_CLIENTS, "GET /v1/status" + HOST + "X-Slow: ");
   }
 
   private static void listen(AttackContext context) {
-    hold(context, LISTENERS, "GET /v1/events" + HOST + "\r\n");
+    holdOpen(context, LISTENERS, "GET /v1/events" + HOST + "\r\n");
   }
 
   /** Opens connections that send the given prefix and then an occasional byte, and never read. */
-  private static void hold(AttackContext context, int connections, String prefix) {
+  private static void holdOpen(AttackContext context, int connections, String prefix) {
     for (NetworkState.Node node : context.targets()) {
       context.repeat(
           connections,

@@ -26,7 +26,7 @@ final class RepeatedCall {
    */
   static String code(String to, BigInteger value, String data, int times) {
     String content = data.substring(2);
-    String head = content.replaceFirst(ZEROS, "");
+    String trimmedData = content.replaceFirst(ZEROS, "");
     String code =
         String.format(
             Locale.ROOT,
@@ -35,13 +35,13 @@ final class RepeatedCall {
                 + "5b5f5f62%06x5f6b%024x73%s5af150" // Start of the loop: CALL the address.
                 + "600190038060%02x57" // Decrement the counter and loop until zero.
                 + "00",
-            head.length() / 2,
+            trimmedData.length() / 2,
             CODE_BYTES,
             times,
             content.length() / 2,
             value,
             to.substring(2),
             11);
-    return "0x" + code + "00".repeat(CODE_BYTES - code.length() / 2) + head;
+    return "0x" + code + "00".repeat(CODE_BYTES - code.length() / 2) + trimmedData;
   }
 }

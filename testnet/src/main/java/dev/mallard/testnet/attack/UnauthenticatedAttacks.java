@@ -36,7 +36,8 @@ final class UnauthenticatedAttacks {
             "tls-silent",
             Attacker.STRANGER,
             "starts TLS handshakes from many addresses and never completes them",
-            attackContext -> hold(attackContext, attackContext.targets(), PARTIAL_CLIENT_HELLO)),
+            attackContext ->
+                holdOpen(attackContext, attackContext.targets(), PARTIAL_CLIENT_HELLO)),
         new Attack(
             "handshakes",
             Attacker.STRANGER,
@@ -49,11 +50,12 @@ final class UnauthenticatedAttacks {
    * unauthenticated connections.
    */
   static void flood(AttackContext context, List<NetworkState.Node> nodes) {
-    hold(context, nodes, new byte[0]);
+    holdOpen(context, nodes, new byte[0]);
   }
 
   /** Holds connections open after sending the given bytes, and reopens those that a node closes. */
-  private static void hold(AttackContext context, List<NetworkState.Node> nodes, byte[] prefix) {
+  private static void holdOpen(
+      AttackContext context, List<NetworkState.Node> nodes, byte[] prefix) {
     for (NetworkState.Node node : nodes) {
       context.repeat(
           CONNECTIONS,

@@ -32,7 +32,7 @@ public final class Bench {
    */
   private static final int MILLIS_SLOW = 20_000;
 
-  private static final int MILLIS_SETTLING = 10_000;
+  private static final int MILLIS_WHOLE_RUN = 10_000;
   private static final int STEPS = 50;
   private static final int SERIES_MILLIS = 10_000;
 
@@ -252,7 +252,7 @@ public final class Bench {
     int millis =
         step.scenario().network().isSlow()
             ? MILLIS_SLOW
-            : contender.isSlowToSettle() ? MILLIS_SETTLING : MILLIS;
+            : contender.isSlowToSettle() ? MILLIS_WHOLE_RUN : MILLIS;
     try {
       return Optional.of(new Measurement(contender, step.scenario(), millis).run());
     } catch (IOException | IllegalStateException failed) {

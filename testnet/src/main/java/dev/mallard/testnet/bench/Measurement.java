@@ -123,7 +123,7 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
           run.awaitAll();
           samples[1] = run.sample();
         });
-    return figures(samples[0], samples[1], wireBytes);
+    return result(samples[0], samples[1], wireBytes);
   }
 
   private MeasurementResult runSteady() throws IOException {
@@ -135,7 +135,7 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
           run.awaitMoreThan(samples[0].messages());
           samples[1] = run.sample();
         });
-    return figures(samples[0], samples[1], wireBytes);
+    return result(samples[0], samples[1], wireBytes);
   }
 
   /**
@@ -214,7 +214,7 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
     return fromStart(run -> {
       int settleMillis = contender.isSlowToSettle() ? millis : 0;
       TimeUnit.MILLISECONDS.sleep(
-          contender.warmUpMillis() + settleMillis + scenario.network().fillMillis());
+          contender.warmUpMillis() + settleMillis + scenario.network().warmUpMillis());
       run.awaitMoreThan(0);
       action.perform(run);
     });
@@ -261,7 +261,7 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
     }
   }
 
-  private static MeasurementResult figures(Sample before, Sample after, double wireBytes) {
+  private static MeasurementResult result(Sample before, Sample after, double wireBytes) {
     double messages = after.messages() - before.messages();
     double seconds = (after.nanos() - before.nanos()) / 1e9;
     return new MeasurementResult(

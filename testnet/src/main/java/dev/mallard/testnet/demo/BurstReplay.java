@@ -108,7 +108,7 @@ public final class BurstReplay {
     }
 
     /** Funds and impersonates the senders, and submits the transactions to the chain. */
-    void repeat(List<Map<String, String>> transactions) throws IOException {
+    void submitAll(List<Map<String, String>> transactions) throws IOException {
       node.order("anvil_autoImpersonateAccount", true);
       for (String sender :
           transactions.stream()
@@ -154,7 +154,7 @@ public final class BurstReplay {
     for (Chain chain : chains) {
       List<Map<String, String>> transactions = chain.transactions();
       chain.revertToSnapshot();
-      senders.add(() -> chain.repeat(transactions));
+      senders.add(() -> chain.submitAll(transactions));
     }
     try (TokenBridgeClient bridge = TokenBridgeClient.open(network.state())) {
       BurstProgress directions = new BurstProgress(bridge, Burst.Shape.BOTH_WAYS.routes());

@@ -53,7 +53,7 @@ public final class EpochRecords implements AutoCloseable {
   public EpochRecords(Side side, List<Side> others) {
     this.side = side;
     this.chain = side.client();
-    this.unit = side.hasStakingModule() ? StakingModule.VOTE : BigInteger.ONE;
+    this.unit = side.hasStakingModule() ? StakingModule.WEI_PER_VOTING_POWER : BigInteger.ONE;
     this.registry = chain.load(StakeRegistry::load, side.deployed().registry());
     for (Side other : others) {
       this.others.add(new RemoteChain(other.chainId(), other.client(), other.deployed()));

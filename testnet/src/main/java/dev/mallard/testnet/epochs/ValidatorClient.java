@@ -65,7 +65,7 @@ public final class ValidatorClient implements AutoCloseable {
    * chain with a staking module, and otherwise one wei.
    */
   BigInteger units(BigInteger wei) {
-    return homes.isPresent() ? wei.divide(StakingModule.VOTE) : wei;
+    return homes.isPresent() ? wei.divide(StakingModule.WEI_PER_VOTING_POWER) : wei;
   }
 
   /** Returns the current validator set, and the pending changes that the next epoch would apply. */
@@ -126,7 +126,7 @@ public final class ValidatorClient implements AutoCloseable {
   public void join(Node node, BigInteger stake) throws IOException {
     if (homes.isPresent()) {
       StakingModule operator = operator(node, homes.get());
-      BigInteger wei = stake.multiply(StakingModule.VOTE);
+      BigInteger wei = stake.multiply(StakingModule.WEI_PER_VOTING_POWER);
       fund(operator.address(), wei.add(GAS_FUNDS));
       operator.setBonded(wei);
       if (!Await.until(TIMEOUT, POLL, () -> isStakeRecorded(node, wei))) {

@@ -78,7 +78,7 @@ final class Forger {
   }
 
   /** Builds a forged message that has no effect. */
-  Inbox.Entry filler(long index) {
+  Inbox.Entry noOpMessage(long index) {
     return entry(index, ACCOUNT, 0, new byte[] {1});
   }
 

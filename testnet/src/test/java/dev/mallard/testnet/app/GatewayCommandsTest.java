@@ -182,7 +182,7 @@ final class GatewayCommandsTest {
   }
 
   @Test
-  void aLookAlikeOrAWrongLinkIsNeverLinkedWith() throws Exception {
+  void aFakeOrWronglyLinkedGatewayIsNeverLinked() throws Exception {
     deploy(2);
     ChainFile genuine = b.file();
     // A fake gateway with the genuine runtime code must be rejected, because its constructor could

@@ -106,7 +106,7 @@ final class RecoverCommandsTest {
     entries.add(forger.payout(3, coins(2)));
     entries.add(forger.payout(4, coins(1)));
     String first = forger.deliver(entries, 2, Forger::withWrappedOffset);
-    forger.deliver(LongStream.rangeClosed(5, 140).mapToObj(forger::filler).toList(), 3);
+    forger.deliver(LongStream.rangeClosed(5, 140).mapToObj(forger::noOpMessage).toList(), 3);
 
     String status = runFailing("recover status --from 94");
     assertContains(
@@ -176,7 +176,7 @@ final class RecoverCommandsTest {
 
   @Test
   void approversRejectProposalsThatContradictTheChains() throws Exception {
-    forger.deliver(List.of(forger.filler(2)), 2);
+    forger.deliver(List.of(forger.noOpMessage(2)), 2);
     redeem(1);
     redeem(1);
     assertContains(

@@ -74,7 +74,7 @@ final class ReleasedNodesTest {
             ContractsVersion.read(sourceClient.web3j(), outbox.getContractAddress()));
 
         announce(anvil, sourceClient, outbox, to);
-        fillASegmentForFree(anvil, sourceClient, outbox, to);
+        fillBacklogWithFreeMessage(anvil, sourceClient, outbox, to);
         List<Integer> flags =
             sourceClient.logs(outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
                 .map(log -> Outbox.getSentEventFromLog(log).flags.intValue())
@@ -112,7 +112,7 @@ final class ReleasedNodesTest {
    * receipt. A test network's price cannot be lowered to zero, so this method writes a zero price
    * and a large {@code messageGas} directly into the Outbox's storage.
    */
-  private static void fillASegmentForFree(
+  private static void fillBacklogWithFreeMessage(
       EvmNode anvil, ChainClient chain, Outbox outbox, BigInteger to) throws IOException {
     String address = outbox.getContractAddress();
     BigInteger mask = BigInteger.TWO.pow(HELD_AT).subtract(BigInteger.TWO.pow(PRICE_AT));

@@ -210,7 +210,7 @@ final class CampaignTest {
   }
 
   @Test
-  void bothSidesWarnWhileTheDestinationIsHalted() {
+  void nodesOfBothChainsWarnWhileTheDestinationIsHalted() {
     requireClean(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.HALT, Mode.STALL, 200, 100, 0)));
   }
 

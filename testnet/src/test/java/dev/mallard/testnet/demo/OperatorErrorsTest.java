@@ -3,7 +3,7 @@ package dev.mallard.testnet.demo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.ConfiguredParts;
+import dev.mallard.app.ConfiguredNodeDependencies;
 import dev.mallard.app.cli.check.CheckCommand;
 import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.DemoTransferRequest;
@@ -92,7 +92,7 @@ final class OperatorErrorsTest {
   private static String check(String config, String... more) {
     StringWriter out = new StringWriter();
     int code =
-        new CommandLine(new CheckCommand(new ConfiguredParts()))
+        new CommandLine(new CheckCommand(new ConfiguredNodeDependencies()))
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(out))
             .execute(

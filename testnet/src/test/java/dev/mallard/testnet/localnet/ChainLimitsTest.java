@@ -94,13 +94,15 @@ final class ChainLimitsTest {
         HardforkChain large = new HardforkChain(temp, 63, "prague", 10_000_000, 700)) {
       a.useVersion1();
 
-      assertRefused("version 1 Outbox", () -> ChainCapacity.requireConnectable(small.end, a.end));
+      assertRefused(
+          "version 1 Outbox", () -> ChainCapacity.requireConnectable(small.writable, a.writable));
       assertRefused("version 1 Outbox", () -> a.connection(small));
       assertRefused(
           "largest entry of chain 63",
-          () -> ChainCapacity.requireConnectable(large.end, small.end));
-      assertRefused("ledger 9", () -> ChainCapacity.requireConnectable(small.end, new RsmId(9), 3));
-      ChainCapacity.requireConnectable(a.end, new RsmId(9), 3);
+          () -> ChainCapacity.requireConnectable(large.writable, small.writable));
+      assertRefused(
+          "ledger 9", () -> ChainCapacity.requireConnectable(small.writable, new RsmId(9), 3));
+      ChainCapacity.requireConnectable(a.writable, new RsmId(9), 3);
 
       a.connect(large);
       assertEquals(BundleLimits.V1, limitsAtNode(a, large));
@@ -124,16 +126,16 @@ final class ChainLimitsTest {
       execute(b.connection(a));
       assertEquals(List.of(), b.connection(a).steps());
 
-      execute(CouncilClient.handOver(a.end));
-      CouncilClient council = CouncilClient.open(a.end);
-      Wallet validator = Wallet.open(a.end.chain(), a.validatorKey());
+      execute(CouncilClient.handOver(a.writable));
+      CouncilClient council = CouncilClient.open(a.writable);
+      Wallet validator = Wallet.open(a.writable.chain(), a.validatorKey());
       CouncilCall open = CouncilCall.named("Outbox.open").orElseThrow();
       List<String> arguments =
-          List.of("62", b.end.file().outbox().toHex(), b.end.file().inbox().toHex());
+          List.of("62", b.writable.file().outbox().toHex(), b.writable.file().inbox().toHex());
       execute(council.planProposal(validator, open, open.encode(arguments, new byte[0])));
       assertRefused(
           "Outbox.setBundleLimits 62 4587344 64 65536",
-          () -> council.verifyProposal(1, id -> b.end.file(), warning -> {}));
+          () -> council.verifyProposal(1, id -> b.writable.file(), warning -> {}));
       CouncilCall set = CouncilCall.named("Outbox.setBundleLimits").orElseThrow();
       execute(
           council.planProposal(
@@ -141,27 +143,27 @@ final class ChainLimitsTest {
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);
       execute(council.planExecution(validator, 2));
-      council.verifyProposal(1, id -> b.end.file(), warning -> {});
+      council.verifyProposal(1, id -> b.writable.file(), warning -> {});
       execute(council.planExecution(validator, 1));
       assertEquals(new BundleLimits(32, 20_000, 4_587_344), limitsAtNode(a, b));
 
       CouncilCall add = CouncilCall.named("Inbox.addSource").orElseThrow();
-      byte[] validators = b.end.tableUpdate(b.end.finalEpoch());
+      byte[] validators = b.writable.tableUpdate(b.writable.finalEpoch());
       execute(council.planProposal(validator, add, add.encode(List.of("62"), validators)));
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);
-      council.verifyProposal(3, id -> b.end.file(), warning -> {});
+      council.verifyProposal(3, id -> b.writable.file(), warning -> {});
       execute(council.planExecution(validator, 3));
       execute(b.connection(a));
       execute(b.connection(a));
-      assertEquals(a.end.file().bridge().toHex(), b.bridge().peers(a.id).send());
+      assertEquals(a.writable.file().bridge().toHex(), b.bridge().peers(a.id).send());
     }
   }
 
   private static BundleLimits limitsAtNode(HardforkChain from, HardforkChain to)
       throws IOException {
     try (ChainConnector chain = from.connector()) {
-      return chain.bundleLimits(new StreamId(from.end.file().id(), to.end.file().id()));
+      return chain.bundleLimits(new StreamId(from.writable.file().id(), to.writable.file().id()));
     }
   }
 
@@ -173,12 +175,12 @@ final class ChainLimitsTest {
             .encodeFunctionCall();
     from.rpc.order("evm_setAutomine", false);
     for (int i = 0; i < 4; i++) {
-      from.end
+      from.writable
           .chain()
-          .send(from.end.wallet(), from.outbox().getContractAddress(), ZERO, data, 200_000);
+          .send(from.writable.wallet(), from.outbox().getContractAddress(), ZERO, data, 200_000);
     }
     from.rpc.order("anvil_mine", 1);
-    assertEquals(4, from.end.chain().block(from.rpc.blockNumber()).getTransactions().size());
+    assertEquals(4, from.writable.chain().block(from.rpc.blockNumber()).getTransactions().size());
   }
 
   private static void transfer(HardforkChain from, HardforkChain to, String recipient)
@@ -187,16 +189,16 @@ final class ChainLimitsTest {
         from.bridge()
             .send(NATIVE, to.id, recipient, BigInteger.TEN, ZERO, ZERO, new byte[0], NATIVE, ZERO)
             .encodeFunctionCall();
-    from.end
+    from.writable
         .chain()
-        .transact(from.end.wallet(), from.bridge().getContractAddress(), BigInteger.TEN, data);
+        .transact(from.writable.wallet(), from.bridge().getContractAddress(), BigInteger.TEN, data);
   }
 
   private static BridgedToken wrapped(HardforkChain on, HardforkChain origin) throws Exception {
     return BridgedToken.load(
         on.bridge().bridged(origin.id, NATIVE).send(),
-        on.end.chain().web3j(),
-        on.end.chain().reader(),
+        on.writable.chain().web3j(),
+        on.writable.chain().reader(),
         new DefaultGasProvider());
   }
 

@@ -33,7 +33,7 @@ final class ContractsVersionTest {
   @BeforeEach
   void deploy(@TempDir Path temp) throws Exception {
     chain = new HardforkChain(temp, 61, "prague", 30_000_000, 100);
-    file = chain.end.file();
+    file = chain.writable.file();
   }
 
   @Test
@@ -42,7 +42,7 @@ final class ContractsVersionTest {
     assertSupported();
 
     chain.useVersion1();
-    file = chain.end.file();
+    file = chain.writable.file();
     assertEquals(ContractsVersion.UNVERSIONED, chain.rpc.contractsVersion(file.outbox()));
     assertSupported();
   }

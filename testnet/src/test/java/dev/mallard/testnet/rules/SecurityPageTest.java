@@ -18,11 +18,11 @@ final class SecurityPageTest {
 
   @Test
   void everyGuaranteeNamesATest() throws IOException {
-    List<String> promises =
+    List<String> guarantees =
         Files.readAllLines(PAGE).stream().filter(line -> line.contains("cannot")).toList();
-    assertFalse(promises.isEmpty());
+    assertFalse(guarantees.isEmpty());
     assertEquals(
-        List.of(), promises.stream().filter(line -> !FORGE_TEST.matcher(line).find()).toList());
+        List.of(), guarantees.stream().filter(line -> !FORGE_TEST.matcher(line).find()).toList());
   }
 
   @Test

@@ -273,7 +273,8 @@ public final class ConnectCommand extends BaseCommand {
     for (Side current : sides) {
       // Collects the final steps for a dry run's output. The call also rejects an invalid
       // message price before the loop below sends anything.
-      for (String step : current.connection().lastSteps(current.there(), wei.apply(current))) {
+      for (String step :
+          current.connection().describeFinalSteps(current.there(), wei.apply(current))) {
         last.add("  - on chain " + current.here().file().id() + ", " + step);
       }
     }

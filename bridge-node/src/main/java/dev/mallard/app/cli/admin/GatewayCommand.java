@@ -1,11 +1,11 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
@@ -104,7 +104,7 @@ public final class GatewayCommand extends CommandGroup {
       @Mixin TransactionOptions options)
       throws IOException {
     ChainFile file = ChainFile.read(path);
-    try (ChainEnds chains = new ChainEnds(options.open())) {
+    try (WritableChains chains = new WritableChains(options.open())) {
       WritableChain end = chains.open(file);
       ConnectionComparison.requireNoError(DeploymentCheck.run(end));
       if (file.gateway().isPresent() && !isReplaced) {
@@ -157,7 +157,7 @@ public final class GatewayCommand extends CommandGroup {
       throws IOException {
     List<ChainFile> files =
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
-    try (ChainEnds chains = new ChainEnds(options.open())) {
+    try (WritableChains chains = new WritableChains(options.open())) {
       List<WritableChain> ends = chains.open(files);
       GatewayLinking linking = new GatewayLinking(ends.getFirst(), ends.getLast(), options);
       GatewayLink link = linking.check();
@@ -238,7 +238,8 @@ public final class GatewayCommand extends CommandGroup {
   private int changeCredit(CreditOptions credit, TransactionOptions options, CreditChange change)
       throws IOException {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
-    try (ChainEnds chains = new ChainEnds(options.open(credit.bridge.testUserKeystore()))) {
+    try (WritableChains chains =
+        new WritableChains(options.open(credit.bridge.testUserKeystore()))) {
       WritableChain end = chains.open(file);
       GatewayContract gateway = GatewayContract.open(end);
       TransactionOptions.Result result = options.execute(change.plan(gateway, end));
@@ -269,7 +270,7 @@ public final class GatewayCommand extends CommandGroup {
     Hash32 id = Hash32.fromHex("0x" + hex.substring(2));
     List<ChainFile> files =
         bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
-    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
       for (WritableChain end : chains.open(files)) {
         TransactionPlan plan =
             new GatewayMessages(GatewayContract.open(end))
@@ -296,7 +297,7 @@ public final class GatewayCommand extends CommandGroup {
       throws IOException {
     MessageId id = messageId(text);
     ChainFile file = BridgeOptions.named(bridge.findChains(), id.stream().destination());
-    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
       WritableChain end = chains.open(file);
       GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
       return options.execute(messages.planRetry(end.wallet(), id)).exitCode();

@@ -2,13 +2,13 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.ChainPairParameters;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.evm.admin.MessagePrice;
 import dev.mallard.evm.admin.PriceChange;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -113,7 +113,7 @@ public final class PriceCommand extends BaseCommand {
         json.print(PriceJson.of(directions, List.of()));
         return ExitCode.OK;
       }
-      try (ChainEnds ends = new ChainEnds(options.open())) {
+      try (WritableChains ends = new WritableChains(options.open())) {
         PriceUpdater updater = new PriceUpdater(options, ends, isDerived());
         int exitCode =
             updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli.admin;
 
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.evm.admin.AdminChange;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.PriceChange;
@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 final class PriceUpdater {
   private final TransactionOptions options;
-  private final ChainEnds ends;
+  private final WritableChains ends;
   private final boolean isDerived;
   private final PrintWriter out;
   private final List<TokenChanges.Step> calls = new ArrayList<>();
@@ -44,7 +44,7 @@ final class PriceUpdater {
    *
    * @param isDerived whether the target prices are derived from the current gas prices
    */
-  PriceUpdater(TransactionOptions options, ChainEnds ends, boolean isDerived) {
+  PriceUpdater(TransactionOptions options, WritableChains ends, boolean isDerived) {
     this.options = options;
     this.ends = ends;
     this.isDerived = isDerived;

@@ -2,9 +2,9 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.evm.admin.LimitChoice;
 import dev.mallard.evm.admin.LimitSetup;
 import dev.mallard.evm.admin.TokenSetup;
@@ -90,7 +90,7 @@ final class TokenAddCommand extends BaseCommand {
     List<ChainFile> files = bridge.chains();
     List<ChainFile> named = to.stream().map(id -> choice.chain("--to", id, files)).toList();
     List<ChainFile> origins = from == null ? files : List.of(choice.chain("--from", from, files));
-    try (ChainEnds chains = new ChainEnds(changes.key())) {
+    try (WritableChains chains = new WritableChains(changes.key())) {
       List<WritableChain> ends =
           chains.open(
               files.stream()

@@ -2,9 +2,9 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.admin.LimitChoice;
 import dev.mallard.evm.admin.TokenSetup;
@@ -100,7 +100,7 @@ final class TokenLimitCommand extends BaseCommand {
               + metadata.format(TokenSetup.DAY_SECONDS)
               + ", one smallest unit a second");
     }
-    try (ChainEnds chains = new ChainEnds(changes.key())) {
+    try (WritableChains chains = new WritableChains(changes.key())) {
       WritableChain end = chains.open(direction.destination());
       return changes.execute(
           List.of(TokenSetup.setLimit(entry, direction.source(), end, atOnce, perSecond)),

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
       "78 errors in the configuration."
     })
 public final class CheckCommand extends BaseCommand {
-  private final NodeDependencies parts;
+  private final NodeDependencies dependencies;
 
   @Mixin private ConfigOptions options = new ConfigOptions();
 
@@ -47,10 +47,10 @@ public final class CheckCommand extends BaseCommand {
   /**
    * Creates the command.
    *
-   * @param parts opens the node components that {@code --live} tests
+   * @param dependencies opens the node components that {@code --live} tests
    */
-  public CheckCommand(NodeDependencies parts) {
-    this.parts = parts;
+  public CheckCommand(NodeDependencies dependencies) {
+    this.dependencies = dependencies;
   }
 
   record Report(
@@ -68,7 +68,7 @@ public final class CheckCommand extends BaseCommand {
     int code = ExitCode.CONFIG;
     if (config.isPresent()) {
       json.printText("ok    configuration: " + options.file());
-      rows = isLive ? new LiveCheck(config.get(), parts).run() : rows;
+      rows = isLive ? new LiveCheck(config.get(), dependencies).run() : rows;
       code = isLive ? show(rows) : ExitCode.OK;
     }
     List<Mistake> errors =

@@ -20,11 +20,11 @@ import java.util.Optional;
  * match the configuration, that the Inbox has each remote chain's validator set, and that the
  * account that pays for deliveries has enough funds.
  */
-record InboxChecks(NodeConfig config, NodeDependencies parts) {
+record InboxChecks(NodeConfig config, NodeDependencies dependencies) {
 
   List<CheckRow> run(Optional<BridgeAddress> key) {
     List<CheckRow> rows = new ArrayList<>();
-    try (ChainConnector chain = parts.connect(config)) {
+    try (ChainConnector chain = dependencies.connect(config)) {
       if (key.isPresent()) {
         int chains = Math.max(1, config.remotes().size());
         chain.funds(key.get(), chains).ifPresent(funds -> rows.add(checkBalance(funds)));

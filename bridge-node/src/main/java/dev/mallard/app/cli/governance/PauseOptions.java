@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.governance;
 
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.evm.admin.PauseSwitch;
 import dev.mallard.evm.admin.PauseSwitch.Part;
@@ -87,7 +87,7 @@ final class PauseOptions extends CommandSupport {
     }
     BridgeKey key = options.open();
     for (ChainFile file : files) {
-      try (ChainEnds chains = new ChainEnds(key)) {
+      try (WritableChains chains = new WritableChains(key)) {
         apply(pauses, chains.open(file));
       } catch (IOException failure) {
         fail("chain " + file.id() + ": " + failure.getMessage());
@@ -106,7 +106,7 @@ final class PauseOptions extends CommandSupport {
         continue;
       }
       isAnySelected = true;
-      Optional<String> other = pauseSwitch.otherGuardian(pauses);
+      Optional<String> other = pauseSwitch.describeOtherGuardian(pauses);
       if (other.isPresent()) {
         hasOtherGuardian = true;
         println(

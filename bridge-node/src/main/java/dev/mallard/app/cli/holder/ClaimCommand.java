@@ -2,9 +2,9 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -46,7 +46,7 @@ public final class ClaimCommand extends BaseCommand {
   public Integer call() throws IOException {
     Optional<MessageId> id = Optional.ofNullable(text).map(this::messageId);
     List<ChainFile> files = id.isPresent() ? bridge.of(id.get()) : bridge.chains();
-    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
       List<WritableChain> ends = chains.open(files);
       List<Claimable> found =
           id.isPresent()

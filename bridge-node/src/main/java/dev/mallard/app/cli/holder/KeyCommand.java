@@ -1,12 +1,12 @@
 package dev.mallard.app.cli.holder;
 
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
@@ -184,7 +184,7 @@ public final class KeyCommand extends CommandGroup {
     String address = printIdentity(key, keystore, json);
     List<Balance> balances = new ArrayList<>();
     for (Path file : Objects.requireNonNullElse(chains, List.<Path>of())) {
-      try (ChainClient chain = ChainEnds.connect(ChainFile.read(file))) {
+      try (ChainClient chain = WritableChains.connect(ChainFile.read(file))) {
         BigInteger wei = chain.balance(key.address().toHex());
         String amount = Amounts.ofWei(wei);
         json.printText("Balance   " + amount + " native tokens on chain " + chain.chainId());

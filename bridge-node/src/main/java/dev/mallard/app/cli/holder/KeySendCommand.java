@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.BaseCommand;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -88,7 +88,7 @@ final class KeySendCommand extends BaseCommand {
     List<ChainClient> chains = new ArrayList<>();
     try {
       for (Path file : files) {
-        chains.add(ChainEnds.connect(ChainFile.read(file)));
+        chains.add(WritableChains.connect(ChainFile.read(file)));
       }
       for (URI rpc : rpcs) {
         chains.add(ChainClient.connect(rpc));

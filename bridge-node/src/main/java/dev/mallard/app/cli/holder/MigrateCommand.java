@@ -2,11 +2,11 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -113,7 +113,7 @@ public final class MigrateCommand extends BaseCommand {
     List<ChainFile> next = successorFiles();
     List<ChainFile> old = oldFiles(next);
     BridgeKey key = options.open(bridge.testUserKeystore());
-    try (ChainEnds chains = new ChainEnds(key)) {
+    try (WritableChains chains = new WritableChains(key)) {
       List<WritableChain> ends = chains.open(old);
       BridgeSuccession bridges =
           new BridgeSuccession(ends.getFirst(), ends.getLast(), next.getFirst(), next.getLast());

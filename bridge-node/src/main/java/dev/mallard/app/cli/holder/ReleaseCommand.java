@@ -2,11 +2,11 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -97,7 +97,7 @@ public final class ReleaseCommand extends BaseCommand {
     Optional<BridgeKey> key =
         isListing ? Optional.empty() : Optional.of(options.open(bridge.testUserKeystore()));
     for (ChainFile file : files) {
-      try (ChainClient client = ChainEnds.connect(file)) {
+      try (ChainClient client = WritableChains.connect(file)) {
         DeployedChain chain = new DeployedChain(file, client);
         List<Payout> payouts = find(chain);
         isAnyFound |= !payouts.isEmpty();
@@ -159,7 +159,7 @@ public final class ReleaseCommand extends BaseCommand {
               .toList();
     }
     ChainFile source = bridge.of(transfer.get()).getFirst();
-    try (ChainClient client = ChainEnds.connect(source)) {
+    try (ChainClient client = WritableChains.connect(source)) {
       return Claimables.payouts(transfer.get(), new DeployedChain(source, client), chain);
     }
   }

@@ -2,9 +2,9 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainEnds;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.TransactionPlan;
@@ -41,7 +41,7 @@ public final class RetryCommand extends BaseCommand {
   public Integer call() throws IOException {
     MessageId id = messageId(text);
     List<ChainFile> files = bridge.of(id);
-    try (ChainEnds chains = new ChainEnds(options.open(bridge.testUserKeystore()))) {
+    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
       List<WritableChain> ends = chains.open(files);
       Optional<TransactionPlan> retry = MessageRetry.plan(id, ends.getFirst(), ends.getLast());
       if (retry.isEmpty()) {

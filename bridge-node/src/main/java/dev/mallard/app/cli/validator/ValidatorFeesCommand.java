@@ -202,7 +202,7 @@ final class ValidatorFeesCommand extends BaseCommand {
       try (ChainClient client = chain.connect()) {
         for (RsmId validatorChain : validatorChains.on(chain, client)) {
           isComplete &=
-              settle(
+              showAndClaim(
                   client,
                   validatorChain,
                   new FeeAccount(client, chain.inbox(), validatorChain, key));
@@ -221,7 +221,7 @@ final class ValidatorFeesCommand extends BaseCommand {
    * Shows the fees that one chain holds for a validator of {@code validatorChain} and, with {@code
    * --claim}, claims the unpaid ones. Returns false if the user declined to send the transactions.
    */
-  private boolean settle(ChainClient client, RsmId validatorChain, FeeAccount account)
+  private boolean showAndClaim(ChainClient client, RsmId validatorChain, FeeAccount account)
       throws IOException {
     String title = "On chain " + client.chainId() + ", as a validator of chain " + validatorChain;
     long last = toEpoch.isPresent() ? toEpoch.get() : account.newestEpoch();

@@ -39,7 +39,7 @@ final class ChangeFeed implements AutoCloseable {
   private Bookmark position;
 
   /** Whether the watch covers only the bridge's own keys. */
-  private boolean isNarrow;
+  private boolean isWatchingOwnKeysOnly;
 
   private long received = -1;
   private long nowMillis;
@@ -56,7 +56,7 @@ final class ChangeFeed implements AutoCloseable {
    * Whether the revision being read was written by the bridge to apply the other chain's changes.
    * Such changes must not be sent back.
    */
-  private boolean isEcho;
+  private boolean isWrittenByBridge;
 
   /**
    * Opens a feed. The watch starts at the last revision that was already sent, one earlier than
@@ -87,15 +87,16 @@ final class ChangeFeed implements AutoCloseable {
       narrowUntilMillis = now + NARROW_WATCH_MILLIS;
     }
     received = state.applied().total();
-    if (changesSeen == 0 && isNarrow != (now < narrowUntilMillis && now >= wideUntilMillis)) {
-      restartWatch(!isNarrow);
+    if (changesSeen == 0
+        && isWatchingOwnKeysOnly != (now < narrowUntilMillis && now >= wideUntilMillis)) {
+      restartWatch(!isWatchingOwnKeysOnly);
     }
-    return isNarrow ? state.appliedRevision() : state.revision();
+    return isWatchingOwnKeysOnly ? state.appliedRevision() : state.revision();
   }
 
   private void restartWatch(boolean narrow) throws IOException {
     watch.close();
-    isNarrow = narrow;
+    isWatchingOwnKeysOnly = narrow;
     watch = etcd.watch(KeyRange.below(narrow ? ownPrefix : Key.EMPTY), position.revision());
   }
 
@@ -141,7 +142,7 @@ final class ChangeFeed implements AutoCloseable {
       position = position.advancedTo(position.revision() + 1, 0);
       changesSeen = 0;
       isRevisionRead = false;
-      isEcho = false;
+      isWrittenByBridge = false;
     }
     return changes;
   }
@@ -149,7 +150,9 @@ final class ChangeFeed implements AutoCloseable {
   /** Buffers the next revision's changes, until the revision ends or they fill a batch. */
   private void fill() throws IOException {
     awaitChange();
-    if (isNarrow && !isRevisionRead && watch.peek().revision() != position.revision() + 1) {
+    if (isWatchingOwnKeysOnly
+        && !isRevisionRead
+        && watch.peek().revision() != position.revision() + 1) {
       wideUntilMillis = nowMillis + WIDE_WATCH_MILLIS;
       restartWatch(false);
       awaitChange();
@@ -159,8 +162,10 @@ final class ChangeFeed implements AutoCloseable {
       if (next.revision() != position.revision() + 1) {
         throw EtcdException.compacted();
       }
-      isEcho |= next.key().equals(appliedKey);
-      if (!isEcho && !next.key().startsWith(ownPrefix) && rules.shareIndexOf(next.key()) >= 0) {
+      isWrittenByBridge |= next.key().equals(appliedKey);
+      if (!isWrittenByBridge
+          && !next.key().startsWith(ownPrefix)
+          && rules.shareIndexOf(next.key()) >= 0) {
         Change change = Change.of(rules, next);
         if (buffered.size() == changesMax || bufferedBytes + change.sizeBound() > Batch.BYTES_MAX) {
           return;

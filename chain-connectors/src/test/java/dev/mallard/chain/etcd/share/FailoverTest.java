@@ -138,7 +138,7 @@ final class FailoverTest extends TwoClusters {
    * Queues three clients for an etcd lock on the primary, so that their queue order differs from
    * the sort order of their keys. Returns their lease ids in queue order.
    */
-  private List<Long> campaign(String lock, long firstLease) throws IOException {
+  private List<Long> queueLockContenders(String lock, long firstLease) throws IOException {
     List<Long> queue = List.of(firstLease + 2, firstLease, firstLease + 1);
     for (long lease : queue) {
       one.etcd.grant(lease, 600);
@@ -162,9 +162,9 @@ final class FailoverTest extends TwoClusters {
 
   @Test
   void locksKeepTheirOwnerAndTheirQueue() throws IOException {
-    List<Long> bySnapshot = campaign("a/first/", 0x100);
+    List<Long> bySnapshot = queueLockContenders("a/first/", 0x100);
     start("a/", "b/");
-    List<Long> byChanges = campaign("a/second/", 0x200);
+    List<Long> byChanges = queueLockContenders("a/second/", 0x200);
     settle();
     Mirror.promote(two.sharing, true);
     assertQueue(bySnapshot, "b/first/");
@@ -174,7 +174,7 @@ final class FailoverTest extends TwoClusters {
   @Test
   void contenderDeletedBeforeACrashIsRestoredFromItsLeaseNote() throws IOException {
     start("a/", "b/");
-    List<Long> queue = campaign("a/lock/", 0x300);
+    List<Long> queue = queueLockContenders("a/lock/", 0x300);
     settle();
     Key key = Key.of("b/lock/300");
     Key note = Leases.prefix(two.sharing).plus(key);

@@ -31,7 +31,7 @@ final class QuotaTest extends TwoClusters {
   }
 
   @BeforeEach
-  void shrink() throws IOException {
+  void compactAndDefragment() throws IOException {
     for (ClusterFixture side : List.of(one, two)) {
       side.compact();
       side.etcd.defragment();

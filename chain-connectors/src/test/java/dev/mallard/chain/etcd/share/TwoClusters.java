@@ -67,7 +67,7 @@ abstract class TwoClusters {
   }
 
   @AfterEach
-  void closeSides() {
+  void closeClusters() {
     one.close();
     two.close();
   }

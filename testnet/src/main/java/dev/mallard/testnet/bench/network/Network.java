@@ -49,7 +49,7 @@ public sealed interface Network {
    * example, with limited bandwidth and 19 replicas, the first 1 MB message takes six seconds to
    * reach them all.
    */
-  default int fillMillis() {
+  default int warmUpMillis() {
     return isSlow() ? 10_000 : 0;
   }
 

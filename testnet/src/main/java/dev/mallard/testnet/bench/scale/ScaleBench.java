@@ -86,10 +86,10 @@ public final class ScaleBench {
     ScaleReport.Phase idle =
         phase("idle", Collections.nCopies(IDLE_BLOCKS, List.of(HostCommand.Block.EMPTY)));
     long idleMiB = hosts.isolatedHost().usage().rssMiB();
-    phase("warm-up", paced(Math.max(streams, settings.bundles() / 3)));
-    ScaleReport.Phase faultFree = phase("fault-free", paced(settings.bundles()));
+    phase("warm-up", oneBundlePerBlock(Math.max(streams, settings.bundles() / 3)));
+    ScaleReport.Phase faultFree = phase("fault-free", oneBundlePerBlock(settings.bundles()));
     isMuting = true;
-    ScaleReport.Phase silent = phase("1/3 silent", paced(settings.bundles()));
+    ScaleReport.Phase silent = phase("1/3 silent", oneBundlePerBlock(settings.bundles()));
     isMuting = false;
     // The backlog phase runs last, because it overloads a small machine, and the resulting timeouts
     // between nodes would distort any later phase.
@@ -133,7 +133,7 @@ public final class ScaleBench {
       throws IOException, InterruptedException {
     while (sum(count) < target) {
       produceBlocks(List.of(HostCommand.Block.EMPTY), HostCommand.Reply.PROGRESS);
-      onState(
+      reportProgress(
           String.format(
               Locale.ROOT,
               "start-up: %d nodes running, %d ready, %,d connections",
@@ -149,7 +149,7 @@ public final class ScaleBench {
    * single block of one block interval, and contains one bundle. The bundles go to the streams in
    * round-robin order.
    */
-  private List<List<HostCommand.Block>> paced(int bundles) {
+  private List<List<HostCommand.Block>> oneBundlePerBlock(int bundles) {
     return IntStream.range(0, bundles)
         .mapToObj(i -> List.of(new HostCommand.Block(List.of(i % streams), 1, SMALL_PAYLOAD_BYTES)))
         .toList();
@@ -180,7 +180,7 @@ public final class ScaleBench {
           step < steps.size() ? steps.get(step) : List.of(HostCommand.Block.EMPTY),
           HostCommand.Reply.PROGRESS);
       long done = total(held) - total(before);
-      onState(name + ": " + done + " bundles held, " + outstanding() + " in flight");
+      reportProgress(name + ": " + done + " bundles held, " + outstanding() + " in flight");
     }
     double seconds = secondsSince(began);
     double cpu = hosts.cpuSeconds() - cpuBefore;
@@ -213,7 +213,7 @@ public final class ScaleBench {
         LongSummaryStatistics times = times(new BundleId(stream, sequence));
         while (times.getCount() < reporters) {
           produceBlocks(List.of(HostCommand.Block.EMPTY), HostCommand.Reply.TIMES);
-          onState(name + ": reading the times of bundle " + sequence);
+          reportProgress(name + ": reading the times of bundle " + sequence);
         }
         millis.add(times.getMax() - finalMillis.get(stream).get((int) sequence - 1));
       }
@@ -278,7 +278,7 @@ public final class ScaleBench {
    * Takes a description of the run's progress, and prints it if nothing was printed for {@link
    * #PROGRESS_INTERVAL}. Throws if the description has stayed the same for {@link #STALL_TIMEOUT}.
    */
-  private void onState(String state) throws IOException {
+  private void reportProgress(String state) throws IOException {
     long now = System.nanoTime();
     if (!state.equals(lastState)) {
       lastState = state;

@@ -50,13 +50,13 @@ public final class CampaignNode {
 
   /**
    * Kills the node's process if a {@code RESTART} fault is active now, and otherwise starts it if
-   * it is down. {@code fate} decides whether disk writes in progress survive a kill.
+   * it is down. {@code crashOutcome} decides whether disk writes in progress survive a kill.
    */
-  void followSchedule(CrashOutcome fate) {
+  void followSchedule(CrashOutcome crashOutcome) {
     long now = world.time().now();
     boolean isDown = world.schedule().any(now, now, fault -> has(fault, Fault.Part.RESTART));
     if (isDown && process != null) {
-      process.kill(fate);
+      process.kill(crashOutcome);
       process = null;
     } else if (!isDown && process == null) {
       process = new NodeProcess(this, world);

@@ -246,9 +246,9 @@ public final class NodeProcess {
   }
 
   /** Kills the process abruptly, as {@code kill -9} does. */
-  void kill(CrashOutcome fate) {
+  void kill(CrashOutcome crashOutcome) {
     isAlive = false;
-    journal.crash(fate);
+    journal.crash(crashOutcome);
     replica().ifPresent(BridgeReplica::close);
   }
 

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * in runs without stake changes.
  */
 final class CollectorCheck extends PairCheck {
-  private record Key(int node, int life, long sequence) {
+  private record Key(int node, int incarnation, long sequence) {
     Key(SimReplica replica, long sequence) {
       this(replica.node(), replica.incarnation(), sequence);
     }
@@ -54,7 +54,7 @@ final class CollectorCheck extends PairCheck {
    * The attestations that were first sent while handling the current simulator event. Their
    * recipients are checked when that event ends.
    */
-  private final Set<Key> fresh = new HashSet<>();
+  private final Set<Key> firstSentThisStep = new HashSet<>();
 
   /**
    * The nodes that have waited for a certificate until a timeout, and so may send attestations to
@@ -103,7 +103,7 @@ final class CollectorCheck extends PairCheck {
   private void onAttestation(SimReplica from, int to, Key key) {
     long now = now();
     if (!attestations.containsKey(key) && isConnected && now > connectedBy) {
-      fresh.add(key);
+      firstSentThisStep.add(key);
     }
     Sent sent = attestations.computeIfAbsent(key, any -> new Sent(now, new BitSet()));
     sent.to().set(to);
@@ -125,7 +125,7 @@ final class CollectorCheck extends PairCheck {
 
   @Override
   public void onStep(SimReplica replica, BridgeReplica running) {
-    fresh.removeIf(key -> {
+    firstSentThisStep.removeIf(key -> {
       if (key.node() == replica.node()) {
         checkFirstRecipients(replica, key);
       }

@@ -110,7 +110,7 @@ final class ResendOrderCheck extends PairCheck {
       long round = progress.round;
       check(
           Clause.LOSS_3,
-          turnMillisMin(round, pairs.size()) <= elapsedMillis,
+          attemptMillisMin(round, pairs.size()) <= elapsedMillis,
           () ->
               text(
                   "%s sends bundle %s at position %s of %s pairs, only %s ms after it entered the"
@@ -140,7 +140,7 @@ final class ResendOrderCheck extends PairCheck {
    * starting at T, and then 8 attempts per T. After all {@code pairs} scheduled sender-receiver
    * pairs have been tried, there is one attempt per T.
    */
-  private long turnMillisMin(long position, int pairs) {
+  private long attemptMillisMin(long position, int pairs) {
     long timeout = plan.c3b().lossTimeoutMillisMin();
     if (position >= pairs) {
       return timeout * (2 + position - pairs);

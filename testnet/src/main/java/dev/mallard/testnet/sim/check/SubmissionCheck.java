@@ -25,7 +25,7 @@ final class SubmissionCheck extends PairCheck {
    * The highest entry index that one replica has submitted, in total and before its latest start,
    * and the time and chain state at that start.
    */
-  private static final class Account {
+  private static final class SubmissionHistory {
     long sentEarlier;
     long sent;
     long startBlock;
@@ -33,42 +33,42 @@ final class SubmissionCheck extends PairCheck {
     long acceptedAtStart;
   }
 
-  private final Account[] accounts;
+  private final SubmissionHistory[] histories;
 
   SubmissionCheck(ChainPair pair) {
     super(pair);
-    this.accounts = new Account[plan.nodes()];
-    Arrays.setAll(accounts, _ -> new Account());
+    this.histories = new SubmissionHistory[plan.nodes()];
+    Arrays.setAll(histories, _ -> new SubmissionHistory());
   }
 
   @Override
   public void onStart(
       SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
-    Account account = accounts[replica.node()];
-    account.sentEarlier = account.sent;
-    account.startBlock = latestBlock(replica);
-    account.startMillis = now();
-    account.acceptedAtStart = accepted(replica);
+    SubmissionHistory history = histories[replica.node()];
+    history.sentEarlier = history.sent;
+    history.startBlock = latestBlock(replica);
+    history.startMillis = now();
+    history.acceptedAtStart = accepted(replica);
   }
 
   @Override
   public void onSubmitted(SimReplica replica, Delivery delivery) {
-    Account account = accounts[replica.node()];
-    account.sent = Math.max(account.sent, delivery.lastIndex());
+    SubmissionHistory history = histories[replica.node()];
+    history.sent = Math.max(history.sent, delivery.lastIndex());
     boolean isResubmission =
-        delivery.firstIndex() <= account.sentEarlier
-            && accepted(replica) == account.acceptedAtStart
+        delivery.firstIndex() <= history.sentEarlier
+            && accepted(replica) == history.acceptedAtStart
             && isChainViewReliable(replica);
     if (isResubmission) {
-      long waited = latestBlock(replica) - account.startBlock;
+      long waited = latestBlock(replica) - history.startBlock;
       check(
           Clause.DLV_2,
-          isWaitOver(replica, waited, now() - account.startMillis),
+          isWaitOver(replica, waited, now() - history.startMillis),
           () ->
               text(
                   "%s had sent entries up to %s before it was killed, and sends them again %s"
                       + " blocks after its start",
-                  replica.name(), account.sentEarlier, waited));
+                  replica.name(), history.sentEarlier, waited));
     }
   }
 

@@ -121,7 +121,7 @@ final class MachineMutants {
    * Returns a mutant that, after a restart, ignores that deliveries may already be pending, and
    * submits them again at once.
    */
-  static Mutant sentForgotten() {
+  static Mutant forgettingPendingDeliveries() {
     return Replacing.machines(
         new StateMachines() {
           @Override
@@ -163,7 +163,7 @@ final class MachineMutants {
    * sender and receiver both differ from those of the preceding pair. If all stakes are equal, only
    * the first pair remains.
    */
-  static Schedule equalStakesLost(Schedule original) {
+  static Schedule withoutPairsAfterEqualStakes(Schedule original) {
     return pairs(
         original,
         pairs ->

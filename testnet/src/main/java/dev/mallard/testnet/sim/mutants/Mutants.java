@@ -37,7 +37,7 @@ public final class Mutants {
         new NamedMutant(
             "quack-at-u",
             "a quack needs only u stake instead of u + 1",
-            MachineMutants.sender(MutatedTables::oneLess)),
+            MachineMutants.sender(MutatedTables::withULoweredByOne)),
         new NamedMutant(
             "quack-at-one",
             "a single replica's ack lets the source discard a bundle",
@@ -49,7 +49,7 @@ public final class Mutants {
         new NamedMutant(
             "complaint-at-r",
             "loss reports by r stake, instead of r + 1, start a resend round",
-            MachineMutants.sender(MutatedTables::oneByzantineLess)),
+            MachineMutants.sender(MutatedTables::withRLoweredByOne)),
         new NamedMutant(
             "announcements-believed",
             "a single sender's announcement of a quack triggers a fetch",
@@ -81,7 +81,7 @@ public final class Mutants {
         new NamedMutant(
             "equal-stakes-lost",
             "the resend order drops a pair after a sender and receiver with equal stake",
-            MachineMutants.schedule(MachineMutants::equalStakesLost)),
+            MachineMutants.schedule(MachineMutants::withoutPairsAfterEqualStakes)),
         new NamedMutant(
             "same-pair-for-ever",
             "the first pair makes every resend",
@@ -89,7 +89,7 @@ public final class Mutants {
         new NamedMutant(
             "other-quantum",
             "replicas apportion one more schedule slot than agreed",
-            ValueMutants.parameters(ValueMutants::otherQuantum)));
+            ValueMutants.parameters(ValueMutants::quantumPlusOne)));
   }
 
   private static List<NamedMutant> parameters() {
@@ -281,7 +281,7 @@ public final class Mutants {
             "sent-forgotten",
             "after a crash between sending and recording, pending deliveries are resubmitted at"
                 + " once",
-            MachineMutants.sentForgotten()),
+            MachineMutants.forgettingPendingDeliveries()),
         new NamedMutant(
             "inbox-recounts",
             "the Inbox executes entries again",

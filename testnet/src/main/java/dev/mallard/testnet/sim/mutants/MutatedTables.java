@@ -26,7 +26,7 @@ final class MutatedTables {
   }
 
   /** Returns the validator set with {@code u}, the stake that may fail, reduced by one unit. */
-  static StakeTable oneLess(StakeTable table) {
+  static StakeTable withULoweredByOne(StakeTable table) {
     BigInteger u = table.faultModel().u().units().subtract(BigInteger.ONE);
     return withBounds(table, u, table.faultModel().r().units());
   }
@@ -34,7 +34,7 @@ final class MutatedTables {
   /**
    * Returns the validator set with {@code r}, the stake that may be Byzantine, reduced by one unit.
    */
-  static StakeTable oneByzantineLess(StakeTable table) {
+  static StakeTable withRLoweredByOne(StakeTable table) {
     BigInteger r = table.faultModel().r().units().subtract(BigInteger.ONE);
     return withBounds(table, table.faultModel().u().units(), r);
   }

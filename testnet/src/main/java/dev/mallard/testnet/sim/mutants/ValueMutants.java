@@ -53,7 +53,7 @@ final class ValueMutants {
    * Increases by one the number of slots in the transmission schedule's repeating cycle ({@code
    * quantum}), so that replicas compute a wrong schedule.
    */
-  static C3bParameters otherQuantum(C3bParameters p) {
+  static C3bParameters quantumPlusOne(C3bParameters p) {
     return Altered.of(p, "quantum", p.quantum() + 1);
   }
 

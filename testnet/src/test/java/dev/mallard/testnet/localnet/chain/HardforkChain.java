@@ -64,7 +64,7 @@ public final class HardforkChain implements AutoCloseable {
   private final ChildProcess process;
   public final EvmNode rpc = new EvmNode(url);
   public final BigInteger id;
-  public WritableChain end;
+  public WritableChain writable;
 
   public HardforkChain(Path temp, long id, String hardfork, long blockGas, int validatorsMax)
       throws Exception {
@@ -87,7 +87,7 @@ public final class HardforkChain implements AutoCloseable {
             folder.resolve("anvil.log"));
     try {
       await("anvil starts", () -> rpc.chainId() == id);
-      this.end = deploy(validatorsMax, false);
+      this.writable = deploy(validatorsMax, false);
     } catch (Exception | AssertionError failure) {
       process.close();
       throw failure;
@@ -131,8 +131,8 @@ public final class HardforkChain implements AutoCloseable {
 
   /** Redeploys with the contracts of the first release. */
   public void useVersion1() throws IOException {
-    end.chain().close();
-    end = deploy(100, true);
+    writable.chain().close();
+    writable = deploy(100, true);
   }
 
   /**
@@ -151,13 +151,13 @@ public final class HardforkChain implements AutoCloseable {
    * become possible once {@code other} has sent its own.
    */
   public TransactionPlan connection(HardforkChain other) throws IOException {
-    return new ChainConnection(end, other.end.file().id())
-        .plan(other.end, BigInteger.ZERO)
+    return new ChainConnection(writable, other.writable.file().id())
+        .plan(other.writable, BigInteger.ZERO)
         .remaining();
   }
 
   public ChainConnector connector() {
-    ChainFile file = end.file();
+    ChainFile file = writable.file();
     return new EvmConnector(
         new EvmOptions(
             file.id(),
@@ -179,12 +179,12 @@ public final class HardforkChain implements AutoCloseable {
 
   public NodeConfig nodeConfig(HardforkChain other) throws IOException {
     NodeFolder home = new NodeFolder(folder, new SecureRandom());
-    home.writeChain(end.file());
-    home.writeChain(other.end.file());
+    home.writeChain(writable.file());
+    home.writeChain(other.writable.file());
     home.writeConfig(
         NodeFolder.configOf(
-            end.file(),
-            List.of(other.end.file()),
+            writable.file(),
+            List.of(other.writable.file()),
             folder.resolve("data"),
             endpoint,
             "127.0.0.1",
@@ -196,25 +196,25 @@ public final class HardforkChain implements AutoCloseable {
 
   public Outbox outbox() {
     return Outbox.load(
-        end.file().outbox().toHex(),
-        end.chain().web3j(),
-        end.chain().reader(),
+        writable.file().outbox().toHex(),
+        writable.chain().web3j(),
+        writable.chain().reader(),
         new DefaultGasProvider());
   }
 
   public Inbox inbox() {
     return Inbox.load(
-        end.file().inbox().toHex(),
-        end.chain().web3j(),
-        end.chain().reader(),
+        writable.file().inbox().toHex(),
+        writable.chain().web3j(),
+        writable.chain().reader(),
         new DefaultGasProvider());
   }
 
   public TokenBridge bridge() {
     return TokenBridge.load(
-        end.file().bridge().toHex(),
-        end.chain().web3j(),
-        end.chain().reader(),
+        writable.file().bridge().toHex(),
+        writable.chain().web3j(),
+        writable.chain().reader(),
         new DefaultGasProvider());
   }
 
@@ -228,7 +228,7 @@ public final class HardforkChain implements AutoCloseable {
 
   @Override
   public void close() {
-    end.chain().close();
+    writable.chain().close();
     process.close();
   }
 }

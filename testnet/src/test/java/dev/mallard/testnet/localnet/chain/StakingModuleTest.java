@@ -138,7 +138,7 @@ final class StakingModuleTest {
   }
 
   private static BigInteger votes(long count) {
-    return StakingModule.VOTE.multiply(BigInteger.valueOf(count));
+    return StakingModule.WEI_PER_VOTING_POWER.multiply(BigInteger.valueOf(count));
   }
 
   /** Returns the stakes of the current epoch's validators, in key order. */

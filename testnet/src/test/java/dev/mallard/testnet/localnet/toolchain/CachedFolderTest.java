@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CachedFolderTest {
   @TempDir private Path temp = Path.of("");
 
-  private Path ready(String source, String script) throws IOException {
+  private Path fillFolder(String source, String script) throws IOException {
     Path file = Files.writeString(temp.resolve("source"), source);
     return new CachedFolder(
             "it", "making it", List.of(file), List.of(List.of("sh", "-c", script)), "get a tool")
@@ -25,18 +25,19 @@ final class CachedFolderTest {
 
   @Test
   void theFolderIsRebuiltOnlyWhenASourceChanges() throws IOException {
-    assertEquals("one", Files.readString(ready("one", "cp source made").resolve("made")));
-    assertEquals("one", Files.readString(ready("one", "exit 1").resolve("made")));
-    assertEquals("two", Files.readString(ready("two", "cp source made").resolve("made")));
+    assertEquals("one", Files.readString(fillFolder("one", "cp source made").resolve("made")));
+    assertEquals("one", Files.readString(fillFolder("one", "exit 1").resolve("made")));
+    assertEquals("two", Files.readString(fillFolder("two", "cp source made").resolve("made")));
   }
 
   @Test
   void aFailedBuildIsReportedAndItsOutputDiscarded() throws IOException {
     String message =
         assertThrows(
-                StartFailedException.class, () -> ready("one", "touch half; echo broken; exit 1"))
+                StartFailedException.class,
+                () -> fillFolder("one", "touch half; echo broken; exit 1"))
             .getMessage();
     assertTrue(message.contains("get a tool") && message.endsWith("broken"), message);
-    assertFalse(Files.exists(ready("one", "true").resolve("half")));
+    assertFalse(Files.exists(fillFolder("one", "true").resolve("half")));
   }
 }

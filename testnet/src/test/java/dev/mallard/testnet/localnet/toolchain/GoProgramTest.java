@@ -35,22 +35,22 @@ final class GoProgramTest {
     return new GoProgram(BftChain.PROGRAM, sources, temp.resolve("cache"), CommandResult::run);
   }
 
-  private Path ready(GoProgram program) throws IOException {
+  private Path buildIfNeeded(GoProgram program) throws IOException {
     return program.ensureBuilt(progress::add, process -> {});
   }
 
   @Test
   @Tag("system")
   void unchangedSourcesAreBuiltOnce() throws IOException {
-    Path built = ready(program(HELLO));
+    Path built = buildIfNeeded(program(HELLO));
     assertEquals("hello", CommandResult.run(List.of(built.toString())).output());
     assertEquals(1, progress.size(), progress::toString);
-    assertEquals(built, ready(program(HELLO)));
+    assertEquals(built, buildIfNeeded(program(HELLO)));
     assertEquals(1, progress.size(), progress::toString);
-    assertNotEquals(built, ready(program(HELLO.replace("hello", "world"))));
-    ready(program(HELLO.replace("hello", "you")));
+    assertNotEquals(built, buildIfNeeded(program(HELLO.replace("hello", "world"))));
+    buildIfNeeded(program(HELLO.replace("hello", "you")));
     assertTrue(Files.exists(built), "a running network may still use the old build");
-    ready(program(HELLO.replace("hello", "all")));
+    buildIfNeeded(program(HELLO.replace("hello", "all")));
     assertFalse(Files.exists(built), "old builds are removed");
   }
 
@@ -64,8 +64,9 @@ final class GoProgramTest {
         HELLO.replace("hello", "other"));
     GoProgram.Recipe recipe =
         new GoProgram.Recipe("chain", "other", "a second", "./other", "other");
-    Path first = ready(root);
-    Path second = ready(new GoProgram(recipe, sources, temp.resolve("cache"), CommandResult::run));
+    Path first = buildIfNeeded(root);
+    Path second =
+        buildIfNeeded(new GoProgram(recipe, sources, temp.resolve("cache"), CommandResult::run));
     assertEquals(first.resolveSibling("other"), second);
     assertEquals("hello", CommandResult.run(List.of(first.toString())).output());
     assertEquals("other", CommandResult.run(List.of(second.toString())).output());
@@ -77,7 +78,8 @@ final class GoProgramTest {
   @Tag("system")
   void compileErrorsAreReported() throws IOException {
     GoProgram broken = program(HELLO.replace("println", "printnl"));
-    StartFailedException failed = assertThrows(StartFailedException.class, () -> ready(broken));
+    StartFailedException failed =
+        assertThrows(StartFailedException.class, () -> buildIfNeeded(broken));
     assertTrue(String.valueOf(failed.getMessage()).contains("undefined: printnl"));
     assertFalse(broken.isBuilt());
   }
@@ -92,7 +94,7 @@ final class GoProgramTest {
             temp.resolve("cache"),
             command -> new CommandResult(false, "absent"));
     StartFailedException refused =
-        assertThrows(StartFailedException.class, () -> ready(withoutTools));
+        assertThrows(StartFailedException.class, () -> buildIfNeeded(withoutTools));
     String message = String.valueOf(refused.getMessage());
     assertTrue(message.contains("Go 1.25.9 or newer"), message);
     assertTrue(message.contains("C compiler gcc"), message);

@@ -36,7 +36,7 @@ final class FaultyChainsTest {
       right.relay();
       left.relay();
     }
-    settle(world, right, left);
+    relayUntilNothingInFlight(world, right, left);
     return world;
   }
 
@@ -98,7 +98,7 @@ final class FaultyChainsTest {
    * Produces blocks and relays in both directions until every transfer is minted or refunded, for
    * at most {@link #ROUNDS} blocks.
    */
-  private static void settle(TwoChains world, Relayer right, Relayer left)
+  private static void relayUntilNothingInFlight(TwoChains world, Relayer right, Relayer left)
       throws ChainUnavailableException {
     for (int round = 0; round < ROUNDS && world.supply.inFlight() > 0; round++) {
       world.advanceBlocks(1);

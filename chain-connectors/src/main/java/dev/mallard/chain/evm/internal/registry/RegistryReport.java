@@ -77,7 +77,7 @@ public final class RegistryReport implements LieReport {
   private final BridgeAddress signer;
   private final List<SignedStatement> signed;
   private final RsmId destination;
-  private final long seenAt;
+  private final long createdAtSeconds;
 
   /**
    * The finalized accumulators by entry count. A value is empty if the count is too far back to
@@ -89,7 +89,7 @@ public final class RegistryReport implements LieReport {
    * The Unix time in seconds at which this node first found a statement to be slashable, or 0 until
    * then.
    */
-  private long certainSince;
+  private long slashableSince;
 
   private int callsSent;
 
@@ -115,7 +115,7 @@ public final class RegistryReport implements LieReport {
     this.signer = signer;
     this.signed = List.copyOf(signed);
     this.destination = signed.getFirst().stream().destination();
-    this.seenAt = clock.instant().getEpochSecond();
+    this.createdAtSeconds = clock.instant().getEpochSecond();
   }
 
   /**
@@ -179,7 +179,7 @@ public final class RegistryReport implements LieReport {
    * idle chain produces no blocks.
    */
   private boolean isBlockDue(BlockHead latest, int turnsAhead) {
-    long deadline = seenAt + SKEW_SECONDS;
+    long deadline = createdAtSeconds + SKEW_SECONDS;
     return latest.timestampSeconds() <= deadline
         && chainClock.seconds(latest.timestampSeconds())
             > deadline + turnsAhead * RegistryDuties.TURN_SECONDS;
@@ -204,7 +204,7 @@ public final class RegistryReport implements LieReport {
 
   private SlashingCondition evaluate(SignedStatement statement, long sent, BlockHead finalized)
       throws ChainUnavailableException {
-    boolean isOld = finalized.timestampSeconds() > seenAt + SKEW_SECONDS;
+    boolean isOld = finalized.timestampSeconds() > createdAtSeconds + SKEW_SECONDS;
     return SlashingCondition.evaluate(
         statement, sent, isOld, count -> acc(count, sent, finalized.ref().number()));
   }
@@ -219,8 +219,8 @@ public final class RegistryReport implements LieReport {
 
   private boolean isTurn(int turnsAhead) {
     long now = clock.instant().getEpochSecond();
-    certainSince = certainSince == 0 ? now : certainSince;
-    return now >= certainSince + turnsAhead * TURN_SECONDS;
+    slashableSince = slashableSince == 0 ? now : slashableSince;
+    return now >= slashableSince + turnsAhead * TURN_SECONDS;
   }
 
   private Stage submitEvidence(SignedStatement evidence, ChainHeads now)

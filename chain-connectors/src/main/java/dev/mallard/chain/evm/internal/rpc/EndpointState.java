@@ -53,7 +53,7 @@ public final class EndpointState {
   private volatile boolean isChainIdChecked;
   private State state = State.UNCHECKED;
   private String detail = "";
-  private Instant heldUntil = Instant.MIN;
+  private Instant faultyUntil = Instant.MIN;
   private Instant checkDueAt;
   private boolean isChecking;
 
@@ -65,7 +65,7 @@ public final class EndpointState {
 
   private long failures;
   private String lastError = "";
-  private Instant quietUntil = Instant.MIN;
+  private Instant nextFaultLogAt = Instant.MIN;
   private boolean isFaultLogged;
   private OutboxRead.@Nullable FinalityBroken fork;
   private boolean isForkOverruled;
@@ -200,7 +200,7 @@ public final class EndpointState {
   synchronized void onOutvoted(String description) {
     if (!isForeign()) {
       onFault(State.INCONSISTENT, "a quorum of endpoints contradicts it about " + description);
-      heldUntil = clock.instant().plus(FAULT_HOLD_TIME);
+      faultyUntil = clock.instant().plus(FAULT_HOLD_TIME);
     }
   }
 
@@ -208,7 +208,7 @@ public final class EndpointState {
   public synchronized void onRefusal(String response) {
     if (servesReads()) {
       enter(State.REFUSING, "it refused a transaction that another endpoint accepted: " + response);
-      heldUntil = clock.instant().plus(FAULT_HOLD_TIME);
+      faultyUntil = clock.instant().plus(FAULT_HOLD_TIME);
     }
   }
 
@@ -232,8 +232,8 @@ public final class EndpointState {
     Instant now = clock.instant();
     if (fault.isPresent()) {
       onFault(fault.get().state(), String.valueOf(fault.get().getMessage()));
-    } else if (now.isBefore(heldUntil)) {
-      checkDueAt = heldUntil;
+    } else if (now.isBefore(faultyUntil)) {
+      checkDueAt = faultyUntil;
     } else {
       faultsInARow = state.isSound() ? 0 : faultsInARow;
       lastError = "";
@@ -244,7 +244,7 @@ public final class EndpointState {
 
   private void onFault(State next, String reason) {
     enter(next, reason);
-    heldUntil = Instant.MIN;
+    faultyUntil = Instant.MIN;
     checkDueAt = clock.instant().plus(RpcBackoff.delay(limits, faultsInARow++));
   }
 
@@ -253,9 +253,9 @@ public final class EndpointState {
     if (next.isSound() && isFaultLogged) {
       isFaultLogged = false;
       LOG.info("chain {}: {} has recovered", chain, name());
-    } else if (!next.isSound() && next != state && !now.isBefore(quietUntil)) {
+    } else if (!next.isSound() && next != state && !now.isBefore(nextFaultLogAt)) {
       isFaultLogged = true;
-      quietUntil = now.plus(FAULT_LOG_INTERVAL);
+      nextFaultLogAt = now.plus(FAULT_LOG_INTERVAL);
       LOG.info("chain {}: {} has a fault: {}", chain, name(), reason);
     }
     isForkOverruled &= !next.isSound();

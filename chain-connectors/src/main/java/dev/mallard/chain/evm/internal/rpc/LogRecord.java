@@ -24,14 +24,14 @@ public record LogRecord(
    * cause is thrown as {@code LimitExceeded}, so that the caller tries a smaller block range.
    *
    * @param events the requested alternatives for the first topic
-   * @param other the requested second topic
+   * @param secondTopic the requested second topic
    */
   public static List<LogRecord> read(
-      RpcResponse response, BridgeAddress contract, List<Hash32> events, Hash32 other)
+      RpcResponse response, BridgeAddress contract, List<Hash32> events, Hash32 secondTopic)
       throws EndpointFaultException {
     List<LogRecord> logs = read(response, contract, events);
     for (LogRecord log : logs) {
-      if (!log.topics.get(1).equals(other)) {
+      if (!log.topics.get(1).equals(secondTopic)) {
         throw unrequestedLogs();
       }
     }

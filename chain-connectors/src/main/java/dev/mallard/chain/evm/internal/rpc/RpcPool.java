@@ -262,13 +262,13 @@ public final class RpcPool {
    * endpoints are too few for a quorum.
    */
   private List<List<EndpointState>> groups(boolean withForeign) {
-    List<EndpointState> sound = new ArrayList<>();
+    List<EndpointState> healthy = new ArrayList<>();
     List<EndpointState> faulty = new ArrayList<>();
     List<EndpointState> failedLast = new ArrayList<>();
     List<EndpointState> foreign = new ArrayList<>();
     for (EndpointState endpoint : endpoints) {
       if (endpoint.servesReads()) {
-        sound.add(endpoint);
+        healthy.add(endpoint);
       } else if (endpoint.isForeign()) {
         foreign.add(endpoint);
       } else {
@@ -276,7 +276,7 @@ public final class RpcPool {
       }
     }
     boolean lacksQuorum = endpoints.size() - foreign.size() < quorum;
-    return List.of(sound, faulty, failedLast, withForeign || lacksQuorum ? foreign : List.of());
+    return List.of(healthy, faulty, failedLast, withForeign || lacksQuorum ? foreign : List.of());
   }
 
   /** Returns the endpoints in the order in which a read tries them. */

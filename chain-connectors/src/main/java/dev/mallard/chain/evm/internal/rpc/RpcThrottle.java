@@ -30,14 +30,14 @@ final class RpcThrottle {
 
   private final String name;
   private final RpcEnvironment.Timer timer;
-  private long openAtNanos;
+  private long pausedUntilNanos;
   private int limitedInARow;
   private String reason = "";
 
   RpcThrottle(String name, RpcEnvironment.Timer timer) {
     this.name = name;
     this.timer = timer;
-    this.openAtNanos = timer.nanoTime();
+    this.pausedUntilNanos = timer.nanoTime();
   }
 
   /** Blocks until a request may be sent. Throws immediately if that would be after the deadline. */
@@ -50,8 +50,8 @@ final class RpcThrottle {
   }
 
   private synchronized long remainingNanos(long deadlineNanos) throws EndpointFaultException {
-    long left = openAtNanos - timer.nanoTime();
-    if (left > 0 && openAtNanos - deadlineNanos > 0) {
+    long left = pausedUntilNanos - timer.nanoTime();
+    if (left > 0 && pausedUntilNanos - deadlineNanos > 0) {
       throw new EndpointFaultException.Unreachable(
           "rate limited for another "
               + (TimeUnit.NANOSECONDS.toSeconds(left) + 1)
@@ -70,11 +70,12 @@ final class RpcThrottle {
     long now = timer.nanoTime();
     // A refusal that arrives during a pause belongs to a request sent before the pause began, so it
     // does not increase the back-off again.
-    boolean isNew = now - openAtNanos >= 0;
+    boolean isNew = now - pausedUntilNanos >= 0;
     limitedInARow += isNew ? 1 : 0;
     long backoff = Backoff.delay(BACKOFF_MILLIS_MIN, Math.min(limitedInARow - 1, DOUBLINGS_MAX));
     long millis = Math.clamp(retryAfter.toMillis(), backoff, PAUSE_MILLIS_MAX);
-    openAtNanos = now + Math.max(openAtNanos - now, TimeUnit.MILLISECONDS.toNanos(millis));
+    pausedUntilNanos =
+        now + Math.max(pausedUntilNanos - now, TimeUnit.MILLISECONDS.toNanos(millis));
     reason = why;
     LOG.atLevel(isNew && millis >= LOGGED_MILLIS_MIN ? Level.INFO : Level.DEBUG)
         .log("{} limits the request rate, waiting {} ms: {}", name, millis, why);

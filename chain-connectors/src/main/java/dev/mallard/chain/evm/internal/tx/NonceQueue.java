@@ -522,12 +522,12 @@ public final class NonceQueue {
   private void resendIfStalled(AccountState state) throws ChainUnavailableException {
     List<PendingDelivery> waiting = unmined();
     Instant now = clock.instant();
-    boolean isPassedOver = state.block() - lastProgressBlock >= options.bumpAfterBlocks();
+    boolean wereBlocksProduced = state.block() - lastProgressBlock >= options.bumpAfterBlocks();
     boolean isTimedOut = Duration.between(sentAt, now).abs().compareTo(BLOCKS_TIMEOUT) >= 0;
-    if (waiting.isEmpty() || !(isPassedOver || isTimedOut)) {
+    if (waiting.isEmpty() || !(wereBlocksProduced || isTimedOut)) {
       return;
     }
-    lastProgressBlock = isPassedOver ? state.block() : lastProgressBlock;
+    lastProgressBlock = wereBlocksProduced ? state.block() : lastProgressBlock;
     sentAt = now;
     isStalled = true;
     boolean isNewlyAccepted = false;
@@ -547,7 +547,7 @@ public final class NonceQueue {
     loggedStalledNonce = minedCount;
     long nonce = minedCount;
     for (PendingDelivery pending : waiting) {
-      if (!tryResend(pending, nonce, state.price(), isPassedOver)) {
+      if (!tryResend(pending, nonce, state.price(), wereBlocksProduced)) {
         return;
       }
       nonce++;
@@ -559,16 +559,16 @@ public final class NonceQueue {
    * bounds, it outbids both the delivery's previous transaction and the previous one with that
    * nonce.
    *
-   * @param isPassedOver whether blocks were produced without the transaction, as opposed to a mere
-   *     timeout
+   * @param wereBlocksProduced whether blocks were produced without the transaction, as opposed to a
+   *     mere timeout
    */
   private boolean tryResend(
-      PendingDelivery delivery, long nonce, GasPrice price, boolean isPassedOver)
+      PendingDelivery delivery, long nonce, GasPrice price, boolean wereBlocksProduced)
       throws ChainUnavailableException {
     @Nullable Offer last = offers.get(nonce);
     Fees before = last == null ? delivery.fees() : delivery.fees().max(last.fees());
     Optional<Fees> raised =
-        isPassedOver || (last != null && last.isTooLow())
+        wereBlocksProduced || (last != null && last.isTooLow())
             ? sender.raise(before, price)
             : sender.raiseAfterTimeout(before, price);
     TransactionSender.Broadcast sent =

@@ -209,7 +209,7 @@ final class RegistryDutiesTest {
   }
 
   @Test
-  void theEpochEndsOnceAThirdHasBeenSilentForThirtyDays() throws Exception {
+  void theEpochEndsOnceOneThirdOfTheStakeHasBeenSilentForThirtyDays() throws Exception {
     contracts.activate(TestBridge.KEY, other(0), other(1));
     ValidatorDuties duties = chain.duties();
     advanceTime(Duration.ofDays(29));

@@ -20,7 +20,7 @@ import java.security.SecureRandom;
  * Opens a node's components for {@code mallard check --live} in the same way as {@link MallardNode}
  * does.
  */
-public final class ConfiguredParts implements NodeDependencies {
+public final class ConfiguredNodeDependencies implements NodeDependencies {
   private final SignatureScheme scheme = SignatureSchemes.fastest();
 
   @Override

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One account's connections to several chains, closed together. */
-public final class ChainEnds implements AutoCloseable {
+public final class WritableChains implements AutoCloseable {
   private final BridgeKey key;
   private final List<ChainClient> clients = new ArrayList<>();
 
-  public ChainEnds(BridgeKey key) {
+  public WritableChains(BridgeKey key) {
     this.key = key;
   }
 
