@@ -242,14 +242,15 @@ public final class NodeApi implements BundleSource {
       case OK ->
           BundlesJson.read(stream, response.body())
               .orElseThrow(() -> new IOException("sends a malformed response"));
-      case UNAUTHORIZED -> throw new IOException("needs a token: it does not set api.public");
+      case UNAUTHORIZED ->
+          throw new IOException("needs a token: api.public is not enabled on that node");
       case NOT_FOUND ->
           throw new IOException(
               "serves no bundles of stream "
                   + stream
                   + ": another bridge's node, or an old version");
       case TOO_MANY_REQUESTS ->
-          throw new IOException("limits the rate of requests: repeat this command");
+          throw new IOException("is rate limiting requests: run this command again");
       default -> throw new IOException("responds with status " + response.statusCode());
     };
   }
@@ -280,7 +281,7 @@ public final class NodeApi implements BundleSource {
           switch (failed.getCause()) {
             case ConnectException _ -> "does not respond";
             case SSLException _ -> "cannot be used: its TLS connection failed";
-            case null, default -> "sends no complete response within the limits of time and size";
+            case null, default -> "sends no complete response within the time and size limits";
           };
       throw new IOException(
           ConnectionFailure.misconfiguration(failed, "--rpc-ca-file")

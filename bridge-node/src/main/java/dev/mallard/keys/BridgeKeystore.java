@@ -103,7 +103,7 @@ public final class BridgeKeystore {
       throw new IOException(
           "keystore "
               + keystore
-              + " does not open with "
+              + " cannot be decrypted with "
               + passwordName
               + "; give the password file that belongs to it, or type it again");
     } catch (RuntimeException | GeneralSecurityException e) {

@@ -55,9 +55,7 @@ final class StreamMetrics {
             "Bundles this node sent again after a loss.",
             s.resends())
         .gauge(
-            "mallard_source_halted",
-            "1 when the stream halted permanently.",
-            s.halted().isEmpty() ? 0 : 1);
+            "mallard_source_halted", "1 while the stream is halted.", s.halted().isEmpty() ? 0 : 1);
   }
 
   static void write(Samples to, DestinationStatus d) {
@@ -96,7 +94,7 @@ final class StreamMetrics {
             d.submittedFailed())
         .gauge(
             "mallard_destination_halted",
-            "1 when the stream halted permanently.",
+            "1 while the stream is halted.",
             d.halted().isEmpty() ? 0 : 1);
   }
 

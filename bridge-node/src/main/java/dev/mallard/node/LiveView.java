@@ -240,7 +240,7 @@ final class LiveView implements NodeView {
       return "";
     }
     if (outcome.has(MessageStage.EXECUTED)) {
-      return message.isAnswered() ? "it was delivered; it waits for the receipt" : "";
+      return message.isAnswered() ? "it was delivered; waiting for the receipt" : "";
     }
     if (message.stream().source().equals(link.remoteChain())) {
       return link.replica().destination().status().waitsOn();
@@ -249,17 +249,18 @@ final class LiveView implements NodeView {
       return "its block is not final yet";
     }
     return outcome.has(MessageStage.QUACKED)
-        ? "the destination holds it; it waits for execution there"
+        ? "the destination holds it; waiting for execution"
         : link.replica().source().status().waitsOn();
   }
 
   private static String waitsOn(TransferDelay delay) {
     return switch (delay.state()) {
       case LIMIT ->
-          "its tokens wait for the rate limit until "
+          "its payout is delayed by the rate limit until "
               + Instant.ofEpochMilli(delay.untilMillis())
-              + "; then any account can release them";
-      case PAUSE -> "its tokens wait for the end of a pause; then any account can release them";
+              + "; then any account can release the tokens";
+      case PAUSE ->
+          "its payout is delayed until a pause ends; then any account can release the tokens";
       case RELEASED, CANCELLED -> "";
     };
   }

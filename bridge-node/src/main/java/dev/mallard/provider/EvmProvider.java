@@ -88,8 +88,8 @@ public final class EvmProvider implements ConnectorProvider {
       if (urls.stream().map(EvmProvider::target).distinct().count() < urls.size()) {
         fields.note(
             RPC_QUORUM,
-            "chain.rpc-urls names one endpoint twice, so it would confirm itself: remove the"
-                + " repetition");
+            "chain.rpc-urls lists an endpoint twice, so it would count twice towards the quorum:"
+                + " remove the duplicate");
       } else if (quorum > urls.size()) {
         fields.note(
             RPC_QUORUM,
@@ -131,7 +131,7 @@ public final class EvmProvider implements ConnectorProvider {
     if (address.isPresent() && address.equals(other)) {
       fields.note(
           key,
-          "this is chain." + otherKey + " too: one of the two is wrong, write its own address");
+          "same address as chain." + otherKey + ": set each key to its own contract's address");
     }
   }
 }

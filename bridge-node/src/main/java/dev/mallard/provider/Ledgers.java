@@ -43,7 +43,8 @@ public final class Ledgers {
       throw new IOException(
           isBuiltIn
               ? REMEDY
-              : "its plug-in cannot read this URL; percent-encode spaces and the like");
+              : "its plug-in cannot read this URL; percent-encode spaces and other special"
+                    + " characters");
     }
     return parsed.get();
   }

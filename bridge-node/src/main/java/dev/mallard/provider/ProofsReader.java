@@ -80,7 +80,8 @@ record ProofsReader(ChainSettings fields) {
   private void reportUnusedKey(String key) {
     if (fields.has(key)) {
       fields.note(
-          key, "set chain.finality to \"verified\", or remove this key: it proves nothing alone");
+          key,
+          "set chain.finality to \"verified\", or remove this key: it has no effect otherwise");
     }
   }
 }

@@ -62,14 +62,16 @@ final class CheckpointTrust {
     if (offer.header().sequence() > offer.header().firstIndex()) {
       // Every bundle has at least one entry, so its number cannot exceed its first entry's index.
       // Signing a header that claims otherwise is slashable ([EPOCH-7]).
-      return Optional.of("its header counts more bundles than entries");
+      return Optional.of("its sequence number exceeds its first entry's index");
     }
     if (epoch.compareTo(current) > 0) {
       return Optional.of("its epoch " + epoch + " is not finalized on this chain");
     }
     if (!epoch.equals(current) && !isCorroborated(offer.header(), offers)) {
       return Optional.of(
-          "its epoch " + epoch + " has ended, and too little stake has sent this checkpoint");
+          "its epoch "
+              + epoch
+              + " has ended, and the peers that sent this checkpoint hold too little stake");
     }
     if (registry.trustedUntil(epoch).filter(now::isBefore).isEmpty()) {
       return Optional.of("the validator set of epoch " + epoch + " has expired");

@@ -59,7 +59,8 @@ public final class FolderPrivacy {
     } catch (IOException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
-    return openMode(folder).map(mode -> "its file system keeps the mode " + mode);
+    return openMode(folder)
+        .map(mode -> "chmod has no effect on its file system, and the mode is still " + mode);
   }
 
   /**

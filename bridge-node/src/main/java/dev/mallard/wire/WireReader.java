@@ -126,7 +126,7 @@ final class WireReader {
 
   void checkEnd(String description) throws MalformedException {
     if (position != end) {
-      throw new MalformedException((end - position) + " bytes too many after " + description);
+      throw new MalformedException((end - position) + " trailing bytes after " + description);
     }
   }
 

@@ -538,7 +538,7 @@ components:
             outbox: { type: array, items: { type: object } }
             inbox: { type: array, items: { type: object } }
             bridge: { type: array, items: { type: object } }
-        isComplete: { type: boolean, description: "False if tokens may be missing, as while a chain is unreachable or its logs are still being read. Nodes before 0.3.0 omit it." }
+        isComplete: { type: boolean, description: "False if tokens may be missing, for example while a chain is unreachable or its logs are still being read. Nodes before 0.3.0 omit it." }
     Escrow:
       type: object
       required: [connections, isComplete]
@@ -546,13 +546,13 @@ components:
         connections:
           type: array
           items: { $ref: "#/components/schemas/EscrowCover" }
-        isComplete: { type: boolean, description: "False if connections or tokens may be missing, as while a chain is unreachable." }
+        isComplete: { type: boolean, description: "False if connections or tokens may be missing, for example while a chain is unreachable." }
     EscrowCover:
       type: object
       required: [chain, remote, escrow, basis]
       properties:
         chain: { type: integer, description: The chain that holds the escrow. }
-        remote: { type: integer, description: "The connected chain, a quorum of whose validators could take the escrow with a forgery." }
+        remote: { type: integer, description: "The connected chain. A quorum of its validators could steal the escrow with a forged message." }
         escrow:
           type: array
           items:
@@ -982,7 +982,7 @@ components:
       required: [stream, waitedSeconds, cause, chain, summary, detail, remedy]
       properties:
         stream: { $ref: "#/components/schemas/StreamId" }
-        waitedSeconds: { type: integer, description: "How long that message has waited, at least." }
+        waitedSeconds: { type: integer, description: "A lower bound on how long that message has waited." }
         cause:
           type: string
           description: The cause, as far as this node can observe it. Later versions may add causes.
@@ -1068,7 +1068,7 @@ components:
         quietSeconds:
           type: integer
           description: "Destination side: the seconds since this node last saw the Inbox accept a message."
-        halted: { type: string, description: Why the stream halted permanently; empty while it runs. }
+        halted: { type: string, description: Why the stream is halted; empty while it runs. A source's halt after a suspected reorg can end without a restart. }
         sourceSide:
           type: object
           required: [readBlock, entries, built, certified, quacked, intakeOpen, crossings, resends]

@@ -46,13 +46,13 @@ public final class TextFile {
   /** Reads all bytes of a file or pipe. Fails if there are more than {@code bytesMax}. */
   public static byte[] bytes(Path file, int bytesMax) throws IOException {
     if (Files.isDirectory(file)) {
-      throw new UnusableException(file, "is a folder; name a file");
+      throw new UnusableException(file, "is a folder; specify a file");
     }
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(bytesMax + 1);
       if (bytes.length > bytesMax) {
         throw new UnusableException(
-            file, "is larger than " + bytesMax + " bytes; name another file");
+            file, "is larger than " + bytesMax + " bytes; specify another file");
       }
       return bytes;
     }

@@ -49,7 +49,7 @@ final class BigEndian {
     }
     throw new IllegalArgumentException(
         what
-            + " is 0x and "
+            + " must be 0x and "
             + 2 * length
             + " hex digits, got '"
             + abbreviate(hex, hexLength)

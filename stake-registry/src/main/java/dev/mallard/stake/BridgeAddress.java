@@ -30,7 +30,7 @@ public final class BridgeAddress implements Comparable<BridgeAddress> {
    */
   public static BridgeAddress of(byte[] bytes) {
     if (bytes.length != ADDRESS_BYTES) {
-      throw new IllegalArgumentException("an address has 20 bytes, got " + bytes.length);
+      throw new IllegalArgumentException("an address must be 20 bytes, got " + bytes.length);
     }
     return of(bytes, 0);
   }

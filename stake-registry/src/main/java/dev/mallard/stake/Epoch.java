@@ -14,7 +14,7 @@ public record Epoch(long number) implements Comparable<Epoch> {
 
   public Epoch {
     if (number < 1) {
-      throw new IllegalArgumentException("epochs count from 1, got " + number);
+      throw new IllegalArgumentException("an epoch number must be at least 1, got " + number);
     }
   }
 

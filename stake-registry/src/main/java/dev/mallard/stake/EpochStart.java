@@ -17,7 +17,7 @@ public record EpochStart(StakeTable table, long bundle) {
 
   public EpochStart {
     if (bundle < 1) {
-      throw new IllegalArgumentException("bundles count from 1, got " + bundle);
+      throw new IllegalArgumentException("a bundle number must be at least 1, got " + bundle);
     }
   }
 }

@@ -31,7 +31,7 @@ public final class Hash32 implements Comparable<Hash32> {
    */
   public static Hash32 of(byte[] bytes) {
     if (bytes.length != HASH_BYTES) {
-      throw new IllegalArgumentException("a hash has 32 bytes, got " + bytes.length);
+      throw new IllegalArgumentException("a hash must be 32 bytes, got " + bytes.length);
     }
     return of(bytes, 0);
   }

@@ -15,7 +15,7 @@ public record RsmId(long value) implements Comparable<RsmId> {
 
   public RsmId {
     if (value <= 0) {
-      throw new IllegalArgumentException("an RSM id is a positive number, got " + value);
+      throw new IllegalArgumentException("an RSM id must be a positive number, got " + value);
     }
   }
 
@@ -28,13 +28,13 @@ public record RsmId(long value) implements Comparable<RsmId> {
   public static RsmId parse(String text) {
     if (!isCanonical(text)) {
       throw new IllegalArgumentException(
-          "an RSM id is a positive decimal number, got " + quoteForError(text));
+          "an RSM id must be a positive decimal number, got " + quoteForError(text));
     }
     try {
       return new RsmId(Long.parseLong(text));
     } catch (NumberFormatException tooLarge) {
       throw new IllegalArgumentException(
-          "an RSM id is below 2^63, got " + quoteForError(text), tooLarge);
+          "an RSM id must be below 2^63, got " + quoteForError(text), tooLarge);
     }
   }
 

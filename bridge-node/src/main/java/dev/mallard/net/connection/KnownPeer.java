@@ -148,7 +148,10 @@ public final class KnownPeer {
     int messageBytesMax = context.limits().wire().frameBytesMax();
     if (sizeBytes > messageBytesMax) {
       throw new IllegalArgumentException(
-          "a message of " + sizeBytes + " bytes, frames have " + messageBytesMax);
+          "a message of "
+              + sizeBytes
+              + " bytes exceeds the frame size limit of "
+              + messageBytesMax);
     }
     PeerConnection current = connection;
     if (current != null && isUnderstood(message) && queue.offer(message, sizeBytes)) {

@@ -221,7 +221,7 @@ final class PeerConnection implements FrameReader.Sink {
     } else if (isLonger(reader.partialNanos(nowNanos), deadlines.partialFrameMillis())) {
       close("a frame took longer than " + deadlines.partialFrameMillis() + " ms");
     } else if (!reader.isPaused() && isLonger(nowNanos - readNanos, deadlines.silenceMillis())) {
-      close("silent for " + deadlines.silenceMillis() + " ms");
+      close("no data received for " + deadlines.silenceMillis() + " ms");
     } else if (state == State.UP && isLonger(writer.idleNanos(nowNanos), deadlines.pingMillis())) {
       knownPeer().send(new PeerMessage.Ping());
     }

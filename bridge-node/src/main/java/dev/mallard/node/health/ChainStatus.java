@@ -219,9 +219,9 @@ public final class ChainStatus {
     return Optional.of(
         Health.failing(
             "clock",
-            "this machine's clock says "
+            "the system time is "
                 + wall.truncatedTo(ChronoUnit.SECONDS)
-                + " and the newest block "
+                + " and the newest block's timestamp is "
                 + Instant.ofEpochSecond(seconds)
                 + "; the node stops trusting the validators of chain "
                 + remote
@@ -245,7 +245,7 @@ public final class ChainStatus {
                     + remote
                     + " until "
                     + end
-                    + ", and has no newer validator set; this machine's clock says "
+                    + ", and has no newer validator set; the system time is "
                     + now.truncatedTo(ChronoUnit.SECONDS),
                 end.isAfter(now)
                     ? "ask operators of that chain why its epoch does not end, and check whether"

@@ -168,7 +168,9 @@ public final class LedgerLinkWatch {
       restores.clear(check);
     } else {
       restores.report(
-          check, outgoing.destination(), "this Inbox has entries that it lacks; " + divergence);
+          check,
+          outgoing.destination(),
+          "this Inbox has entries that are missing from that ledger; " + divergence);
     }
   }
 }

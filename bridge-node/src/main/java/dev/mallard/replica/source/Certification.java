@@ -260,7 +260,7 @@ public final class Certification {
             sign(attestation);
           }
         },
-        () -> loop.halt(new IllegalStateException("signing met a bug, see the log")));
+        () -> loop.halt(new IllegalStateException("internal error while signing, see the log")));
   }
 
   private void recordEvidence(EquivocationEvidence found) {

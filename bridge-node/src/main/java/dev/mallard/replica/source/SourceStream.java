@@ -334,7 +334,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     EpochStart start = new EpochStart(checkpoint.validators(), header.sequence() + 1);
     int order = start.table().epoch().compareTo(topology.locals().at(start.bundle()).epoch());
     if (order < 0) {
-      throw new IllegalStateException("checkpoint " + header + " is of an epoch that had ended");
+      throw new IllegalStateException("checkpoint " + header + " belongs to a past epoch");
     }
     List<StoreWrite> writes = new ArrayList<>(List.of(intake.adopt(checkpoint, cursor)));
     if (order > 0) {
@@ -414,7 +414,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
       }
       case Effect.RoundOpened round ->
           LOG.debug(
-              "stream {}: bundle {} counts as lost, resend round {}",
+              "stream {}: bundle {} is presumed lost, resend round {}",
               stream,
               round.sequence(),
               round.round());

@@ -126,10 +126,7 @@ public final class BundleIntake {
     Hash32 end = bundles.isEmpty() ? acc : bundles.getLast().header().accAfter();
     if (!end.equals(next.acc())) {
       throw new IllegalStateException(
-          "bundles of "
-              + stream
-              + " lead to another accumulator than the Outbox at "
-              + next.block());
+          "bundles of " + stream + " do not match the Outbox's accumulator at " + next.block());
     }
     heldBack =
         progress.isLastOpen() ? Optional.of(entriesOf(bundles.removeLast())) : Optional.empty();

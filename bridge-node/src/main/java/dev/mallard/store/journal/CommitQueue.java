@@ -130,8 +130,8 @@ public final class CommitQueue {
     return new IllegalStateException(
         String.format(
             Locale.ROOT,
-            "store %s: %d commits of %d bytes wait for the disk, far more than the streams' windows"
-                + " allow",
+            "store %s: %d commits of %d bytes are queued for writing, far more than the streams'"
+                + " windows allow",
             name,
             pendingCommits,
             pendingBytes));

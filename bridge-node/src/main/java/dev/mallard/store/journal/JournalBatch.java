@@ -222,12 +222,12 @@ final class JournalBatch implements AutoCloseable {
       throw new ConflictingWriteException(
           String.format(
                   Locale.ROOT,
-                  "store %s refuses to let stream %s sign %s: %s, and the high-water mark is %s."
-                      + " Never sign twice; the chain or its RPC",
+                  "store %s: stream %s must not sign %s: %s, and the high-water mark is %s. Refused"
+                      + " to prevent double-signing; the chain or its RPC",
                   store.name(),
                   requested.stream(),
                   requested,
-                  signed.map(s -> "signed before was " + s).orElse("it was not signed before"),
+                  signed.map(s -> "already signed " + s).orElse("it was not signed before"),
                   highest)
               + " changed a finalized block, or two nodes share this store");
     }

@@ -39,7 +39,7 @@ public final class RecordReader {
   public <T> T decodeAll(int version, Decoder<T> decoder) throws StoreException {
     T value = decodePrefix(version, decoder);
     if (buffer.hasRemaining()) {
-      throw damaged(buffer.remaining() + " bytes too many", null);
+      throw damaged(buffer.remaining() + " trailing bytes", null);
     }
     return value;
   }
@@ -112,7 +112,7 @@ public final class RecordReader {
 
   private ByteBuffer require(int bytes) throws StoreException {
     if (bytes < 0 || bytes > buffer.remaining()) {
-      throw damaged("it ends too early", null);
+      throw damaged("unexpected end of record", null);
     }
     return buffer;
   }

@@ -133,7 +133,8 @@ public final class LightClient implements FinalityProof {
     Instant deadline = clock.instant().plus(PROOF_TIMEOUT);
     for (int step = 0; trusted.header().height() < height; step++) {
       if (step == STEPS_MAX || clock.instant().isAfter(deadline)) {
-        throw new IOException("proven up to block " + trusted.header().height() + " so far");
+        throw new IOException(
+            "verification has only reached block " + trusted.header().height() + " so far");
       }
       UntrustedBlock block = fetch(source, wanted, Optional.of(trusted.validators()));
       switch (verifier.verify(trusted, block, clock.instant())) {

@@ -40,7 +40,7 @@ public record CaFile(Path path, List<X509Certificate> certificates) {
       }
     }
     if (certificates.isEmpty()) {
-      throw new IOException(path + " holds no PEM certificate: it has no line " + BEGIN);
+      throw new IOException(path + " holds no PEM certificate: missing the line " + BEGIN);
     }
     return new CaFile(path, certificates);
   }

@@ -56,7 +56,7 @@ public final class ConnectionFailure {
     }
     if (has(refused, CertPathBuilderException.class)
         || has(refused, CertPathValidatorException.class)) {
-      return "is not trusted: name its CA's PEM file in "
+      return "is not trusted: specify its CA's PEM file in "
           + caSetting
           + JavaStores.ignoredTrustStore().map(why -> " (" + why + ")").orElse("")
           + find(refused, CertPathValidatorException.class)
@@ -66,7 +66,7 @@ public final class ConnectionFailure {
     String why = message(refused);
     return why.startsWith("No subject alternative") || why.startsWith("No name matching")
         ? "is for another host: " + why
-        : "is refused: " + why;
+        : "was rejected: " + why;
   }
 
   /**
@@ -77,7 +77,7 @@ public final class ConnectionFailure {
     boolean isUnroutable =
         has(failure, NoRouteToHostException.class)
             || causes(failure).anyMatch(cause -> message(cause).contains("unreachable"));
-    return isUnroutable ? "unreachable: no route to its address" : "nothing listens there";
+    return isUnroutable ? "unreachable: no route to its address" : "connection refused";
   }
 
   static boolean isUnresolved(Throwable failure) {

@@ -211,7 +211,7 @@ final class LedgerBlocks {
     } finally {
       appendLock.unlock();
     }
-    throw unavailable("the append lost the race against other writers " + ATTEMPTS_MAX + " times");
+    throw unavailable("the append conflicted with concurrent writes " + ATTEMPTS_MAX + " times");
   }
 
   private synchronized String nextWriterId() {

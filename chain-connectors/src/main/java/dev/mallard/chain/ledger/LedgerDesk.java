@@ -125,7 +125,7 @@ public final class LedgerDesk implements AutoCloseable {
    */
   public boolean connect(NamedTable validators, boolean hasContracts) throws IOException {
     if (validators.table().rsm().equals(own)) {
-      throw new IOException("both are chain " + own + ": each needs an id of its own");
+      throw new IOException("both ledgers have chain id " + own + ": the ids must differ");
     }
     return blocks.append(next -> next.connect(validators, hasContracts)).isPresent();
   }
@@ -267,7 +267,8 @@ public final class LedgerDesk implements AutoCloseable {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       LedgerBlock newest = attempt == 0 ? blocks.recent() : blocks.newest();
       if (payloads.isEmpty() || !newest.digestsFrom().containsKey(destination)) {
-        throw new IllegalArgumentException("chain " + destination + " expects payloads in blocks");
+        throw new IllegalArgumentException(
+            "chain " + destination + " requires full payloads in blocks, not digests");
       }
       LinkState link = newest.requireLink(destination);
       if (attempt > 0 && !link.bookmark().equals(from)) {
@@ -301,7 +302,7 @@ public final class LedgerDesk implements AutoCloseable {
       }
     }
     throw new IOException(
-        "the message lost the race against other entries " + ATTEMPTS_MAX + " times");
+        "the message conflicted with concurrent entries " + ATTEMPTS_MAX + " times");
   }
 
   /** Returns the bridge keys of the ledger's validators as of the given block. */

@@ -195,7 +195,7 @@ final class NextBlock {
   boolean switchToDigests(RsmId destination) {
     if (link(destination).hasContracts()) {
       throw new IllegalArgumentException(
-          "the contracts of chain " + destination + " need payloads");
+          "the contracts of chain " + destination + " require full payloads, not digests");
     }
     return digestsFrom.putIfAbsent(destination, number()) == null;
   }

@@ -23,7 +23,12 @@ public record Endpoint(String host, int port) {
   public Endpoint {
     if (host.isEmpty() || port < 1 || port > PORT_MAX) {
       throw new IllegalArgumentException(
-          "an endpoint is a host and a port 1.." + PORT_MAX + ", got '" + host + "' and " + port);
+          "an endpoint must have a host and a port in 1.."
+              + PORT_MAX
+              + ", got '"
+              + host
+              + "' and "
+              + port);
     }
   }
 

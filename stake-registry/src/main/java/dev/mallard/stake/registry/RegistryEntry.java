@@ -16,7 +16,7 @@ public record RegistryEntry(Validator validator, String endpoint) {
   public RegistryEntry {
     if (endpoint.length() > Endpoint.ENDPOINT_CHARS_MAX) {
       throw new IllegalArgumentException(
-          "an endpoint has at most "
+          "an endpoint must have at most "
               + Endpoint.ENDPOINT_CHARS_MAX
               + " characters, got "
               + endpoint.length());

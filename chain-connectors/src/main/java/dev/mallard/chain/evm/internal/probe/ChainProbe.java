@@ -205,7 +205,7 @@ public final class ChainProbe {
   private EvmVersion detectEvmVersion() throws EndpointFaultException {
     Optional<EvmVersion> version = EvmTrial.version(endpoint);
     if (version.isPresent()) {
-      detect(ProfileKey.EVM_VERSION, version.get(), "its opcodes run");
+      detect(ProfileKey.EVM_VERSION, version.get(), "its opcodes are supported");
       if (profile.evmVersion().compareTo(version.get()) > 0) {
         problems.add(
             "evm-version is "
@@ -218,7 +218,9 @@ public final class ChainProbe {
       problems.add("the EVM lacks CHAINID: activate the Istanbul hard fork or a later one");
     } else {
       detect(
-          ProfileKey.EVM_VERSION, EvmVersion.ISTANBUL, "assumed: eth_call runs no creation code");
+          ProfileKey.EVM_VERSION,
+          EvmVersion.ISTANBUL,
+          "assumed: eth_call does not run creation code");
     }
     return version.orElse(EvmVersion.ISTANBUL);
   }
@@ -281,7 +283,7 @@ public final class ChainProbe {
   private void detectEmptyBlocks(RpcObject header, BlockHead head, Instant now)
       throws EndpointFaultException {
     if (BlockReader.isAvalanche(header)) {
-      detect(ProfileKey.EMPTY_BLOCKS, false, "block headers are Avalanche's");
+      detect(ProfileKey.EMPTY_BLOCKS, false, "block headers have Avalanche's format");
       return;
     }
     long number = head.ref().number();
@@ -354,7 +356,7 @@ public final class ChainProbe {
               : "the widest range that was served");
     } catch (EndpointFaultException refusal) {
       problems.add(
-          "the RPC serves no batch or no log range ("
+          "the RPC rejects batch requests or log range queries ("
               + refusal.getMessage()
               + "): use another chain node");
     }

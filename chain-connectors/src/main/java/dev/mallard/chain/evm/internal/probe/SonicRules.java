@@ -44,7 +44,7 @@ final class SonicRules {
   private static long number(JsonNode parent, String name) {
     JsonNode value = parent.path(name);
     if (!value.isIntegralNumber() || !value.canConvertToLong() || value.longValue() < 0) {
-      throw new IllegalArgumentException(name + " is not a natural number");
+      throw new IllegalArgumentException(name + " is not a non-negative integer");
     }
     return value.longValue();
   }

@@ -60,7 +60,8 @@ record HeadView(
     List<RpcResponse> responses = endpoint.send(calls);
     BlockHead latest = BlockReader.head(responses.get(1), "latest");
     BlockHead finalized =
-        BlockReader.head(responses.getFirst(), "finalized (does the chain finalize yet?)");
+        BlockReader.head(
+            responses.getFirst(), "finalized (the chain may have no finalized block yet)");
     requireOrder(finalized.ref(), latest.ref(), known.anchor());
     requireProven(finalized, proof);
 

@@ -111,7 +111,7 @@ public final class InboxStateVerifier {
       throws EndpointFaultException {
     Optional<Delivered> delivery = check(endpoint, source, state, SEARCHED_BLOCKS_MAX);
     if (delivery.isEmpty() && !readState.from(endpoint).equals(state)) {
-      throw disagreement(state, "a second request gives another state");
+      throw disagreement(state, "a second request returned a different state");
     }
     return new Verified(state, delivery);
   }

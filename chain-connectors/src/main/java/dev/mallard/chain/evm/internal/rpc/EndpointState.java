@@ -199,7 +199,7 @@ public final class EndpointState {
    */
   synchronized void onOutvoted(String description) {
     if (!isForeign()) {
-      onFault(State.INCONSISTENT, "a quorum of endpoints contradicts it about " + description);
+      onFault(State.INCONSISTENT, "a quorum of endpoints disagrees with it on " + description);
       faultyUntil = clock.instant().plus(FAULT_HOLD_TIME);
     }
   }

@@ -446,7 +446,7 @@ public final class NonceQueue {
    */
   private Submission cannotPay(String cause, List<PendingDelivery> inFlight) {
     String reason =
-        "fund account " + account.address() + ", it cannot pay for a delivery: " + cause;
+        "fund account " + account.address() + ", which cannot pay for a delivery: " + cause;
     return inFlight.isEmpty() ? new Submission.CannotPay(reason) : new Submission.NotYet(reason);
   }
 
