@@ -279,7 +279,7 @@ public final class Mallard extends CommandGroup {
           switch (file) {
             case NoSuchFileException absent -> "there is no such file or folder";
             case AccessDeniedException denied -> "access is denied";
-            case FileAlreadyExistsException taken -> "it exists already";
+            case FileAlreadyExistsException taken -> "it already exists";
             default -> "file system error (" + file.getClass().getSimpleName() + ")";
           };
       return file.getFile() + ": " + reason;

@@ -66,13 +66,15 @@ record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
     try {
       Optional<ConfiguredChain> configured = provider.configure(chain);
       if (configured.isEmpty() && !fields.hasErrors()) {
-        fields.note(ConfigKey.CHAIN_FAMILY, "its plug-in refuses the settings without a reason");
+        fields.note(
+            ConfigKey.CHAIN_FAMILY, "its plug-in rejected the settings without giving a reason");
       }
       return configured;
     } catch (RuntimeException | LinkageError broken) {
       // Omit the exception's message, because it may quote a secret.
       String type = broken.getClass().getName();
-      fields.note(ConfigKey.CHAIN_FAMILY, "its plug-in fails on the settings with " + type);
+      fields.note(
+          ConfigKey.CHAIN_FAMILY, "its plug-in failed to read the settings and threw " + type);
       return Optional.empty();
     }
   }

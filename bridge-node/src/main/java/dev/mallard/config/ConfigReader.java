@@ -216,13 +216,13 @@ final class ConfigReader {
   private void checkRelations() {
     Optional<Object> port = fields.value(ConfigKey.NET_PORT);
     if (port.isPresent() && port.equals(fields.value(ConfigKey.API_PORT))) {
-      fields.note(ConfigKey.API_PORT, "write another port: this is net.port");
+      fields.note(ConfigKey.API_PORT, "choose another port: it must differ from net.port");
     }
     Optional<Object> password = fields.value(ConfigKey.IDENTITY_PASSWORD_FILE);
     if (password.isPresent() && password.equals(fields.value(ConfigKey.IDENTITY_KEYSTORE))) {
       fields.note(
           ConfigKey.IDENTITY_PASSWORD_FILE,
-          "write another file: this is " + ConfigKey.IDENTITY_KEYSTORE);
+          "choose another file: it must differ from " + ConfigKey.IDENTITY_KEYSTORE);
     }
   }
 }

@@ -56,7 +56,8 @@ final class RemotesReader {
     if (written.isPresent() && !ids.add(written.get())) {
       table.note(
           ConfigKey.REMOTE_ID,
-          "write another chain's id: this is chain.id, or that of another [[remote]]");
+          "duplicate chain ID: it must differ from chain.id and from the id of every other"
+              + " [[remote]]");
     }
     Optional<BridgeAddress> inbox =
         hasNoContracts(table)

@@ -80,7 +80,7 @@ public final class TomlText {
           new Mistake(
               "a string",
               Mistake.NOTHING,
-              REMEDY + ": the parser gave up, as it does on a backslash that starts no escape"));
+              REMEDY + ": parsing failed, possibly because of an invalid backslash escape"));
       return Optional.empty();
     }
   }

@@ -79,7 +79,7 @@ public abstract class CommandSupport {
   public final BigInteger units(String amount, int decimals) {
     try {
       BigInteger units = Amounts.units(Amounts.parse(amount), decimals);
-      require(units.signum() > 0, "--amount " + amount + " is not above 0");
+      require(units.signum() > 0, "--amount " + amount + " must be greater than 0");
       return units;
     } catch (IllegalArgumentException invalid) {
       throw usageError("--amount '" + amount + "': " + invalid.getMessage());
@@ -101,7 +101,9 @@ public abstract class CommandSupport {
 
   public final MessageId messageId(String text) {
     String error =
-        "'" + text + "' is no message id; write SOURCE-DESTINATION-INDEX, as in 31337-31338-7";
+        "'"
+            + text
+            + "' is not a valid message ID; write SOURCE-DESTINATION-INDEX, as in 31337-31338-7";
     try {
       return MessageId.parse(PastedText.trim(text)).orElseThrow(() -> usageError(error));
     } catch (IllegalArgumentException notTwoChains) {

@@ -44,7 +44,7 @@ public final class Converters {
   public static final class Address implements ITypeConverter<BridgeAddress> {
     @Override
     public BridgeAddress convert(String text) {
-      return read(text, Eip55::parse, "'" + text + "' is no address: ");
+      return read(text, Eip55::parse, "'" + text + "' is not a valid address: ");
     }
   }
 
@@ -69,7 +69,7 @@ public final class Converters {
   public static final class Url implements ITypeConverter<URI> {
     @Override
     public URI convert(String text) {
-      String errorPrefix = "it takes a URL like http://host:8545, but ";
+      String errorPrefix = "expected a URL like http://host:8545, but ";
       return read(text, url -> Urls.parse(url, Urls.HTTP), errorPrefix);
     }
   }
@@ -108,7 +108,7 @@ public final class Converters {
       Path file = new UserPath().convert(text);
       if (PrivateKeys.looksLikePrivateKey(text) && Files.notExists(file)) {
         throw new TypeConversionException(
-            "it takes a file, and this looks like a private key; see `mallard key import`, and"
+            "expected a file, but this looks like a private key; see `mallard key import`, and"
                 + " clear your shell's history");
       }
       return file;

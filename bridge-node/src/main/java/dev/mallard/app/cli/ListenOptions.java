@@ -63,7 +63,7 @@ public final class ListenOptions extends CommandSupport {
         "--api-port " + apiPort + " is not between 1 and " + PORT_MAX);
     require(
         apiPort != endpoint.orElseThrow().port(),
-        "--api-port " + apiPort + " is the port of --endpoint too: choose another");
+        "--api-port " + apiPort + " conflicts with the port of --endpoint: choose another");
     return endpoint.orElseThrow();
   }
 }

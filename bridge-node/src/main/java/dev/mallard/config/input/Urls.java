@@ -45,7 +45,8 @@ public final class Urls {
       require(url.getRawFragment() == null, "it has a #; in a password write %23");
       require(
           url.getHost() != null,
-          "its host or port cannot be read; a host name has no _, and a password has %40 for @ and %2F for /");
+          "its host or port is invalid; a host name must not contain _, and in a password write %40"
+              + " for @ and %2F for /");
       require(url.getPort() <= PORT_MAX, "its port is above " + PORT_MAX);
       return url;
     } catch (URISyntaxException malformed) {
@@ -53,7 +54,7 @@ public final class Urls {
       throw new IllegalArgumentException(
           "it is malformed at character "
               + (malformed.getIndex() + 1)
-              + "; percent-encode spaces and the like");
+              + "; percent-encode spaces and other special characters");
     }
   }
 

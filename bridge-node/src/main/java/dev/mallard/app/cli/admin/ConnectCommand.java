@@ -121,7 +121,7 @@ public final class ConnectCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    require(coinValue.signum() > 0, "--coin-value " + coinValue + " is not above 0");
+    require(coinValue.signum() > 0, "--coin-value " + coinValue + " must be greater than 0");
     require(
         weiPerGas == null || weiPerGas.signum() >= 0,
         "--wei-per-gas " + weiPerGas + " is negative");
@@ -395,8 +395,8 @@ public final class ConnectCommand extends BaseCommand {
         throw new IOException(
             "chain "
                 + end.file().id()
-                + " has no epoch yet: its administrator begins it with this command, then run it"
-                + " again");
+                + " has no epoch yet: its administrator must run this command to start the first"
+                + " epoch; then run it again");
       }
       if (!end.hasFinalEpoch()) {
         println("Waiting until the first epoch of chain " + end.file().id() + " is final …");

@@ -235,7 +235,7 @@ public final class DeployCommand extends BaseCommand {
   private Safeguards safeguards() {
     require(
         growthDays == null || stakeLocation == StakeLocation.BONDS,
-        "--growth-days is for --stake bonds");
+        "--growth-days requires --stake bonds");
     require(
         stakeFloor.compareTo(STAKE_MAX) <= 0,
         "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
@@ -257,10 +257,10 @@ public final class DeployCommand extends BaseCommand {
   private RegistryRules rules() {
     require(
         bondMin.signum() > 0 && bondMin.compareTo(STAKE_MAX) <= 0,
-        "--bond-min " + bondMin + " is not above 0 and at most " + STAKE_MAX);
+        "--bond-min " + bondMin + " must be greater than 0 and at most " + STAKE_MAX);
     BigInteger bondMinWei = Amounts.toWei(bondMin);
     if (stakeLocation == StakeLocation.BONDS) {
-      require(unbondingDays == null, "--unbonding-days is for --stake staking-module");
+      require(unbondingDays == null, "--unbonding-days requires --stake staking-module");
       return RegistryRules.defaults(bondMinWei);
     }
     Duration unbonding =

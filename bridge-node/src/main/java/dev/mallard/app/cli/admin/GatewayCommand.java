@@ -219,7 +219,7 @@ public final class GatewayCommand extends CommandGroup {
       @Mixin CreditOptions credit,
       @Mixin TransactionOptions options)
       throws IOException {
-    require(amount.signum() > 0, "--amount " + amount + " is not above 0");
+    require(amount.signum() > 0, "--amount " + amount + " must be greater than 0");
     return changeCredit(
         credit,
         options,

@@ -95,7 +95,7 @@ final class GatewayStatusCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    require(blocks > 0, "--blocks " + blocks + " is not above 0");
+    require(blocks > 0, "--blocks " + blocks + " must be greater than 0");
     require(
         account == null || app != null,
         "--account needs --app: each application has its own credit");

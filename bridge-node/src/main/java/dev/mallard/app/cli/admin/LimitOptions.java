@@ -56,7 +56,7 @@ final class LimitOptions extends CommandSupport {
    */
   String describe() {
     return isUnlimited
-        ? "go without rate limits"
+        ? "set no rate limits"
         : "set a rate limit for each token in both directions (see --limit)";
   }
 
@@ -71,7 +71,7 @@ final class LimitOptions extends CommandSupport {
             + " --limit TOKEN=none");
     require(
         refillHours > 0 && refillHours <= REFILL_HOURS_MAX,
-        "--limit-refill-hours " + refillHours + " is not from 1 to " + REFILL_HOURS_MAX);
+        "--limit-refill-hours " + refillHours + " is not between 1 and " + REFILL_HOURS_MAX);
     List<String> general = limits.stream().filter(text -> !text.contains("=")).toList();
     require(general.size() <= 1, "only one --limit may omit TOKEN=");
     List<String> unused = new ArrayList<>(limits.stream().filter(t -> t.contains("=")).toList());
@@ -120,9 +120,9 @@ final class LimitOptions extends CommandSupport {
     String subject = "--limit '" + option + "' for " + asset.metadata().symbol();
     try {
       BigInteger units = Amounts.units(Amounts.parse(amount), asset.decimals());
-      require(units.signum() > 0, subject + " is not above 0; write none for no limit");
+      require(units.signum() > 0, subject + " must be greater than 0; write none for no limit");
       require(
-          units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
+          units.bitLength() <= LimitChoice.BITS_MAX, subject + " exceeds the maximum rate limit");
       return units;
     } catch (IllegalArgumentException invalid) {
       throw usageError(subject + ": " + invalid.getMessage());

@@ -126,7 +126,7 @@ public final class PriceCommand extends BaseCommand {
   private void checkOptions() {
     require(
         coinValue == null || coinValue.signum() > 0,
-        "--coin-value " + coinValue + " is not above 0");
+        "--coin-value " + coinValue + " must be greater than 0");
     require(
         weiPerGas == null || weiPerGas.signum() >= 0,
         "--wei-per-gas " + weiPerGas + " is negative");
@@ -135,10 +135,11 @@ public final class PriceCommand extends BaseCommand {
             || (messageGas >= Price.MESSAGE_GAS_MIN && messageGas <= Price.MESSAGE_GAS_MAX),
         ("--message-gas " + messageGas + " is not between ")
             + (Price.MESSAGE_GAS_MIN + " and " + Price.MESSAGE_GAS_MAX));
-    require(blocks > 0, "--blocks " + blocks + " is not above 0");
+    require(blocks > 0, "--blocks " + blocks + " must be greater than 0");
     require(
         weiPerGas == null || from != null || coinValue != null,
-        "each chain has its own wei: give --wei-per-gas with --from, or with --coin-value");
+        "the chains have different native tokens: give --wei-per-gas with --from, or with"
+            + " --coin-value");
     require(
         !isSet || hasTargetPrice(),
         "--set needs a price: give --coin-value to derive it, or --wei-per-gas, or --message-gas");

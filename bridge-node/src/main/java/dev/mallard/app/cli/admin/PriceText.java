@@ -54,8 +54,10 @@ final class PriceText {
     if (!isSet) {
       all.add(
           first.change().isEmpty()
-              ? "Next: give the rate of the native tokens with --coin-value, to get a price."
-              : "Nothing was changed. The source chain's administrator does that with --set.");
+              ? "Next: give the native tokens' exchange rate with --coin-value to calculate a"
+                    + " price."
+              : "Nothing was changed. The source chain's administrator can change the price with"
+                    + " --set.");
     }
     return all;
   }

@@ -80,7 +80,7 @@ final class TokenAddCommand extends BaseCommand {
     BridgeAddress address = choice.address("TOKEN", token).orElseGet(() -> address("TOKEN", token));
     require(
         decimals == null || (decimals >= 0 && decimals <= TokenMetadata.DECIMALS_MAX),
-        "--decimals " + decimals + " is not from 0 to " + TokenMetadata.DECIMALS_MAX);
+        "--decimals " + decimals + " is not between 0 and " + TokenMetadata.DECIMALS_MAX);
     require(
         from != null || !address.equals(BridgeAddress.ZERO),
         "each chain has a native token: name its chain with --from");

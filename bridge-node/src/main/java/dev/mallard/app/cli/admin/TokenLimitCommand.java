@@ -163,9 +163,9 @@ final class TokenLimitCommand extends BaseCommand {
     String subject = option + " " + amount.toPlainString();
     try {
       BigInteger units = Amounts.units(amount, metadata.decimals().orElse(0));
-      require(units.signum() > 0, subject + " is not above 0; --none removes a limit");
+      require(units.signum() > 0, subject + " must be greater than 0; --none removes a limit");
       require(
-          units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
+          units.bitLength() <= LimitChoice.BITS_MAX, subject + " exceeds the maximum rate limit");
       return units;
     } catch (IllegalArgumentException invalid) {
       throw usageError(subject + ": " + invalid.getMessage());

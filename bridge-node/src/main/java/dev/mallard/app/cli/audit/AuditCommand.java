@@ -58,7 +58,7 @@ public final class AuditCommand extends BaseCommand {
   public Integer call() {
     require(
         coinValue == null || coinValue.signum() > 0,
-        "--coin-value " + coinValue + " is not above 0");
+        "--coin-value " + coinValue + " must be greater than 0");
     AuditReport report;
     List<RsmId> chainsWithoutStatus;
     try {

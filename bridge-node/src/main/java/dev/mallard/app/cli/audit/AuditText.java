@@ -102,7 +102,7 @@ final class AuditText {
         new TextTable(
             List.of(token.symbol() + " of chain " + origin.chain() + " (" + address + ")", ""));
     table.row("  escrow", token.format(origin.escrow()));
-    rowUnlessZero(table, token, "void payouts, which return to it", origin.voidPayouts());
+    rowUnlessZero(table, token, "void payouts, which return to escrow", origin.voidPayouts());
     table.row(
         "  wrapped supply on chain " + token.wrapped().chain(),
         token.format(token.wrapped().supply()));
@@ -111,8 +111,8 @@ final class AuditText {
     }
     table.row("  difference", token.format(token.difference()));
     table.row("  held by the TokenBridge", token.format(origin.balance()));
-    rowUnlessZero(table, token, "of that for delayed payouts", origin.delayed());
-    rowUnlessZero(table, token, "of that in escrow for other chains", origin.otherEscrow());
+    rowUnlessZero(table, token, "of which for delayed payouts", origin.delayed());
+    rowUnlessZero(table, token, "of which in escrow for other chains", origin.otherEscrow());
     lines.addAll(table.lines());
     limit(token, origin.chain(), origin.limit());
     limit(token, token.wrapped().chain(), token.wrapped().limit());

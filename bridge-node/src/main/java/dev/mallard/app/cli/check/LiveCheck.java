@@ -61,7 +61,7 @@ final class LiveCheck {
   private Optional<BridgeSigner> bridgeKey() {
     try {
       BridgeSigner opened = dependencies.bridgeKey(config);
-      rows.add(CheckRow.ok("bridge key", "signs, address " + opened.address()));
+      rows.add(CheckRow.ok("bridge key", "can sign, address " + opened.address()));
       return Optional.of(opened);
     } catch (IOException locked) {
       rows.add(

@@ -105,7 +105,7 @@ final class RemoteChecks {
     BridgeAddress registry =
         remote
             .registry()
-            .orElseThrow(() -> new IOException("this node knows no RPC node of that chain"))
+            .orElseThrow(() -> new IOException("no RPC endpoint is configured for that chain"))
             .address();
     BridgeAddress bridge = bridge(remote.bridge(), file, remote.id());
     return open(
@@ -128,7 +128,7 @@ final class RemoteChecks {
       throws IOException {
     return configured
         .or(() -> file.map(ChainFile::bridge))
-        .orElseThrow(() -> new IOException("this node knows no TokenBridge of chain " + chain));
+        .orElseThrow(() -> new IOException("no TokenBridge is configured for chain " + chain));
   }
 
   /**

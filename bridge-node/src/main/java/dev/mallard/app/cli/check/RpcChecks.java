@@ -50,7 +50,7 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
       rows.add(
           CheckRow.fail(
               component,
-              "does not respond as a chain node should: " + unusable.getMessage(),
+              "does not respond as expected: " + unusable.getMessage(),
               "check that the chain's node runs and serves its RPC to this machine, or correct"
                   + " chain.rpc-urls"));
     }
@@ -79,7 +79,7 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
   private CheckRow head(String component, Optional<BlockHead> head, ProbeReport report) {
     if (head.isEmpty()) {
       return CheckRow.fail(
-          component, "has no block", "wait until the chain's node has synchronised");
+          component, "returned no latest block", "wait until the chain's node has synchronised");
     }
     long age = Math.max(0, Instant.now().getEpochSecond() - head.get().timestampSeconds());
     String detail =
@@ -102,7 +102,7 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
         .orElse(
             CheckRow.fail(
                 component,
-                "knows no finalized block",
+                "returned no finalized block",
                 "use a node that serves the block tag \"finalized\", or wait for its first one"));
   }
 

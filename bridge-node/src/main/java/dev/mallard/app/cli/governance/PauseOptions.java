@@ -82,7 +82,7 @@ final class PauseOptions extends CommandSupport {
         bridge.at(at).stream().filter(file -> with == null || file.id().value() != with).toList();
     if (files.isEmpty()) {
       throw new IOException(
-          "--with names the remote chain, and only its file is here: give the other's with"
+          "only the file of the remote chain (--with) was found: give the local chain's file with"
               + " --chain");
     }
     BridgeKey key = options.open();

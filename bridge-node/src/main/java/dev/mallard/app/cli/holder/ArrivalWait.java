@@ -90,7 +90,8 @@ final class ArrivalWait {
           isErrorPrinted = true;
           out.println("  " + unreachable.getMessage());
           out.println(
-              "  It is sent and not lost: don't send it again. Waiting until the chain responds …");
+              "  The transfer was sent and is not lost: don't send it again. Waiting until the"
+                  + " chain responds …");
         }
         status = String.valueOf(unreachable.getMessage());
       }

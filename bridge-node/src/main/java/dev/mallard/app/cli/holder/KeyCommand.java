@@ -118,7 +118,9 @@ public final class KeyCommand extends CommandGroup {
         return PrivateKeys.parse(text, SignatureSchemes.fastest());
       } catch (IllegalArgumentException invalid) {
         throw new IOException(
-            (hex == null ? "that is" : hex + " has") + " no private key: " + invalid.getMessage(),
+            (hex == null ? "the input is not a" : hex + " contains no")
+                + " valid private key: "
+                + invalid.getMessage(),
             invalid);
       }
     }

@@ -74,9 +74,9 @@ public final class MessageCommand extends BaseCommand {
       return ExitCode.OK;
     }
     json.printText(
-        "no node here knows message "
+        "message "
             + id
-            + ": its number may be wrong, or select the nodes or chains to query with --config,"
+            + " was not found: check the ID, or select the nodes or chains to query with --config,"
             + " --chain or --dir");
     json.print(new Report(id.toString(), false, null, GatewayOutcome.NONE.toJson(id)));
     return ExitCode.FAILED;

@@ -107,7 +107,7 @@ public final class MigrateCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
+    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " must be greater than 0");
     require(
         !withdraw || (migrator != null && from != null), "--withdraw needs --migrator and --from");
     List<ChainFile> next = successorFiles();

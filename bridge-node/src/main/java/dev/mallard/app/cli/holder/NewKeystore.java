@@ -44,7 +44,8 @@ final class NewKeystore {
    */
   void requireAvailable() throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new IOException(file + " exists already, and is never replaced: name another file");
+      throw new IOException(
+          file + " already exists and will not be overwritten: choose another file");
     }
     if (file.equals(TransactionOptions.defaultPasswordFile(file))) {
       throw new IOException(file + " would be its own password file: end its name with .json");

@@ -149,7 +149,7 @@ public final class TransferCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
+    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " must be greater than 0");
 
     TransferReport report = new TransferReport(options.progressWriter());
     boolean isSuccess;
@@ -225,7 +225,7 @@ public final class TransferCommand extends BaseCommand {
       }
     }
     throw new IOException(
-        ("no chain here has mined transaction " + hash)
+        ("none of the known chains has mined transaction " + hash)
             + ": give the hash that a block explorer shows, not that of a Safe transaction or a"
             + " user operation");
   }

@@ -89,7 +89,7 @@ public final class LedgerCommand extends CommandGroup {
       require(
           nodes.put(key, endpoint.toString()) == null, "--member names " + key.toHex() + " twice");
     }
-    require(id > 0, "--id " + id + " is not above 0");
+    require(id > 0, "--id " + id + " must be greater than 0");
     if ("file".equals(ledgerOptions.url.getScheme())
         && Files.notExists(Path.of(ledgerOptions.url.getPath()))) {
       LogLedger.create(Path.of(ledgerOptions.url.getPath()));
@@ -97,7 +97,7 @@ public final class LedgerCommand extends CommandGroup {
     try (LedgerDesk client =
         new LedgerDesk(new RsmId(id), Ledgers.open(ledgerOptions.url), InstantSource.system())) {
       if (client.ledger() instanceof EtcdLedger) {
-        throw usageError("an etcd cluster needs no such list: start a node beside each member");
+        throw usageError("an etcd cluster needs no member list: start a node beside each member");
       }
       client.name(nodes);
       return done(

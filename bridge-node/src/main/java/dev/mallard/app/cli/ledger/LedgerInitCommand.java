@@ -68,7 +68,7 @@ final class LedgerInitCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    require(id > 0, "--id " + id + " is not above 0");
+    require(id > 0, "--id " + id + " must be greater than 0");
     Endpoint advertised = listen.endpoint(endpoint);
     // Opening the ledger fails early if its URL refers to a missing file.
     Ledgers.open(ledgerOptions.url).close();

@@ -91,7 +91,7 @@ final class LedgerStatusCommand extends BaseCommand {
     try {
       LedgerDesk client = LedgerOptions.open(url);
       if (clients.putIfAbsent(client.rsm(), client) != null) {
-        warn(client.ledger().name() + " is chain " + client.rsm() + " again, and is ignored");
+        warn(client.ledger().name() + " is ignored: chain " + client.rsm() + " was already given");
         client.close();
       }
     } catch (IOException unreachable) {

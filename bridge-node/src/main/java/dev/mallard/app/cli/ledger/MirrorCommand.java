@@ -81,7 +81,7 @@ public final class MirrorCommand extends CommandGroup {
         throw new IOException(
             "--primary and --copy are both chain "
                 + primaryClient.rsm()
-                + ": name two clusters, with an id each");
+                + ": name two clusters with different IDs");
       }
       Sharing primary =
           new Sharing(LedgerOptions.etcd(primaryClient), primaryClient, copyClient.rsm());
@@ -107,10 +107,10 @@ public final class MirrorCommand extends CommandGroup {
               + shares,
           roles
               .map(revoked ->
-                  "Only roles root and mallard may write there"
+                  "Only roles root and mallard may write to the copy"
                       + (revoked.isEmpty()
                           ? "."
-                          : "; " + String.join(", ", revoked) + " may no longer."))
+                          : "; " + String.join(", ", revoked) + " lost write access."))
               .orElse("The copy cannot reject client writes; they are reported."),
           "Next: mallard mirror status PRIMARY COPY");
     } catch (IllegalArgumentException rejected) {
@@ -161,12 +161,12 @@ public final class MirrorCommand extends CommandGroup {
                 + ": there is nothing to promote");
       }
       if (before.isCopy() && !isForced) {
-        println("Waiting until nothing more arrives ...");
+        println("Waiting until no more changes arrive ...");
       }
       RecoveryPoint point = Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds));
       long findings = SharingStatus.of(copy, 1).findingsCount();
       if (before.isPrimary()) {
-        println("Chain " + client.rsm() + " is a primary already.");
+        println("Chain " + client.rsm() + " is already a primary.");
       } else {
         println(
             "Chain " + client.rsm() + " is the primary now, and accepts writes.",

@@ -156,7 +156,7 @@ public final class InitCommand extends BaseCommand {
     if (text == null) {
       text =
           Terminal.ofProcess()
-              .ask("At which address do peers reach this node (host:port)? ")
+              .ask("Address at which peers reach this node (host:port): ")
               .orElse("");
     }
     return listen.endpoint(text);

@@ -57,7 +57,7 @@ public final class StatusCommand extends BaseCommand {
       Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
       if (chains.size() < 2 && apis.isEmpty()) {
         throw new IOException(
-            "there is neither a node.toml here nor the files of several chains: name them with"
+            "found no node.toml here, and fewer than two chain files: name them with"
                 + " --config or --chain, or start a local network with `mallard testnet up`");
       }
       List<Traffic> streams = chains.size() > 1 ? showTraffic(chains) : List.of();

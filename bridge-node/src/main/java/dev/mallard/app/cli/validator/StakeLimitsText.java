@@ -98,8 +98,8 @@ final class StakeLimitsText {
                   + ", of the "
                   + amount(wanted)
                   + " requested.",
-              "Repeat the command to top it up. The allowance covers the rest, or is full, not"
-                  + " before "
+              "Repeat the command to top it up. The allowance will cover the rest, or be fully"
+                  + " refilled, no earlier than "
                   + part.moreAt()
                   + ".");
       case BondPlan.NotYet wait ->

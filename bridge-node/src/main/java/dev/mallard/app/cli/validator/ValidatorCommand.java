@@ -234,7 +234,7 @@ public final class ValidatorCommand extends CommandGroup {
         context -> {
           if (fund.signum() == 0 && context.chain().balance(account).signum() == 0) {
             throw new IOException(
-                "account " + account + " of the new key has no balance to pay with: add --fund 1");
+                "account " + account + " of the new key has no funds for gas: add --fund 1");
           }
           TransactionPlan replacement = context.registration().planKeyRotation(next);
           requireUnused(context, next.address(), isUnused);

@@ -68,7 +68,7 @@ final class ValidatorStatusCommand extends BaseCommand {
       own = Optional.of(showOwn(node.get()));
     } else if (chains.isEmpty()) {
       throw new IOException(
-          "there is neither a node.toml here nor the file of a chain: name one with --config or"
+          "found no node.toml or chain file here: name one with --config or"
               + " --chain, or start a local network with `mallard testnet up`");
     } else {
       for (ChainFile chain : chains) {
