@@ -127,7 +127,7 @@ public final class EtcdClient implements AutoCloseable {
       }
       if (keysMax == 1) {
         throw new IOException(
-            "a value from key " + keys.from().cut(200) + " on has more than 6 MiB", e);
+            "the first value at or after key " + keys.from().cut(200) + " exceeds 6 MiB", e);
       }
       return range(keys, (keysMax + 3) / 4, revision);
     }

@@ -12,7 +12,7 @@ public final class EtcdException extends IOException {
 
   private static final String COMPACTED = "required revision has been compacted";
   static final String DENIED = "permission denied";
-  static final String TOO_LONG = "a value in it has more than 6 MiB";
+  static final String TOO_LONG = "a value in etcd's response exceeds 6 MiB";
 
   private static final Map<String, String> REMEDIES =
       Map.of(

@@ -98,7 +98,7 @@ final class GrpcChannel implements AutoCloseable {
   private void connect() throws IOException {
     int port = member.getPort() >= 0 ? member.getPort() : isSecure ? HTTPS_PORT : HTTP_PORT;
     Optional<EtcdAccess.Tls> tls = isSecure ? Optional.of(access.tls()) : Optional.empty();
-    IOException failure = new IOException("its host name is unknown");
+    IOException failure = new IOException("its host name does not resolve");
     for (InetAddress address : addresses()) {
       try {
         connections.add(

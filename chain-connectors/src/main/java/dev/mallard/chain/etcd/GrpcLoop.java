@@ -91,7 +91,7 @@ final class GrpcLoop {
     return switch (failure) {
       case EtcdException refusal -> refusal;
       case ConnectException e when !e.toString().contains("timed out") ->
-          new IOException("nothing listens there", e);
+          new IOException("connection refused", e);
       default ->
           noResponse(
               Objects.requireNonNullElse(

@@ -117,8 +117,7 @@ final class DemoCommand extends DevCommand {
   private void refuseTransferOptions(String family) {
     for (String option : List.of("--transfers", "--halt", "--seed")) {
       require(
-          !isGiven(option),
-          option + " is for chains that transfer tokens: leave it out with " + family);
+          !isGiven(option), option + " is for chains that transfer tokens: omit it with " + family);
     }
   }
 
@@ -126,7 +125,7 @@ final class DemoCommand extends DevCommand {
     refuseTransferOptions("etcd");
     require(
         plan.stakes().chains().stream().allMatch(members -> members.size() > 1),
-        "--members 1 leaves the demo no member to kill: write 3 or 5");
+        "--members must be 3 or 5, because the demo kills a member");
   }
 
   private ScenarioRunner.Scenario transfers(NetworkPlan plan) {

@@ -96,7 +96,7 @@ final class EtcdBenchCommand extends DevCommand {
   }
 
   private void check(String option, List<Integer> values, int max, Part unusedBy) {
-    require(part != unusedBy || !isGiven(option), option + " has no meaning for this --part");
+    require(part != unusedBy || !isGiven(option), option + " does not apply to this --part");
     require(!values.isEmpty(), option + " needs at least one number");
     values.forEach(value -> requireInRange(option, value, 1, max));
   }

@@ -141,9 +141,9 @@ final class SimCommand extends DevCommand {
         .map(NamedMutant::mutant)
         .orElseThrow(() ->
             usageError(
-                "--mutant: there is no '"
+                "--mutant: unknown mutant '"
                     + name
-                    + "'; there are "
+                    + "'; available: "
                     + String.join(", ", Mutants.all().stream().map(NamedMutant::name).toList())));
   }
 

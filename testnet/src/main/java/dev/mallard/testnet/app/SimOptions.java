@@ -148,14 +148,14 @@ final class SimOptions extends CommandSupport {
     onlyWith("--transfers", mode, "--scale");
     require(
         !isGiven("--models") || isGiven("--stakes"),
-        "--models says how much of --stakes may fail; give --stakes too");
+        "--models requires --stakes, whose fault models it sets");
     require(
         svg != null || !(isGiven("--from-ms") || isGiven("--to-ms")),
         "--from-ms and --to-ms select the time range that --svg draws; give --svg too");
     require(fromMillis >= 0, "--from-ms is " + fromMillis + ", must be 0 or more");
     require(
         toMillis > fromMillis,
-        "--from-ms " + fromMillis + ", --to-ms " + toMillis + ": the end must come later");
+        "--from-ms " + fromMillis + ", --to-ms " + toMillis + ": the end must be after the start");
     require(runs >= 1 && runs <= RUNS_MAX, "--runs is " + runs + ", must be 1 to " + RUNS_MAX);
     require(jobs >= 1 && jobs <= JOBS_MAX, "--jobs is " + jobs + ", must be 1 to " + JOBS_MAX);
   }
@@ -163,7 +163,7 @@ final class SimOptions extends CommandSupport {
   private void onlyWith(String option, String mode, String... modes) {
     require(
         !isGiven(option) || List.of(modes).contains(mode),
-        option + " does nothing with " + mode + "; use it with " + String.join(", ", modes));
+        option + " has no effect with " + mode + "; use it with " + String.join(", ", modes));
   }
 
   /** Returns whether the trace is to be printed. */

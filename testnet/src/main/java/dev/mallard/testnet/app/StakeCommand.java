@@ -36,7 +36,8 @@ final class StakeCommand extends DevCommand {
   @Override
   public Integer call() throws IOException {
     require(
-        amount.signum() >= 0, "AMOUNT " + amount + " is below 0; write 0 to let the node leave");
+        amount.signum() >= 0,
+        "AMOUNT " + amount + " is negative; use 0 to make the validator leave");
     LocalNetwork network = folder.network().requireContracts();
     NetworkState.Node changed = network.state().node(node);
     NetworkState.Side side =

@@ -101,7 +101,7 @@ final class ByzantineConnection implements Closeable {
   private PeerMessage.Hello readHello() throws IOException {
     int length = in.readInt();
     if (length < 1 || length > HELLO_BYTES_MAX) {
-      throw new IOException("a Hello of " + length + " bytes");
+      throw new IOException("invalid Hello length: " + length + " bytes");
     }
     Bytes frame = Bytes.wrap(in.readNBytes(length));
     if (CODEC.decode(frame) instanceof DecodedFrame.Decoded(List<PeerMessage> messages)

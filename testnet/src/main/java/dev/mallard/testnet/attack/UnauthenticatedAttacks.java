@@ -102,7 +102,7 @@ final class UnauthenticatedAttacks {
           new KeyManager[0], InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IOException("this Java has no TLS 1.3", e);
+      throw new IOException("this JVM does not support TLS 1.3", e);
     }
   }
 }

@@ -55,7 +55,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   static List<Experiment> quick(List<Integer> messageBytes, int replicas, Network network) {
     return List.of(
         bySize(
-            replicas + " replicas a side, " + network.title(),
+            replicas + " replicas per cluster, " + network.title(),
             messageBytes,
             BenchScenario.of(replicas, SMALL).over(network),
             withoutHelpers(all())));
@@ -65,13 +65,13 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   static List<Experiment> full() {
     return List.of(
         bySize(
-            "4 replicas a side, over loopback",
+            "4 replicas per cluster, over loopback",
             List.of(SMALL, 1_000, 10_000, LARGE),
             BenchScenario.of(4, SMALL),
             all()),
         byReplicas("small messages, more replicas", SMALL, new Network.Loopback()),
         byReplicas("large messages, more replicas", LARGE, new Network.Loopback()),
-        byReplicas("large messages, interfaces of " + NIC, LARGE, new Network.Interfaces(NIC)),
+        byReplicas("large messages, NICs limited to " + NIC, LARGE, new Network.Interfaces(NIC)),
         overWan(),
         byStake(),
         withCrashed(),
@@ -129,7 +129,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         IntStream.of(1, 2, 4, 8, 16, 32, 64)
             .mapToObj(times ->
                 new Step(
-                    times + " times", BenchScenario.of(List.of((long) times, 1L, 1L, 1L), SMALL)))
+                    times + "x stake", BenchScenario.of(List.of((long) times, 1L, 1L, 1L), SMALL)))
             .toList(),
         List.of(MallardContender.PLAIN));
   }
@@ -137,7 +137,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   private static Experiment withByzantine() {
     List<Step> steps = new ArrayList<>(List.of(new Step("all honest", BenchScenario.of(4, SMALL))));
     for (FalseAck falseAck : FalseAck.values()) {
-      String label = "says " + falseAck.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+      String label = "acks " + falseAck.name().toLowerCase(Locale.ROOT).replace('_', ' ');
       for (int bits : new int[] {1, 16, 256}) {
         steps.add(
             new Step(
@@ -158,9 +158,9 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         "Fig. 9i: 23 to 31 % lower throughput, still 2x to 9x that of the baselines",
         List.of(
             new Step("all live, 100 B", BenchScenario.of(4, SMALL)),
-            new Step("one of four dead, 100 B", BenchScenario.of(4, SMALL).withThirdCrashed()),
+            new Step("1 of 4 crashed, 100 B", BenchScenario.of(4, SMALL).withThirdCrashed()),
             new Step("all live, 1 MB", BenchScenario.of(4, LARGE)),
-            new Step("one of four dead, 1 MB", BenchScenario.of(4, LARGE).withThirdCrashed())),
+            new Step("1 of 4 crashed, 1 MB", BenchScenario.of(4, LARGE).withThirdCrashed())),
         withoutHelpers(paperContenders()));
   }
 }

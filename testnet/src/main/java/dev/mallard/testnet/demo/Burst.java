@@ -137,7 +137,7 @@ public final class Burst {
     if (!Await.until(TIMEOUT, POLL_INTERVAL, () -> executed() >= transfers)) {
       String after = "after " + TIMEOUT.toMinutes() + " minutes";
       throw new IOException(
-          after + " only " + executed() + " are executed; see `mallard testnet status`");
+          after + " only " + executed() + " transfers were executed; see `mallard testnet status`");
     }
     double executeSeconds = seconds(waitStart);
     return new Result(

@@ -70,7 +70,7 @@ public final class CometDemo {
   private Report run() throws IOException {
     view.onStep("sending a message without a gas limit, which no contract can execute");
     CometChain.run(client, "send", "no gas", "--chain=" + evm.chainId(), "--recipient=" + recorder);
-    exchange("at first");
+    exchange("without faults");
     view.onStep(
         "the validators of chain "
             + comet.chainId()
@@ -91,7 +91,7 @@ public final class CometDemo {
         }
       }
     }
-    exchange("with other validators");
+    exchange("with the new validator set");
     network.await("the new set's confirmation", () -> link("confirmed") > link("firstEpoch"));
     check();
     return report;

@@ -78,7 +78,7 @@ public final class ContractDemo {
             .orThrow());
     cluster.put("out/first", "hello");
     network.await("the first key on chain", () -> changes().size() == 1);
-    exchange("in calm");
+    exchange("without faults");
     int lost = cluster.machines().getLast();
     String validator = "a validator of chain " + user.side().chainId();
     view.onStep("kill -9: member and node " + cluster.name(lost) + ", and " + validator);
@@ -92,7 +92,7 @@ public final class ContractDemo {
     String ledger = cluster.state().id().asAddress().toHex();
     user.sendMessage(cluster.id(), ledger, 10_000, Bytes.fromHexString(forged).toArray());
     network.replaceMember(cluster.side(), lost, cluster.machines().getFirst(), Protection.SIGNED);
-    exchange("after the deaths");
+    exchange("after the crashes");
     report.checkSame("etcd to chain", History.of(cluster, "out/", 1).writes(), changes());
     report.checkSame("chain to etcd", sentBack, History.of(cluster, "in/", 1).writes());
     checkReceipts();

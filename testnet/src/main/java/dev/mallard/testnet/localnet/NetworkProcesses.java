@@ -53,9 +53,9 @@ public final class NetworkProcesses {
     Controls controls = controlsByName.get(name);
     if (controls == null) {
       throw new IllegalArgumentException(
-          "there is no '"
+          "no process named '"
               + name
-              + "' in this network; it has "
+              + "' in this network; available: "
               + String.join(", ", controlsByName.keySet()));
     }
     return controls;

@@ -82,7 +82,7 @@ record QuietCheck(Sharing copy) {
   }
 
   private IOException stillArriving() {
-    return refusal("changes from chain " + copy.other() + " still arrive: stop its writers");
+    return refusal("changes from chain " + copy.other() + " are still arriving: stop its writers");
   }
 
   private static IOException refusal(String reason) {

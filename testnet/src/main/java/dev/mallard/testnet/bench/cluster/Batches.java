@@ -67,7 +67,8 @@ public class Batches {
   private static int checked(int messageBytes) {
     if (messageBytes < NUMBER_BYTES || messageBytes > MESSAGE_BYTES_MAX) {
       String range = NUMBER_BYTES + " to " + MESSAGE_BYTES_MAX;
-      throw new IllegalArgumentException("a message has " + range + " bytes, not " + messageBytes);
+      throw new IllegalArgumentException(
+          "the message size must be " + range + " bytes, got " + messageBytes);
     }
     return messageBytes;
   }

@@ -27,7 +27,7 @@ enum LogAccumulator implements Accumulator {
         payload.update(sha);
         return Hash32.of(sha.digest());
       } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every Java has SHA-256", e);
+        throw new IllegalStateException("SHA-256 is not available", e);
       }
     }
   },

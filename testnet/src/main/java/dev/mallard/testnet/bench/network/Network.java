@@ -33,9 +33,9 @@ public sealed interface Network {
   default String title() {
     return switch (this) {
       case Loopback here -> "over loopback";
-      case Interfaces(String rate) -> "interfaces of " + rate;
+      case Interfaces(String rate) -> "NICs limited to " + rate;
       case Wan(String rate, int roundTripMillis) ->
-          "far from each other: " + rate + " a pair, " + roundTripMillis + " ms there and back";
+          "WAN: " + rate + " per pair, " + roundTripMillis + " ms RTT";
     };
   }
 

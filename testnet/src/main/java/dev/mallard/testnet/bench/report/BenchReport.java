@@ -24,13 +24,30 @@ public record BenchReport(
     Optional<RealPath> realPath) {
 
   /**
-   * Maps titles in reports of version 0.1.0 to their current wording, because runs are compared by
-   * title.
+   * Maps phrases in the titles of older reports to their current wording, because runs are compared
+   * by title. The keys are phrases because titles contain option values. The order of replacement
+   * is unspecified, so no key may overlap another key or a replacement.
    */
   private static final Map<String, String> RENAMED =
       Map.of(
           "nobody lies", "all honest",
-          "a third lies about what it holds", "a third sends false acknowledgements");
+          "a third lies about what it holds", "a third sends false acknowledgements",
+          "replicas a side", "replicas per cluster",
+          "interfaces of ", "NICs limited to ",
+          "far from each other:", "WAN:",
+          " a pair,", " per pair,",
+          "ms there and back", "ms RTT",
+          " times", "x stake",
+          "says ", "acks ",
+          "one of four dead", "1 of 4 crashed");
+
+  private static String currentWording(String title) {
+    String current = title;
+    for (Map.Entry<String, String> phrase : RENAMED.entrySet()) {
+      current = current.replace(phrase.getKey(), phrase.getValue());
+    }
+    return current;
+  }
 
   /**
    * The results of a burst of transfers in both directions between real chains.
@@ -132,7 +149,7 @@ public record BenchReport(
    */
   public record ExperimentResult(String title, String paper, List<Row> rows) {
     public ExperimentResult {
-      title = RENAMED.getOrDefault(title, title);
+      title = currentWording(title);
     }
 
     /** Returns the titles of the experiment's steps (the scenarios that it measured), in order. */
@@ -170,7 +187,7 @@ public record BenchReport(
       double cpuMicros,
       double wireBytes) {
     public Row {
-      step = RENAMED.getOrDefault(step, step);
+      step = currentWording(step);
     }
   }
 }

@@ -65,7 +65,7 @@ public final class ScaleText {
         "CPU per node and bundle",
         phase -> format("%.1f ms", 1_000 * phase.cpuSecondsPerNode() / phase.bundles()));
     rows.add(
-        "CPU per node, of a core",
+        "CPU per node, % of a core",
         phase -> format("%.2f %%", 100 * phase.cpuSecondsPerNode() / phase.seconds()));
     rows.add(
         "CPU of the isolated node",

@@ -144,6 +144,6 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
     return Checkout.find("contracts-abi/node_modules/@foundry-rs/anvil-" + platform + "/bin/anvil")
         .orElseThrow(() ->
             new StartFailedException(
-                "anvil is not installed below " + Checkout.home() + "; " + remedy));
+                "anvil is not installed under " + Checkout.home() + "; " + remedy));
   }
 }

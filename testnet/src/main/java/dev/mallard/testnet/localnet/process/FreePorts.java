@@ -93,7 +93,7 @@ public final class FreePorts {
       }
     }
     throw new IOException(
-        "no " + count + " consecutive ports are free between " + FIRST + " and " + END);
+        "cannot find " + count + " consecutive free ports between " + FIRST + " and " + END);
   }
 
   private static int randomPort() {

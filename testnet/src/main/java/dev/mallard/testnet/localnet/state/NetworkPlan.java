@@ -49,11 +49,12 @@ public record NetworkPlan(
     chains = List.copyOf(chains);
     if (chains.contains(ChainFamily.ETCD)
         && (chains.size() > 2 || !List.of(ChainFamily.ETCD, ChainFamily.EVM).containsAll(chains))) {
-      throw new IllegalArgumentException("--chains: with etcd write etcd,etcd or etcd,evm");
+      throw new IllegalArgumentException(
+          "--chains: etcd is supported only as etcd,etcd or etcd,evm");
     }
     if (chains.contains(ChainFamily.COMETBFT)) {
       if (chains.size() > 2 || !chains.contains(ChainFamily.EVM)) {
-        throw new IllegalArgumentException("--chains: with cometbft write cometbft,evm");
+        throw new IllegalArgumentException("--chains: cometbft is supported only as cometbft,evm");
       }
       LocalStakeLimits.checkComet(stakes.chains().get(chains.indexOf(ChainFamily.COMETBFT)));
     }

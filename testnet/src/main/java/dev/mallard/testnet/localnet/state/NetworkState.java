@@ -329,7 +329,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
             new IllegalArgumentException(
                 "chain "
                     + chainId
-                    + " is not in this network; it has "
+                    + " is not in this network; available: "
                     + sides.stream().map(Side::chainId).toList()));
   }
 
@@ -342,7 +342,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     List<String> names = nodes().stream().map(Node::name).toList();
     if (!names.contains(name)) {
       throw new IOException(
-          "there is no node " + name + " in this network; it has " + String.join(", ", names));
+          "there is no node " + name + " in this network; available: " + String.join(", ", names));
     }
     return nodes().get(names.indexOf(name));
   }

@@ -80,7 +80,7 @@ public final class GoProgram {
    */
   public static GoProgram ofCheckout(Recipe recipe) throws IOException {
     String absent =
-        "the sources of " + recipe.title() + ", " + recipe.sources() + ", are not below ";
+        "the sources of " + recipe.title() + ", " + recipe.sources() + ", were not found under ";
     Path sources =
         Checkout.find(recipe.sources())
             .orElseThrow(() ->
