@@ -213,7 +213,7 @@ public final class AdminCalls {
           subject
               + " is `"
               + invocation.text()
-              + "`, but the chains give `"
+              + "`, but the on-chain state requires `"
               + expected.text()
               + "`");
     }
@@ -231,7 +231,7 @@ public final class AdminCalls {
     if (!isEpoch || !Numeric.toHexString(remote.tableUpdate(epoch)).equals(invocation.table())) {
       throw new IOException(
           subject
-              + " names a validator set that is not that of chain "
+              + " names a validator set that does not belong to chain "
               + remote.id()
               + ": its proposer could forge that chain's messages. Do not approve it");
     }

@@ -211,11 +211,11 @@ public final class AdminChange {
     }
     Optional<CouncilClient> council = CouncilClient.at(deployment, admin());
     if (council.isEmpty()) {
-      String next = "its administrator " + admin() + " runs this command";
+      String next = "its administrator " + admin() + " must run this command";
       if (deployment.chain().isContract(admin())) {
         next =
             ("its administrator, the contract " + admin())
-                + (", calls " + call.target(deployment.file()) + " with " + data);
+                + (", must call " + call.target(deployment.file()) + " with " + data);
       }
       return new Status(State.OPEN, OptionalLong.empty(), next);
     }
@@ -227,13 +227,13 @@ public final class AdminChange {
             new Status(
                 State.OPEN,
                 OptionalLong.empty(),
-                "one of its validators runs this command with its bridge key, to propose it"));
+                "one of its validators must run this command with its bridge key, to propose it"));
   }
 
   private static Status status(Proposal proposal) {
     OptionalLong id = OptionalLong.of(proposal.id());
     String name = "proposal " + proposal.id();
-    String executeHint = "any account repeats this command, to execute " + name;
+    String executeHint = "any account can repeat this command to execute " + name;
     if (proposal.isReady()) {
       return new Status(State.READY, id, executeHint);
     }
@@ -244,7 +244,7 @@ public final class AdminChange {
     return new Status(
         State.PROPOSED,
         id,
-        ("more validators run this command with their bridge keys: " + name + " has ")
+        ("more validators must run this command with their bridge keys: " + name + " has ")
             + (proposal.agreed() + " % of the stake, and needs " + proposal.needed() + " %"));
   }
 }

@@ -136,7 +136,10 @@ public final class ChainConnection {
 
   private static String describeLimits(Optional<ChainCapacity.Choice> limits) {
     return limits
-        .map(choice -> ", and fix bundles to it at " + choice.fitting().gasMax() + " gas")
+        .map(choice ->
+            ", and permanently limit bundles to that chain to "
+                + choice.fitting().gasMax()
+                + " gas")
         .orElse("");
   }
 
@@ -202,7 +205,10 @@ public final class ChainConnection {
                     "the registry of chain " + remoteId + " has no valid validator set"));
     String note =
         set.state() == RemoteSet.State.STALE
-            ? " in place of those of epoch " + set.epoch() + ": the stream begins in epoch " + epoch
+            ? ", replacing the validator set of epoch "
+                + set.epoch()
+                + ": the stream begins in epoch "
+                + epoch
             : isVersion1 ? describeLimits(ChainCapacity.chooseLimits(local, remote.chain())) : "";
     BigInteger before = set.epoch();
     return List.of(
@@ -294,7 +300,8 @@ public final class ChainConnection {
             + limits.entriesMax()
             + " entries and "
             + limits.payloadBytesMax()
-            + " payload bytes (every validator here needs a node that reads bundle limits)",
+            + " payload bytes (every validator of this chain must run a node version that supports"
+            + " bundle limits)",
         60_000,
         () -> ChainCapacity.recordedLimits(local, remoteId).equals(limits),
         local.transaction(
@@ -337,8 +344,12 @@ public final class ChainConnection {
             + remoteId
             + ": "
             + (fee + " " + ChainText.nativeUnit(local.file()))
-            + (" for one with " + EXAMPLE_GAS + " of gas (" + weiPerGas + " wei per gas, and ")
-            + (messageGas + " gas on top of each message's own)"),
+            + (" per message with a gas limit of "
+                + EXAMPLE_GAS
+                + " ("
+                + weiPerGas
+                + " wei per gas, and ")
+            + (messageGas + " gas of overhead per message)"),
         80_000,
         () -> callView(local.outbox().priceBounds(remoteId)).component1().signum() > 0,
         local.transaction(

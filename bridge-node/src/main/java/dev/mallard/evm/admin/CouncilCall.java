@@ -53,7 +53,7 @@ public record CouncilCall(
       Inbox.addSource uint64 chain, bytes table : accepts messages from that chain, certified by its validator set
       Inbox.prolongPause uint64 chain : extends the pause of deliveries from that chain by another pause period
       Inbox.reanchor uint64 chain, bytes table, uint64 count, uint64 sequence : after a forgery and the notice, registers that chain's current validator set and rewinds to the last genuine delivery
-      Inbox.renewTable uint64 chain, bytes table : registers that chain's current validator set, after the notice (version 1: once the set known here has expired)
+      Inbox.renewTable uint64 chain, bytes table : registers that chain's current validator set, after the notice (version 1: once the registered set has expired)
       Inbox.setAdmin address account : transfers the Inbox to another administrator, irreversibly
       Inbox.setGuardian address account : sets the account that may pause the Inbox temporarily
       Inbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes deliveries from that chain

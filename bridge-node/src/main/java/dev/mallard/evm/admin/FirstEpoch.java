@@ -178,7 +178,7 @@ public final class FirstEpoch {
   private Step planNoteLosses(BigInteger offset) {
     RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(offset);
     return new Step(
-        "check for stake that was moved",
+        "record stake decreases in the staking module",
         3_000_000,
         () -> deployment.wallet().revertReason(registry, call).isPresent(),
         deployment.transaction(registry, call));

@@ -136,7 +136,9 @@ public final class LimitSetup {
               to,
               to.bridge().setLimit(token.toHex(), from, capacity, choice.perSecond(capacity)),
               choice.isNone()
-                  ? "set NO rate limit on " + direction.label() + ": a forgery is paid at once"
+                  ? "set NO rate limit on "
+                      + direction.label()
+                      + ": a forged transfer would be paid out immediately"
                   : limit + choice.describe(direction.asset().metadata(), capacity) + basis,
               TokenSetup.CALL_GAS,
               () ->

@@ -55,7 +55,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
           token
               + " is a wrapped token, which can only return to chain "
               + homeChain
-              + ": name its original there, "
+              + ": specify the original token on that chain, "
               + home.component2());
     }
   }
@@ -93,7 +93,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
         .verify(given, subject);
     return reported
         .mismatch(given, label())
-        .map(mismatch -> subject + " permanently gives " + mismatch);
+        .map(mismatch -> subject + " permanently sets " + mismatch);
   }
 
   /**

@@ -227,19 +227,19 @@ public final class RecoveryStatus {
 
   private String nextStep() throws IOException {
     if (refunds.inFlight() > 0 && canPause(source, destination)) {
-      return "the source's guardian holds payouts: " + pauseCommand(source, destination, true);
+      return "the source's guardian must pause payouts: " + pauseCommand(source, destination, true);
     }
     if (rewind.isPresent() || (!needsReanchor() && !payouts.isEmpty())) {
-      return "any account runs `mallard recover unwind`";
+      return "run `mallard recover unwind` from any account";
     }
     boolean isPaused = callView(destination.bridge().isPaused(source.number()));
     boolean isAnnounced = notice.readyAt().isPresent() && !isLapsed;
     boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
     if (needsReanchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
-      return "the guardian holds payouts: " + pauseCommand(destination, source, true);
+      return "the guardian must pause payouts: " + pauseCommand(destination, source, true);
     }
     if (!slashable.isEmpty()) {
-      return "any account runs `mallard recover report`";
+      return "run `mallard recover report` from any account";
     }
     if (!payouts.isEmpty() && !arePayoutsDelayedPastNotice(isAnnounced, isPaused)) {
       return "cancel the forged payouts: " + adminCommand(destination, cancellation());
@@ -249,7 +249,9 @@ public final class RecoveryStatus {
           + adminCommand(source, "TokenBridge.cancel " + refunds.waiting().getFirst().number());
     }
     if (refunds.inFlight() > 0) {
-      return "new validators on chain " + source.id() + " deliver the refunds; then cancel them";
+      return "new validators on chain "
+          + source.id()
+          + " must deliver the refunds; then cancel them";
     }
     if (!destination.version().has(REWIND)) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a"

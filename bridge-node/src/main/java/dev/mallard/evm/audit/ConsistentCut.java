@@ -44,7 +44,9 @@ record ConsistentCut(PinnedChain first, PinnedChain second) {
         return new ConsistentCut(sides[0], sides[1]);
       }
     }
-    throw new IOException("the two RPCs keep overtaking each other: try again");
+    throw new IOException(
+        "could not get a consistent snapshot of the two chains, because both kept advancing: try"
+            + " again");
   }
 
   /**

@@ -156,7 +156,8 @@ final class GovernanceReader {
               + remote
               + (end.isBefore(now) ? " expired at " : " expires at ")
               + end
-              + "; an expired set delivers nothing until the administrator replaces it");
+              + "; once it has expired, no messages are delivered until the administrator replaces"
+              + " it");
     }
   }
 

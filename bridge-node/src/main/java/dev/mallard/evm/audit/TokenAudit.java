@@ -46,15 +46,15 @@ final class TokenAudit {
           name
               + ": the escrow is "
               + token.format(difference.negate())
-              + " short of the wrapped supply plus the amounts in flight, as after a forged"
+              + " short of the wrapped supply plus the amounts in flight, which suggests a forged"
               + " payout");
     } else if (difference.signum() > 0) {
       found.add(
           name
               + ": "
               + token.format(difference)
-              + " of the escrow belongs to no wrapped token and nothing in flight, as after a"
-              + " destroyed transfer");
+              + " of the escrow is in excess of the wrapped supply plus the amounts in flight,"
+              + " which suggests a destroyed transfer");
     }
     if (token.origin().balance().compareTo(token.origin().owed()) < 0) {
       found.add(

@@ -69,7 +69,7 @@ public record ChainFile(
                   ChainListing.KEYS.stream(),
                   Stream.of(ProfileKey.values()).map(ProfileKey::toString)))
           .collect(Collectors.toUnmodifiableSet());
-  private static final String ADDRESS = "write the address that `mallard deploy` wrote there";
+  private static final String ADDRESS = "use the contract address from `mallard deploy`";
 
   public ChainFile {
     tokens = List.copyOf(tokens);

@@ -147,7 +147,7 @@ public final class ChainClient implements AutoCloseable {
       return new ChainClient(node.chainId(), node, /* isBatched= */ false);
     } catch (IOException cause) {
       throw new IOException(
-          "no RPC node responds at "
+          "could not reach the RPC endpoint "
               + node.name()
               + " ("
               + cause.getMessage()

@@ -92,7 +92,7 @@ public final class ConnectionComparison {
           new Finding(
               Severity.ERROR,
               "chain files",
-              "both are of chain " + one.id(),
+              "both describe chain " + one.id(),
               "name the files of two different chains"));
     }
     if (findings.stream().noneMatch(finding -> finding.severity() == Severity.ERROR)) {
@@ -139,7 +139,9 @@ public final class ConnectionComparison {
               && destination.outboxAt(source.number()).equals(BridgeAddress.ZERO))) {
         add(
             Severity.ERROR,
-            "chain " + source.id() + " uses the digest of version 2, and the other that of 1",
+            "chain "
+                + source.id()
+                + " uses the version 2 digest, but the other chain uses version 1",
             "no certificate can be accepted: deploy again");
       }
     } else if (source.version().has(OPENING)
@@ -201,7 +203,7 @@ public final class ConnectionComparison {
                   held + " is not in the source's registry with these keys, stakes and expiry",
                   FORGED);
           case EXPIRED -> finding(Severity.WARNING, held + " has expired", replace);
-          case RIGHT -> finding(Severity.OK, held + " is the source's", "");
+          case RIGHT -> finding(Severity.OK, held + " matches the source chain", "");
         });
   }
 
@@ -221,8 +223,8 @@ public final class ConnectionComparison {
           Severity.WARNING,
           "the Inbox would trust a forged validator set for "
               + longest.divide(BigInteger.valueOf(Duration.ofDays(1).toSeconds()))
-              + " days, because its first set had that much of its trusting period left",
-          "bridge nothing of value");
+              + " days, which was the remaining trusting period of its first set",
+          "do not bridge assets of value");
     }
   }
 
@@ -251,9 +253,9 @@ public final class ConnectionComparison {
           "could not compare " + held + ": the source's RPC node did not return that entry",
           "use a node that keeps logs, or repeat when no message is in flight");
     } else if (Arrays.equals(genuine.get(), accepted.component4())) {
-      add(Severity.OK, held + " is the source's", "");
+      add(Severity.OK, held + " matches the source chain", "");
     } else {
-      add(Severity.ERROR, held + " is not the source's", FORGED);
+      add(Severity.ERROR, held + " does not match the source chain", FORGED);
     }
   }
 

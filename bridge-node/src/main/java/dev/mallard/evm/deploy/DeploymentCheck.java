@@ -63,7 +63,10 @@ public final class DeploymentCheck {
     }
     if (findings.isEmpty()) {
       ContractsVersion version = deployment.version();
-      add(Severity.OK, "version " + version + ", and they point at each other", "");
+      add(
+          Severity.OK,
+          "version " + version + ", and their references to each other are consistent",
+          "");
       for (String weakness : version.weaknesses()) {
         add(
             Severity.WARNING,
@@ -182,7 +185,7 @@ public final class DeploymentCheck {
             seconds(callView(registry.epochSecondsMin())),
             seconds(callView(registry.evidenceSeconds()))));
     for (String shortened : delays) {
-      add(Severity.WARNING, shortened, "bridge nothing of value");
+      add(Severity.WARNING, shortened, "do not bridge assets of value");
     }
     if (!isNonZero(callView(deployment.outbox().bridge()))) {
       add(

@@ -101,9 +101,9 @@ public record RegistryRules(
                 : "the staking module holds the stake")
             + ", at least "
             + Amounts.ofWei(bondMin)
-            + " each, and at most "
+            + " each, with at most "
             + validatorsMax
-            + " are in a set",
+            + " validators in a set",
         "an epoch lasts "
             + Safeguards.formatDuration(epochMin)
             + " to "

@@ -55,7 +55,7 @@ public record Safeguards(
   private String describeGrowth() {
     return (growth.isZero()
             ? "new stake has no cap"
-            : "new bonds may add a tenth to the stake in " + formatDuration(growth))
+            : "new bonds may increase the stake by 10 % in " + formatDuration(growth))
         + (isGrowthFast() ? TESTS_ONLY : "");
   }
 

@@ -135,7 +135,7 @@ public final class GatewayContract {
   public static String describePermanent(WritableChain deployment) {
     return "the gateway's administrator is "
         + Eip55.checksummed(BridgeAddress.fromHex(deployment.wallet().address()))
-        + "; it can only link each other chain once, also after a hand-over";
+        + "; it can only link each remote chain once, and keeps this role after a hand-over";
   }
 
   private static byte[] creationCode(String build, ChainFile file, String admin) {

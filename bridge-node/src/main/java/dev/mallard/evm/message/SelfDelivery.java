@@ -168,7 +168,8 @@ public final class SelfDelivery {
         nodes.add(nodes.removeFirst());
       }
     }
-    throw new IOException("no node supplies the bundles up to message " + target + ":" + reasons);
+    throw new IOException(
+        "no node could provide the bundles up to message " + target + ":" + reasons);
   }
 
   private void requireOpenInbox(Position at) throws IOException {

@@ -68,9 +68,7 @@ public final class LossNote {
     if (implied.isEmpty()) {
       return new FeeReport(
           false,
-          facts
-              + "; this node knows no exchange rate, and the break-even rate is "
-              + breakEven.get());
+          facts + "; the exchange rate is unknown, and the break-even rate is " + breakEven.get());
     }
     String assumed =
         Coverage.formatRate(implied.get())

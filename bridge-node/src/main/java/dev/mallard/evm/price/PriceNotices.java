@@ -127,7 +127,9 @@ public final class PriceNotices {
     return ("the price range of " + stream)
         + (isCertain
             ? " moved at " + time
-            : " was first set or moved at " + time + " (the RPC lacks the log that says which)")
+            : " was first set or moved at "
+                + time
+                + " (the RPC lacks the log needed to distinguish the two)")
         + (", and is now " + wei.min() + " to " + wei.max() + " wei per gas")
         + (isCertain
             ? "; repeated moves can make leaving unaffordable, so holders who do not trust the"

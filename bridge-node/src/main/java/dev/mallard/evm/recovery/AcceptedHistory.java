@@ -163,7 +163,7 @@ public final class AcceptedHistory {
       throw new IOException(
           "the deliveries on chain "
               + stream.destination()
-              + " do not add up to its Inbox's accumulator: repeat the command, or use another"
+              + " do not match its Inbox's accumulator: repeat the command, or use another"
               + " RPC");
     }
     return held;

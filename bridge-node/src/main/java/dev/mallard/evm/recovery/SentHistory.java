@@ -61,7 +61,7 @@ public final class SentHistory {
       throw new IOException(
           "the logs of chain "
               + stream.source()
-              + " do not add up to its Outbox's accumulator: use an RPC that has all logs since"
+              + " do not match its Outbox's accumulator: use an RPC that has all logs since"
               + " block "
               + source.file().deploymentBlock());
     }

@@ -55,7 +55,9 @@ final class Claim {
     if (callView(end.inbox().recoveryOf(remote)).component1()
         || callView(end.inbox().isVoid(remote, cause))) {
       return new Claimable.Blocked(
-          name + " waits: the Inbox was rewound, and its cancellation must be delivered again.");
+          name
+              + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
+              + " again.");
     }
     Step.Task settle = this::settle;
     Step settling =

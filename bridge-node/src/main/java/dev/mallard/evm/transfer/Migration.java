@@ -67,7 +67,7 @@ public final class Migration {
             .wrapped(bridges.origin().number(), original);
     if (minted.isEmpty() || !callView(successor.bridge().isHome(original.toHex()))) {
       throw new IOException(
-          "the successor does not carry token "
+          "the successor does not support token "
               + original.toHex()
               + " of chain "
               + bridges.newOrigin().id()

@@ -85,10 +85,10 @@ final class TrustWarnings {
             set.describeExpiry()
                 + (isOnSource
                     ? ", so no tokens or refunds can come back"
-                    : ", so nothing arrives there")),
+                    : ", so nothing can be delivered to the destination chain")),
         isDeposit
             ? "Deposit nothing until the administrator has replaced the set."
-            : "That lasts until the administrator replaces the set.",
+            : "Delivery resumes once the administrator replaces the set.",
         isDeposit);
   }
 

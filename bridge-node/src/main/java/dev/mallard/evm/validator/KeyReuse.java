@@ -108,21 +108,21 @@ public final class KeyReuse {
             key.toHex()
                 + " has been registered in another StakeRegistry of this chain, "
                 + writer.toHex()
-                + ", and version 1 attestations let a true statement in one deployment be slashed"
-                + " in the other: make a new key with `mallard init --dir FOLDER`");
+                + ", and a valid version 1 attestation for one deployment is slashing evidence in"
+                + " the other: make a new key with `mallard init --dir FOLDER`");
       }
     }
     if (gap.isPresent()) {
       String warning =
           "could not find out whether "
               + key.toHex()
-              + " has served another deployment on this chain ("
+              + " was used in another deployment on this chain ("
               + gap.get()
               + ")";
       if (ownDigests == Digests.UNNAMED) {
-        throw new IOException(warning + ": if it never has, add --unused-key");
+        throw new IOException(warning + ": if it was not, add --unused-key");
       }
-      lines.accept("Warning: " + warning + "; if it has, make a new key");
+      lines.accept("Warning: " + warning + "; if it was, make a new key");
     }
   }
 
@@ -138,7 +138,7 @@ public final class KeyReuse {
       return chain
           .logsAnywhere(REGISTRATION_TOPICS, word)
           .newest(1, chain.latestBlock(), log -> addAndCheckLimit(log, otherRegistries), wait)
-          .map(last -> CONTRACTS_MAX + " or more contracts name it");
+          .map(last -> CONTRACTS_MAX + " or more contracts have logged a registration of this key");
     } catch (IOException failed) {
       return Optional.of(String.valueOf(failed.getMessage()));
     }

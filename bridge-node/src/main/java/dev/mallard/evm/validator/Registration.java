@@ -291,7 +291,8 @@ public final class Registration {
     if (registrant.equals(RegistryReader.NOBODY)) {
       throw new IOException(
           key.toHex()
-              + " is tombstoned (permanently excluded) because it signed what its chain never sent"
+              + " is tombstoned (permanently excluded) because it attested to a message that its"
+              + " chain never sent"
               + (hasStakingModule() ? "" : ": make a new key with `mallard init`"));
     }
     if (!registrant.equals(BridgeAddress.fromHex(owner.address()))) {
