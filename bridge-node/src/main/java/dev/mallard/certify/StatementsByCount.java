@@ -36,8 +36,8 @@ final class StatementsByCount {
   }
 
   /**
-   * Forgets the entry count and sequence number of a locally built bundle that the certifier no
-   * longer keeps in memory.
+   * Called when the certifier drops a locally built bundle from memory. Forgets its entry count and
+   * sequence number.
    */
   void onDropped(Attestation own) {
     builtSequences.remove(own.count());

@@ -49,8 +49,8 @@ final class StartupState {
       return local;
     } catch (ChainUnavailableException e) {
       Registry local = fallBack(stored.registry(), e);
-      // Check the configured registry address, so that the stored copy cannot hide a wrong one.
-      // This call throws unless the registry contract exists at the newest block.
+      // Falling back on the stored registry state could hide a wrong registry address in the
+      // configuration. This call throws unless the registry exists at the newest block.
       boolean _ = registry.isBonded(local.table().keyOf(0));
       return local;
     }

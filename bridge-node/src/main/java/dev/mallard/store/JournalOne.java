@@ -54,8 +54,8 @@ final class JournalOne {
   private final RecordWriter out = new RecordWriter(RECORD_BYTES_MAX);
 
   /**
-   * Creates a converter; {@code inboxes} maps each remote chain to the Inbox for which attestations
-   * were signed.
+   * Creates a converter; {@code inboxes} maps each remote chain to its Inbox address, which is part
+   * of each attestation's signed digest.
    */
   JournalOne(StoreDatabase original, StoreIdentity owner, Map<RsmId, BridgeAddress> inboxes) {
     this.original = original;
@@ -148,8 +148,8 @@ final class JournalOne {
   }
 
   /**
-   * Converts a validator set. In journal version 1 a chain had a single epoch, which certified its
-   * streams from the first bundle.
+   * Converts a validator set. In journal version 1 a chain had a single validator set, which
+   * certified its streams from the first bundle.
    */
   private void convertStakes(ByteBuffer key, RecordReader in, RecordBatch batch)
       throws StoreException {

@@ -335,7 +335,7 @@ final class ConfigFileTest {
     assertEquals(12, proofs.trustedBlock().ref().number());
     assertEquals(Duration.ofDays(14), proofs.trustingPeriod());
     example.with("finality", "# finality = \"node\"");
-    assertTrue(has(errors(example.read()), "chain.trusted-block", "proves nothing alone"));
+    assertTrue(has(errors(example.read()), "chain.trusted-block", "has no effect otherwise"));
   }
 
   @Test

@@ -90,7 +90,7 @@ class BridgeKeystoreTest {
 
   @Test
   void anEndlessFileIsNotReadToItsEnd() {
-    assertLoadFails(Path.of("/dev/zero"), password, "/dev/zero", "name another file");
+    assertLoadFails(Path.of("/dev/zero"), password, "/dev/zero", "specify another file");
   }
 
   @Test

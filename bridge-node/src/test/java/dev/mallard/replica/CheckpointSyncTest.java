@@ -283,7 +283,7 @@ class CheckpointSyncTest {
   void aSlashableBundleNumberIsRefusedEvenIfBothChainsAgree() throws Exception {
     stallAt(6);
     offer(forgedBundle(6, 2, entry(5)), 0, 1);
-    assertRefused("more bundles than entries");
+    assertRefused("exceeds its first entry's index");
   }
 
   @Test

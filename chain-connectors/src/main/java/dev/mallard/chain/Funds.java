@@ -13,7 +13,8 @@ import java.math.RoundingMode;
  * @param chains the number of remote chains whose deliveries the account pays for
  * @param balance the account's balance, in wei
  * @param delivery the balance in wei that the account needs in order to submit a maximum-size
- *     delivery at the current gas price; the fee actually paid is at most half of this amount
+ *     delivery at the current gas price. It is an upper bound: the fee actually paid is usually
+ *     less
  */
 public record Funds(BridgeAddress account, int chains, BigInteger balance, BigInteger delivery) {
   /**

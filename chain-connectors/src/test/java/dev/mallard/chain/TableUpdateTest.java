@@ -66,7 +66,8 @@ final class TableUpdateTest {
             Bytes.of(3),
             valid.slice(0, 41),
             valid.slice(0, valid.size() - 1),
-            Bytes.concatenate(valid, valid.slice(41, 32)), // A key is listed twice.
+            // A key is listed twice.
+            Bytes.concatenate(valid, valid.slice(41, 32)),
             // The epoch is 0.
             Bytes.concatenate(valid.slice(0, 1), Bytes.wrap(new byte[8]), valid.slice(9)),
             // The fault bound u is too large.

@@ -40,7 +40,7 @@ class IdentityTest {
         assertThrows(
                 IllegalArgumentException.class, () -> StreamId.parse("1-" + "9".repeat(10_000)))
             .getMessage();
-    assertEquals("an RSM id is below 2^63, got 10000 characters", refusal);
+    assertEquals("an RSM id must be below 2^63, got 10000 characters", refusal);
   }
 
   @Test

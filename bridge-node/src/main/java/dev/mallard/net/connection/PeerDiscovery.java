@@ -80,8 +80,8 @@ public final class PeerDiscovery {
       }
     });
     long now = System.nanoTime();
-    // While more and more peers connect, they evidently know this node's address, so there is no
-    // need to send it to the peers that are still disconnected.
+    // While the number of connected peers is growing, this node's address is evidently known,
+    // so there is no need to send it to the peers that are still disconnected.
     boolean isFound =
         connected.isGrowing(peers.all().stream().filter(KnownPeer::isConnected).count(), now);
     for (KnownPeer peer : peers.all()) {

@@ -200,8 +200,9 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   /**
-   * Queues the entries of an Outbox read to be built into bundles. The follower calls this only
-   * after {@link #isReadWanted} has returned true.
+   * Queues the entries of an Outbox read to be built into bundles. The follower passes entries only
+   * after {@link #isReadWanted} has returned true. After adopting a checkpoint, it also calls this
+   * without entries, to advance the cursor.
    */
   public void onOutbox(OutboxRead.Progress progress) {
     intake.onReadQueued();

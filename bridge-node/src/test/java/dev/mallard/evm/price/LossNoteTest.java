@@ -71,7 +71,7 @@ final class LossNoteTest {
     FeeReport report = LossNote.of(STREAM, cost(3, 2), Optional.empty(), side(V20, 7));
     assertFalse(report.isLoss());
     assertTrue(
-        report.text().endsWith("this node knows no exchange rate, and the break-even rate is 1.5"),
+        report.text().endsWith("the exchange rate is unknown, and the break-even rate is 1.5"),
         report.text());
   }
 

@@ -161,7 +161,7 @@ class MisbehavingPeersTest {
       silent.awaitClosed();
     }
 
-    assertTrue(network.statuses().getFirst().lastError().contains("silent for 300 ms"));
+    assertTrue(network.statuses().getFirst().lastError().contains("no data received for 300 ms"));
     assertEquals(List.of("up " + id(0), "down " + id(0)), listener.events());
     assertEquals(Map.of(), NetworkFixture.faults(network));
   }

@@ -195,8 +195,8 @@ class DeliveryRunnerTest {
   }
 
   /**
-   * Every kind of failure is reported with its reason, and is retried after a back-off counted in
-   * blocks.
+   * An unreachable chain, a refusal and an internal error are each reported, and retried after a
+   * back-off counted in blocks.
    */
   @Test
   @Tag("DLV-2")

@@ -20,7 +20,8 @@ final class CommitQueueTest {
     }
     RuntimeException bug = queue.add(QueuedCommit.of(List.of())).orElseThrow();
     assertTrue(
-        bug.getMessage().startsWith("store a-folder: 524288 commits of 0 bytes wait for the disk"),
+        bug.getMessage()
+            .startsWith("store a-folder: 524288 commits of 0 bytes are queued for writing"),
         bug.getMessage());
     queue.release(queue.takeGroup());
     assertEquals(Optional.empty(), queue.add(QueuedCommit.of(List.of())));

@@ -28,8 +28,8 @@ public record KeyRange(Key from, Key to) {
   }
 
   /**
-   * Returns whether the range can contain no key. etcd has no empty key, so no key sorts before a
-   * single zero byte.
+   * Returns whether it is impossible for a key to lie in the range. etcd has no empty key, so no
+   * key sorts before a single zero byte.
    */
   public boolean isEmpty() {
     return !from.isBefore(to) || to.equals(Key.EMPTY.next());

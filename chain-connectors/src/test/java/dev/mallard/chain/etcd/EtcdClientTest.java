@@ -79,10 +79,10 @@ final class EtcdClientTest {
     assertEquals(
         List.of(Key.of("long/a")),
         List.copyOf(etcd.range(both, 2, EtcdClient.NOW).found().keySet()));
-    assertFails("long/b on has more than 6 MiB", () -> etcd.get(Key.of("long/b")));
+    assertFails("long/b exceeds 6 MiB", () -> etcd.get(Key.of("long/b")));
     try (EtcdWatch watch = etcd.watch(both, first)) {
       assertEquals(4 * MIB, watch.take().value().size());
-      assertFails("more than 6 MiB", watch::take);
+      assertFails("exceeds 6 MiB", watch::take);
     }
   }
 

@@ -21,7 +21,7 @@ final class NotEtcdTest {
 
   @Test
   void closedPortIsReported() throws IOException {
-    assertEquals("nothing listens there", failureAt(TestPorts.free()));
+    assertEquals("connection refused", failureAt(TestPorts.free()));
   }
 
   @Test

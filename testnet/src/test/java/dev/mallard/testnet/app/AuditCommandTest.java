@@ -146,7 +146,7 @@ final class AuditCommandTest {
     bridge.deliver(a, entries);
     assertEquals("-8400", token(bridge.audit()).getString("difference"));
     assertAuditPrints(
-        1, "as after a forged payout", "are not those that chain 31451 sent", "DIFFERS");
+        1, "which suggests a forged payout", "are not those that chain 31451 sent", "DIFFERS");
 
     b.send(b.outbox(), b.outbox().announceReplacement(a.id));
     b.advanceTime(Duration.ofHours(25));

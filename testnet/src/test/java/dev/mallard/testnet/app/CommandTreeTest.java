@@ -139,7 +139,7 @@ final class CommandTreeTest {
         "ledger init file:/none --id 1 --remote 2@b:1 --dir " + folder + " --endpoint a:7001 ";
     Map.of(
             "--api-port 70000", "not between 1 and 65535",
-            "--api-port 7001", "the port of --endpoint too",
+            "--api-port 7001", "conflicts with the port of --endpoint",
             "--listen-host a\"b", "not a host name or IP address",
             "--listen-host 10.0.0.1:7001", "without brackets and port")
         .forEach((option, cause) ->

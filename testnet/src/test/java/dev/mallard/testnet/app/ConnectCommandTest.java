@@ -133,7 +133,7 @@ final class ConnectCommandTest {
     assertRefused(right.registry().toHex(), other.registry().toHex(), "the Outbox's registry is");
     assertRefused(right.bridge().toHex(), other.bridge().toHex(), "the TokenBridge's outbox is");
     assertRefused("id = 31432", "id = 31433", "the rpc serves chain 31432");
-    assertRefused(Files.readString(b.path), a.file().toToml(), "both are of chain 31431");
+    assertRefused(Files.readString(b.path), a.file().toToml(), "both describe chain 31431");
 
     activate(a);
     activate(b);
@@ -238,7 +238,7 @@ final class ConnectCommandTest {
     BigInteger weekLater = a.registry().epochs(BigInteger.TWO).send().component2();
     BigInteger end = weekLater.add(a.registry().tableSeconds().send());
     assertTrue(b.inbox().tableEnd(a.id).send().compareTo(end) < 0);
-    assertHas(Severity.OK, "validator set of epoch 2 is the source's");
+    assertHas(Severity.OK, "validator set of epoch 2 matches the source chain");
   }
 
   private void openBoth() throws Exception {
@@ -295,16 +295,16 @@ final class ConnectCommandTest {
     String beforeTheEntry = a.rpc.ask("evm_snapshot");
     a.endEpoch();
     a.deliverFirst(b);
-    assertHas(Severity.OK, "accumulator after 1 entries is the source's");
+    assertHas(Severity.OK, "accumulator after 1 entries matches the source chain");
     a.endEpoch();
-    assertHas(Severity.OK, "accumulator after 1 entries is the source's");
+    assertHas(Severity.OK, "accumulator after 1 entries matches the source chain");
 
     a.rpc.order("evm_revert", beforeTheEntry);
     assertHas(Severity.ERROR, "the Inbox accepted 1 entries, but the Outbox sent 0");
     assertHas(Severity.ERROR, "epoch 2 is not in the source's registry");
     a.advanceTime(Duration.ofHours(1));
     a.endEpoch();
-    assertHas(Severity.ERROR, "accumulator after 1 entries is not the source's");
+    assertHas(Severity.ERROR, "accumulator after 1 entries does not match the source chain");
   }
 
   @Test
@@ -315,7 +315,8 @@ final class ConnectCommandTest {
     activate(b);
     b.send(b.outbox(), b.outbox().open(a.id, ZERO_ADDRESS, a.file().inbox().toHex()));
 
-    assertRefused("", "", "chain 31431 uses the digest of version 2, and the other that of 1");
+    assertRefused(
+        "", "", "chain 31431 uses the version 2 digest, but the other chain uses version 1");
   }
 
   @Test

@@ -134,12 +134,12 @@ final class DefaultLimitsTest {
     assertUsageError(" --limit 1,000", "it has a comma");
     assertUsageError(" --limit LISTED=", "it is not a number");
     assertUsageError(" --limit 1e-19", "only 18 decimals");
-    assertUsageError(" --limit 1e30", "more than a limit can hold");
+    assertUsageError(" --limit 1e30", "exceeds the maximum rate limit");
     assertUsageError(" --limit USDC=5", "names none of this command's tokens: C71, LISTED, C72");
     assertUsageError(" --limit 5 --limit 6", "only one --limit");
     assertUsageError(" --limit LISTED=5 --limit " + listed + "=6", "more than one --limit");
     assertUsageError(" --limit 5 --no-limit", "--no-limit cannot be combined with");
-    assertUsageError(" --limit-refill-hours 0", "is not from 1 to 8760");
+    assertUsageError(" --limit-refill-hours 0", "is not between 1 and 8760");
   }
 
   @Test

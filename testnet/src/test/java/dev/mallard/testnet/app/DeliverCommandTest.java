@@ -159,9 +159,9 @@ final class DeliverCommandTest extends HolderTestBase {
     String id = v2.transfer("--amount 1");
     v2.deliver("71-72-3").expect(1, "has not been sent");
     v2.deliver("71-73-1").expect(1, "give the file of chain 73");
-    v2.deliver("seven").expect(2, "is no message id");
+    v2.deliver("seven").expect(2, "is not a valid message ID");
     v2.run("deliver " + id).expect(1, "--node URL");
-    v2.run("deliver " + id + " --node localhost").expect(2, "it takes a URL like");
+    v2.run("deliver " + id + " --node localhost").expect(2, "expected a URL like");
 
     v2.node.bundleFilter = bundle -> Optional.of(bundle).filter(one -> one.sequence() == 1);
     v2.deliver(id).expect(1, "has no certificate for message " + id + " yet");

@@ -47,7 +47,8 @@ final class DirectCallsTest {
     String bind = "council call TokenBridge.bindPeer 96 ";
     String bridge = b.file().bridge().toHex();
     assertRefused(
-        bind + b.file().inbox().toHex(), "the chains give `TokenBridge.bindPeer 96 " + bridge);
+        bind + b.file().inbox().toHex(),
+        "the on-chain state requires `TokenBridge.bindPeer 96 " + bridge);
     assertRefused(bind + bridge, "before both Inboxes trust");
     run("council call Inbox.addSource 95 --at 96");
     run("council call Outbox.setPrice 96 1 600000");

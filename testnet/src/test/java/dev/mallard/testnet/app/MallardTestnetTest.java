@@ -65,7 +65,7 @@ final class MallardTestnetTest {
     assertEquals(2, run("demo", "--chains", "geth"));
     assertTrue(err.toString().contains("write avalanche, etcd, eth, evm or bft"), err::toString);
     assertEquals(2, run("demo", "--chains", "etcd,bft"));
-    assertTrue(err.toString().contains("write etcd,etcd or etcd,evm"), err::toString);
+    assertTrue(err.toString().contains("only as etcd,etcd or etcd,evm"), err::toString);
     assertEquals(2, run("demo", "--app", "reconcile"));
     assertTrue(err.toString().contains("--app requires"), err::toString);
     assertEquals(2, run("testnet", "up", "--chains", "bft", "--stakes", "1/" + "9".repeat(24)));
@@ -73,7 +73,7 @@ final class MallardTestnetTest {
     assertEquals(2, run("demo", "--transfers", "1"));
     assertTrue(err.toString().contains("--transfers 1 is not between"), err::toString);
     assertEquals(2, run("message", "7"));
-    assertTrue(err.toString().contains("'7' is no message id"), err::toString);
+    assertTrue(err.toString().contains("'7' is not a valid message ID"), err::toString);
     assertEquals(2, run("testnet", "status", "--seconds", "-1"));
     assertTrue(err.toString().contains("--seconds -1 is not between"), err::toString);
   }
@@ -85,18 +85,18 @@ final class MallardTestnetTest {
           """
           testnet up --chains etcd --members 2     | --members 2 is not 1, 3 or 5
           testnet up --members 3                   | --members is for etcd
-          testnet up --chains etcd --stakes 1/1    | leave it out with etcd
-          testnet up --chains etcd,etcd,evm        | write etcd,etcd or etcd,evm
-          demo --chains etcd --members 1           | no member to kill
+          testnet up --chains etcd --stakes 1/1    | omit it with etcd
+          testnet up --chains etcd,etcd,evm        | only as etcd,etcd or etcd,evm
+          demo --chains etcd --members 1           | the demo kills a member
           demo --chains etcd,evm --seed 2          | --seed is for chains that transfer tokens
           demo --chains etcd,evm --app mirror      | --app requires
-          demo --chains cometbft                   | with cometbft write cometbft,evm
-          demo --chains cometbft,bft               | with cometbft write cometbft,evm
-          demo --chains cometbft,evm --halt 2      | leave it out with cometbft
+          demo --chains cometbft                   | cometbft is supported only as cometbft,evm
+          demo --chains cometbft,bft               | cometbft is supported only as cometbft,evm
+          demo --chains cometbft,evm --halt 2      | omit it with cometbft
           demo --chains evm,cometbft --stakes 1/999999999999 | a stake of at most
           bench etcd --members 4                   | --members 4 is not 1, 3 or 5
           bench etcd --keys 10,0                   | --keys 0 is not between
-          bench etcd --part snapshot --seconds 2   | --seconds has no meaning
+          bench etcd --part snapshot --seconds 2   | --seconds does not apply
           """)
   void invalidEtcdArgumentsAreReportedBeforeAnythingStarts(String command, String message) {
     assertEquals(2, run(command.split(" ", -1)));

@@ -95,7 +95,7 @@ final class MigrateCommandTest extends HolderTestBase {
   @Test
   void movesAnErc20TokenThroughOneMigratorAndReturnsTheUnusedFee() throws Exception {
     String token = erc20();
-    migrate("--token " + token).expect(1, "the successor does not carry token " + token);
+    migrate("--token " + token).expect(1, "the successor does not support token " + token);
     v2.registerToken(token);
     String old = v1.b.wrapped(v1.a, token);
     String next = v2.b.wrapped(v2.a, token);

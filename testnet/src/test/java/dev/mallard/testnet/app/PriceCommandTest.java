@@ -358,7 +358,7 @@ final class PriceCommandTest {
             .toString();
     String options = targetOptions(times(2));
     assertContains(
-        TestCli.runFailing(set(options, a.key)), "one of its validators runs this command");
+        TestCli.runFailing(set(options, a.key)), "one of its validators must run this command");
     assertContains(TestCli.run(set(options, key)), "propose to the council", "--set " + options);
     assertEquals(initialPrice, price(a));
     assertContains(

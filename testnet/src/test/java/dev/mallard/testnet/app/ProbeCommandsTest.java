@@ -128,7 +128,7 @@ final class ProbeCommandsTest {
     assertRefused(2, "is not one of", probe("--profile=tip=1"));
     assertRefused(
         2, "at or below fee-wei-max", probe("--profile=tip-wei-min=2", "--profile=fee-wei-max=1"));
-    assertRefused(2, "takes a URL", "probe", "--rpc=localhost:8545");
+    assertRefused(2, "expected a URL", "probe", "--rpc=localhost:8545");
   }
 
   @Test

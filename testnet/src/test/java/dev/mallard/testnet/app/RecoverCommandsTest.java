@@ -193,11 +193,14 @@ final class RecoverCommandsTest {
 
     assertContains(approvalError(reanchor(forgers, 1, 1)), "signed a forgery");
     assertContains(
-        approvalError(reanchor(other, 1, 1)), "names a validator set that is not that of chain 94");
+        approvalError(reanchor(other, 1, 1)),
+        "names a validator set that does not belong to chain 94");
     assertContains(
-        approvalError(reanchor(genuine, 0, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
+        approvalError(reanchor(genuine, 0, 0)),
+        "but the on-chain state requires `Inbox.reanchor 94 1 1`");
     assertContains(
-        approvalError(reanchor(genuine, 1, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
+        approvalError(reanchor(genuine, 1, 0)),
+        "but the on-chain state requires `Inbox.reanchor 94 1 1`");
     assertContains(
         approvalError(reanchor(genuine, 1, 1) + "00"), "arguments that cannot be checked");
 
@@ -307,7 +310,7 @@ final class RecoverCommandsTest {
         "a TokenBridge that differs");
     assertContains(
         runFailing(propose + "Outbox.open 94 " + SAVINGS + " " + SAVINGS + validator(0)),
-        "the chains give `Outbox.open 94 " + source.outbox.getContractAddress());
+        "the on-chain state requires `Outbox.open 94 " + source.outbox.getContractAddress());
     assertContains(runFailing("council call Outbox.announceReplacement 94" + admin), "would fail");
     String offered = run("council show");
     assertContains(offered, "There are no proposals", "Inbox.reanchor CHAIN [COUNT SEQUENCE]");

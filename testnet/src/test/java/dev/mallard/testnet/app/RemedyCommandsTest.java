@@ -159,7 +159,7 @@ final class RemedyCommandsTest extends HolderTestBase {
             "--yes",
             "--key",
             key(ADMIN))
-        .expect(1, "chain 71: no RPC node responds");
+        .expect(1, "chain 71: could not reach the RPC endpoint");
     assertEquals(List.of(true, false, false), paused(v2.b, v2.a));
   }
 
@@ -336,7 +336,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     execute(arguments(v2, "pause --key " + key(ADMIN))).expect(1, "add --yes");
     assertEquals(List.of(false, false, false), paused(v2.a, v2.b));
     v2.run("release 1").expect(2, "name one with --at");
-    v2.run("release one").expect(2, "is no message id");
+    v2.run("release one").expect(2, "is not a valid message ID");
     v2.run("release --to " + address(OTHER)).expect(2, "--to needs a payout's number");
     v2.run("release --json").expect(2, "--json requires --list");
     v2.run("release --list").expect(0, "--key has no effect with --list");

@@ -69,7 +69,7 @@ class SimCommandTest {
   @Test
   void anOptionOfAnotherModeIsRefusedAndNotIgnored(@TempDir Path folder) {
     assertEquals(2, run("sim", "--seeds", "2", "--mutant", "ack-before-fsync"));
-    assertTrue(err.toString().contains("--mutant does nothing with --seeds"), err.toString());
+    assertTrue(err.toString().contains("--mutant has no effect with --seeds"), err.toString());
     assertEquals(2, run("sim", "--seed", "1", "--jobs", "2"));
     assertEquals(2, run("sim", "--seeds", "1", "--models", "cft/cft"));
     assertEquals(2, run("sim", "--seed", "1", "--from-ms", "100"));

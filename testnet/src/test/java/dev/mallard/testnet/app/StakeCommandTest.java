@@ -30,7 +30,7 @@ final class StakeCommandTest {
       assertTrue(status().contains("leaves"), status());
       assertEquals(1, TestCli.execute("testnet", "stake", "node-83-9", "1", "--dir", dir()));
       String unknown = TestCli.output("testnet", "stake", "node-83-9", "1", "--dir", dir());
-      assertTrue(unknown.contains("it has node-83-0, node-83-1"), unknown);
+      assertTrue(unknown.contains("available: node-83-0, node-83-1"), unknown);
     }
   }
 

@@ -164,7 +164,7 @@ final class TokenCommandTest {
         "of Pond (chain 61), permanently with name \"Maker\", symbol \"MKR\", 18 decimals",
         "permanently with name \"Duck Coin\", symbol \"DUCK\", 18 decimals",
         "bind the TokenBridge " + a.file().bridge().toHex(),
-        " DUCK for one with 100000 of gas (",
+        " DUCK per message with a gas limit of 100000 (",
         " wei per gas",
         "Warning: the file of chain 62 has no native-symbol, so its native token will permanently"
             + " be called C62");
@@ -224,7 +224,7 @@ final class TokenCommandTest {
     assertRefused(1, add + " --decimals 18", b.key, "gives 18 decimals, but token " + usdt);
     assertRefused(1, add + " --symbol USDC", b.key, "has \"USDT\"");
     assertRefused(1, add + " --name Tether", b.key, "has \"Tether USD\"");
-    assertRefused(2, add + " --decimals 256", b.key, "from 0 to 255");
+    assertRefused(2, add + " --decimals 256", b.key, "between 0 and 255");
     assertRefused(2, add + " --to 61", b.key, "is the token's origin chain");
     assertRefused(2, add.substring(0, add.length() - 1), b.key, "39 digits");
     assertRefused(2, "token add native", b.key, "--from");
@@ -251,9 +251,9 @@ final class TokenCommandTest {
   void afterTheHandOverTheValidatorsRepeatTheSameCommand() throws Exception {
     handOver();
     String add = "token add " + usdt;
-    assertContains(run(add, a.key), "one of its validators runs this command");
+    assertContains(run(add, a.key), "one of its validators must run this command");
     assertContains(run(add, first), "propose to the council: create the wrapped token", TETHER);
-    assertRefused(0, add, first, "more validators run this command");
+    assertRefused(0, add, first, "more validators must run this command");
     assertContains(run(add, second), "approve proposal 1: ", TETHER);
     JsonObject step =
         TokenFixtures.json(1, String.join(" ", arguments(add, b.key)))
@@ -317,7 +317,7 @@ final class TokenCommandTest {
   @Test
   void theCouncilMayRenameAWrappedTokenAndIsWarnedAtEachStep() throws Exception {
     handOver();
-    String renamed = " permanently gives the symbol \"USDT.e\"";
+    String renamed = " permanently sets the symbol \"USDT.e\"";
     assertContains(
         run(
             "council propose --at 62 TokenBridge.registerWrapped 61 " + usdt + " Bridged USDT.e 6",
@@ -363,7 +363,7 @@ final class TokenCommandTest {
     assertRefused(2, "token limit USDT --capacity 0", b.key, "--none removes a limit");
     assertRefused(2, "token limit USDT --capacity 1.0000001", b.key, "only 6 decimals");
     assertRefused(2, "token limit USDT --capacity 0.05", b.key, "at least 0.0864 USDT");
-    assertRefused(2, "token limit USDT --capacity 1e40", b.key, "more than a limit can hold");
+    assertRefused(2, "token limit USDT --capacity 1e40", b.key, "exceeds the maximum rate limit");
     assertRefused(2, "token limit USDT --none --from 61 --to 61", b.key, "is not bridged");
     assertRefused(2, "token limit USDC --none", b.key, "is not a token of this bridge");
     run("token limit " + usdt + " --none", b.key);

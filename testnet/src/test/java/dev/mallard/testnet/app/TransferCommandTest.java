@@ -191,7 +191,8 @@ final class TransferCommandTest extends HolderTestBase {
       assertEquals(2, TestCli.execute(arguments), wrong::toString);
       assertContains(TestCli.output(arguments), wrong.getLast());
     }
-    assertContains(TestCli.runFailing(line(v2, unknown).split(" ", -1)), "no chain here has mined");
+    assertContains(
+        TestCli.runFailing(line(v2, unknown).split(" ", -1)), "none of the known chains has mined");
   }
 
   private static void pause(Side side, Side other, boolean isPaused) throws IOException {

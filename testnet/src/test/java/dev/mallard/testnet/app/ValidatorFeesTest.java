@@ -283,7 +283,7 @@ final class ValidatorFeesTest {
     assertContains(TestCli.runFailing(fees()), "chain 31423: its RPC serves chain 31421");
     useRemoteRpc(closedPort());
     String output = TestCli.runFailing(fees());
-    assertContains(output, "chain 31421: no RPC node responds");
+    assertContains(output, "chain 31421: could not reach the RPC endpoint");
     assertFalse(output.contains("nothing earned"), output);
     Path file = Files.writeString(folder.resolve("reachable.toml"), remote.file().toToml());
     assertRow(TestCli.run(fees("--chain", file.toString())), "1 1 0 0 1");

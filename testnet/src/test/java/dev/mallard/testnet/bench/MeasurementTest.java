@@ -15,6 +15,7 @@ import dev.mallard.testnet.bench.cluster.FalseAck;
 import dev.mallard.testnet.bench.cluster.Sink;
 import dev.mallard.testnet.bench.contender.KafkaContender;
 import dev.mallard.testnet.bench.contender.MallardContender;
+import dev.mallard.testnet.bench.network.Network;
 import dev.mallard.testnet.bench.report.BenchComparison;
 import dev.mallard.testnet.bench.report.BenchFile;
 import dev.mallard.testnet.bench.report.BenchPage;
@@ -125,6 +126,45 @@ final class MeasurementTest {
 
     Files.writeString(file, "[]");
     assertThrows(IOException.class, () -> BenchFile.read(file));
+  }
+
+  @Test
+  void titlesOfOlderReportsMatchTheCurrentExperiments() {
+    List<String> current = Experiment.full().stream().map(Experiment::title).toList();
+    for (String old :
+        List.of(
+            "4 replicas a side, over loopback",
+            "large messages, interfaces of 50mbit",
+            "far from each other: 1.7mbit a pair, 133 ms there and back, messages of 10 kB",
+            "a third lies about what it holds")) {
+      assertTrue(current.contains(titleInReport(old)), old);
+    }
+    current.forEach(title -> assertEquals(title, titleInReport(title)));
+    assertEquals(
+        Experiment.quick(List.of(100), 7, new Network.Interfaces("9mbit")).getFirst().title(),
+        titleInReport("7 replicas a side, interfaces of 9mbit"));
+  }
+
+  @Test
+  void stepsOfOlderReportsMatchTheCurrentExperiments() {
+    List<String> current =
+        Experiment.full().stream()
+            .flatMap(experiment -> experiment.steps().stream())
+            .map(Experiment.Step::title)
+            .toList();
+    for (String old :
+        List.of("64 times", "says too much, phi-lists of 16", "one of four dead, 1 MB")) {
+      assertTrue(current.contains(stepInReport(old)), old);
+    }
+    current.forEach(step -> assertEquals(step, stepInReport(step)));
+  }
+
+  private static String titleInReport(String title) {
+    return new BenchReport.ExperimentResult(title, "", List.of()).title();
+  }
+
+  private static String stepInReport(String step) {
+    return new BenchReport.Row(step, "", "", "", 1, 1, 1, 1, 1, 1).step();
   }
 
   @Test

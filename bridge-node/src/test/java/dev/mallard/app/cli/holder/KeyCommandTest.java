@@ -83,13 +83,13 @@ final class KeyCommandTest {
           "rw-------",
           PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(file))));
     }
-    assertRefused(key("new ./a.json"), "exists already");
-    assertRefused(key("import ./a.json", KEY), "exists already");
+    assertRefused(key("new ./a.json"), "already exists");
+    assertRefused(key("import ./a.json", KEY), "already exists");
     assertEquals(address, address(key("show ./a.json --json")));
     assertNotEquals(address, address(key("new ./more/b.json --json")));
 
     Files.createSymbolicLink(folder.resolve("link.json"), folder.resolve("elsewhere"));
-    assertRefused(key("new ./link.json"), "exists already");
+    assertRefused(key("new ./link.json"), "already exists");
     assertRefused(key("new ./c.password"), "its own password file");
   }
 
@@ -100,7 +100,7 @@ final class KeyCommandTest {
     assertEquals(ADDRESS, address(key("import ./a.json --json", KEY, "sesame", "sesame")));
     assertEquals(List.of("a.json"), files());
     assertTrue(key("show ./a.json", "sesame").out().contains(ADDRESS));
-    assertRefused(key("show ./a.json", "sesamo"), "does not open");
+    assertRefused(key("show ./a.json", "sesamo"), "cannot be decrypted");
   }
 
   @Test
@@ -125,7 +125,7 @@ final class KeyCommandTest {
     String chain = " --chain ./a.toml --amount ";
     Map.of(
             ADDRESS + " --amount 1", "--chain or --rpc",
-            ADDRESS + chain + "0", "not above 0",
+            ADDRESS + chain + "0", "must be greater than 0",
             ADDRESS + chain + "0.0000000000000000001", "decimals",
             ADDRESS.replace('F', 'f') + chain + "1", "checksum",
             ADDRESS + " " + ADDRESS + chain + "1", "named twice",

@@ -73,7 +73,7 @@ final class ChangeCapture implements AutoCloseable {
    * again.
    */
   enum StepResult {
-    /** More changes are ready to be sent. */
+    /** There may be more to send, so the caller should call again immediately. */
     MORE,
     /** All changes have been sent. {@link #awaitChange} waits for the next change. */
     ALL_SENT,

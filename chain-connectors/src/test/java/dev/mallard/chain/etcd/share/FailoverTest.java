@@ -206,7 +206,7 @@ final class FailoverTest extends TwoClusters {
         two.sharing.state().appliedRevision() > appliedBeforeProbe, "the probe gets a heartbeat");
     one.put("a/slow", "x");
     exchange();
-    assertTrue(refusal.get().contains("still arrive"));
+    assertTrue(refusal.get().contains("are still arriving"));
   }
 
   @Test

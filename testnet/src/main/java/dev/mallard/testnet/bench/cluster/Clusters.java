@@ -144,10 +144,9 @@ public final class Clusters implements AutoCloseable {
                   protection),
               replica,
               socket -> {
-                if (table.equals(
-                    source)) { // Source replicas open all connections between the clusters, so
-                               // counting on their
-                  // sockets covers all cross-cluster traffic.
+                // The source opens every connection between the clusters, so counting on its
+                // sockets covers all cross-cluster traffic.
+                if (table.equals(source)) {
                   traffic.watch(socket);
                 }
               });

@@ -67,8 +67,8 @@ final class EndpointView {
   }
 
   /**
-   * Returns the variant, from 0 to {@code count - 1}, of the {@code WRONG} fault that corrupts the
-   * given part's data in this request, or -1 if there is no such fault.
+   * If a {@code WRONG} fault affects the given part of this request, returns which of the caller's
+   * {@code count} kinds of corruption to apply, counted from 0. Otherwise returns -1.
    */
   int variant(Part part, int count) {
     return fault(part, Mode.WRONG).map(fault -> fault.variant(count)).orElse(-1);

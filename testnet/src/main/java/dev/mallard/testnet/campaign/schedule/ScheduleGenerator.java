@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Generates a random fault schedule from a seed. For each fault, the failing component, the way in
- * which it fails, the affected node and the time are chosen independently.
+ * which it fails, the affected node and the time are chosen independently, except for combinations
+ * that are impossible or that a node need not tolerate.
  */
 public final class ScheduleGenerator {
 

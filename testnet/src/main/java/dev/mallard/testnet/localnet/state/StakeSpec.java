@@ -79,7 +79,7 @@ public record StakeSpec(List<List<BigInteger>> chains) {
       BigInteger stake = new BigInteger(trimmed);
       if (stake.signum() == 0 || stake.bitLength() > STAKE_BITS_MAX) {
         throw new IllegalArgumentException(
-            "--stakes: " + item + " is not between 1 and 2^" + STAKE_BITS_MAX);
+            "--stakes: " + item + " must be at least 1 and below 2^" + STAKE_BITS_MAX);
       }
       stakes.add(stake);
     }

@@ -123,8 +123,8 @@ public final class RegistryReport implements LieReport {
    *
    * @param sent the number of entries in the stream
    * @param inbox the address of the destination's Inbox, which is part of the signed text; zero
-   *     until the Outbox learns it, when the connection is opened or when the destination first
-   *     confirms a validator set
+   *     until the Outbox learns it, which happens when the connection is opened or when the
+   *     destination first confirms a validator set
    * @param owner the owner of the signer's bond
    * @param bondFreeAt the end of the signer's unbonding period, in seconds
    */

@@ -95,7 +95,7 @@ final class BatchingWeb3jServiceTest {
     Web3j web3j = new EvmNode(URI.create(url)).web3jForMany();
     try {
       assertEquals(
-          url + ": nothing listens there",
+          url + ": connection refused",
           assertThrows(IOException.class, web3j.ethBlockNumber()::send).getMessage());
     } finally {
       web3j.shutdown();
