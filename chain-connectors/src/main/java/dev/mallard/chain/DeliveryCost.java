@@ -3,9 +3,9 @@ package dev.mallard.chain;
 /**
  * Upper bounds on the gas and calldata of a delivery on an EVM chain. This one model decides where
  * bundles are split ([OUT-3]), what goes into a transaction, and the transaction's gas limit
- * ([DLV-1]). For comparison, {@code ./mallard gas} measures a delivery that 67 of 100 validators
- * signed at 4,300 gas for each signature, plus less than 75,000 gas for the rest. That figure
- * excludes the gas that the Inbox holds in reserve, and the extra cost of a stream's first receipt.
+ * ([DLV-1]). As measured by {@code ./mallard gas} with 67 of 100 validators signing, a delivery
+ * costs 4,300 gas for each signature, plus less than 75,000 gas for the rest. That figure excludes
+ * the gas that the Inbox holds in reserve, and the extra cost of a stream's first receipt.
  */
 public final class DeliveryCost {
   /**

@@ -7,7 +7,8 @@ package dev.mallard.chain;
  * @param replacements the number of completed replacements of the source's validator set; a
  *     replacement does not count while its rewind is in progress
  * @param anchorCount the number of entries that the last rewind kept
- * @param voidUntil the highest entry index that any rewind has undone; 0 if there was no rewind
+ * @param voidUntil the highest entry count that the Inbox had at the start of any rewind; 0 if
+ *     there was no rewind
  */
 public record InboxRecovery(long replacements, long anchorCount, long voidUntil) {
   /**

@@ -70,9 +70,8 @@ public enum ContractsFeature {
 
   /**
    * Bonds that rejoin the validator set have a rate limit of their own, separate from that of new
-   * stake. If the registry requires owners to be admitted, this also applies to increasing a bond.
-   * In earlier versions rejoining bonds count as new stake, and only a new owner must be admitted.
-   * In earlier versions they count as new stake, and only a new owner needs admission.
+   * stake. If the registry requires admission, an owner also needs it to increase a bond. In
+   * earlier versions rejoining bonds count as new stake, and only a new owner needs admission.
    */
   RETURNING_BONDS(2, 1),
 

@@ -167,7 +167,7 @@ final class ChangeWriter {
     commit();
     if (batch.snapshotAt() != 0
         && batch.snapshotAt() != progress.staging().snapshotAt()
-        && progress.staging().isOpen()) { // A new snapshot supersedes all unapplied changes.
+        && progress.staging().isOpen()) { // A new snapshot supersedes all staged changes.
       progress = progress.withStaging(Staging.NONE, progress.point());
       commit(0, writes -> writes.delete(Staging.keys(sharing)));
     }

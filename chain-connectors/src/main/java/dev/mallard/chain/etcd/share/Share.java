@@ -17,7 +17,8 @@ public record Share(Key here, Key there, Way way) {
     /** The other chain writes the keys, and this cluster receives the changes. */
     IN,
     /**
-     * Both clusters write the keys, and {@link ConflictResolver} decides between concurrent writes.
+     * Both clusters write the keys, and the higher version wins a conflict ({@link
+     * ConflictResolver}).
      */
     BOTH
   }

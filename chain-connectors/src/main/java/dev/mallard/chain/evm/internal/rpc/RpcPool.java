@@ -345,8 +345,8 @@ public final class RpcPool {
         return suspect.get();
       }
       // A fork is credible unless other endpoints have since finalized more blocks on the node's
-      // chain. Otherwise a backup endpoint stuck on a fork would be taken for a reorg whenever the
-      // good endpoint fails.
+      // chain. Without this exception, a backup endpoint stuck on a fork would be taken for a
+      // reorg whenever the good endpoint fails.
       Optional<EndpointFaultException> other =
           all.stream().filter(fault -> !forks.contains(fault)).findFirst();
       List<EndpointFaultException> credible =
