@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code mallard sim}, except those that select its mode, such as {@code --seeds} or
- * {@code --scale}.
+ * The options of {@code mallard sim}, except the mode selectors such as {@code --seeds} and {@code
+ * --scale}.
  */
 final class SimOptions extends CommandSupport {
   private static final int JOBS_MAX = 256;

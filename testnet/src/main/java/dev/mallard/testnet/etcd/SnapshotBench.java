@@ -27,8 +27,8 @@ public final class SnapshotBench extends TwoClusterScenario {
   private static final int KEYS_PER_TRANSACTION = 1_000;
 
   /**
-   * The number of unmeasured snapshots that are taken first, which warm up the nodes' JIT
-   * compilers.
+   * The number of unmeasured snapshots that are taken first, to warm up the nodes' JIT compilers.
+   * They have the size of the first measured snapshot.
    */
   private static final int WARM_UPS = 2;
 

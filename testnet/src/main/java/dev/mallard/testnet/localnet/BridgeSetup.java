@@ -51,8 +51,8 @@ final class BridgeSetup {
 
   /**
    * Returns the registry rules of a test network, which allow small stakes and short epochs. The
-   * maximum epoch age is one day, because a test chain's clock starts an hour in the past, and its
-   * jump to the present must not end the first epoch.
+   * maximum epoch age is one day, because an Anvil chain's clock starts an hour in the past, and
+   * its jump to the present must not end the first epoch.
    */
   private static RegistryRules rules(RegistryRules.StakeLocation stakePlace) {
     return new RegistryRules(

@@ -32,8 +32,8 @@ public record ChainRules(
   }
 
   /**
-   * Returns which of its three variants (0 to 2) the fault of kind {@code part} has that affects
-   * the chain with index {@code side} at the given time, or -1 if no such fault is active.
+   * Returns the variant (0 to 2) of the fault of kind {@code part} that is active on the chain with
+   * index {@code side} at the given time, or -1 if there is none.
    */
   static int variant(Schedule schedule, int side, long nowMillis, Fault.Part part) {
     return schedule

@@ -10,8 +10,8 @@ import java.util.Map;
  * Limits how much each incoming stream may spend from the account that pays for all deliveries. Any
  * stream may spend freely while the balance covers a reserve of {@link Funds#DELIVERIES_MIN}
  * maximum-size deliveries per stream. Below that level, each stream may spend only an equal share
- * of the rest, until the account is topped up. So a Byzantine source chain, whose validators can
- * certify anything, cannot block other chains' messages by draining the account.
+ * of the remaining balance, until the account is topped up. So a Byzantine source chain, whose
+ * validators can certify anything, cannot block other chains' messages by draining the account.
  *
  * <p>The fees that entries declare are ignored, because a Byzantine chain can declare any fee, in a
  * native token that it mints itself.

@@ -38,8 +38,8 @@ final class SlashingConditionTest {
   }
 
   /**
-   * A statement that matches entries which the chain sent is not slashable, however the signer has
-   * divided those entries into bundles.
+   * A statement that matches entries which the chain sent is not slashable, whatever its bundle
+   * number, epoch and header, because an honest node may sign it.
    */
   @Test
   void attestingToSentEntriesIsNotSlashable() throws Exception {
