@@ -40,7 +40,10 @@ import java.util.Optional;
  */
 final class LedgerSide implements AutoCloseable {
 
-  /** An interval between empty ledger blocks that is so long that none is written during a test. */
+  /**
+   * An interval between empty ledger blocks, so long that a connector which uses it writes none
+   * during a test. Nodes with their usual connector still write them.
+   */
   private static final Duration NO_HEARTBEAT = Duration.ofDays(1);
 
   private final RsmId id;

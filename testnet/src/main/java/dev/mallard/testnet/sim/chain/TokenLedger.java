@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The token balances on one chain: the total in accounts, the amount locked by outgoing transfers,
  * and the amount minted for incoming transfers. Every change is recorded as a {@link Posting}, so
- * that a reorg can undo them exactly.
+ * that a reorg can undo it exactly.
  */
 public final class TokenLedger {
   /** The total account balance before any transfer. */

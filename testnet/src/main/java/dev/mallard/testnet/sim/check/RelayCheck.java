@@ -47,6 +47,7 @@ final class RelayCheck extends PairCheck {
    */
   private final Map<ReceivedStatement, Long> unrelayed = new HashMap<>();
 
+  /** The evidence that each node must store, with the time at which it became due. */
   private final Map<Evidence, Long> expectedEvidence = new HashMap<>();
 
   RelayCheck(ChainPair pair) {

@@ -15,7 +15,8 @@ import java.util.Map;
  * Checks how replicas serve fetch requests from local peers that are catching up ([CATCH-1]). A
  * replica may send a bundle to a local peer once for each copy that it received from the source,
  * and once for each request by that peer. It may serve each peer an initial burst of requests, and
- * then one request per ack interval. {@link FetchCheck} checks the replicas that send the requests.
+ * then one request per ack interval, so that catch-up traffic has a budget separate from live
+ * traffic. {@link FetchCheck} checks the replicas that send the requests.
  */
 final class ServingCheck extends PairCheck {
   /**

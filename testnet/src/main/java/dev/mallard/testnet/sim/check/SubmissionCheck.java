@@ -75,7 +75,7 @@ final class SubmissionCheck extends PairCheck {
   /**
    * Returns whether a replica that restarted {@code blocks} blocks and {@code millis} milliseconds
    * ago may resubmit a delivery. It must normally wait {@code takeoverBlocks} blocks, but elapsed
-   * time counts instead if the chain produces blocks only on demand or may have stalled.
+   * time also counts if the chain produces blocks only on demand or may have stalled.
    */
   private boolean isWaitOver(SimReplica replica, long blocks, long millis) {
     ChainProfile chain = plan.chain(replica.side());

@@ -38,8 +38,8 @@ public record ScaleOptions(
     int transfersMax,
     long messagesMax) {
   /**
-   * The highest percentage of stake whose replicas may send no messages. More would exceed {@code
-   * r} in a BFT validator set, so the guarantees would not apply.
+   * The highest percentage of stake that can belong to silent replicas, which send no messages.
+   * More would exceed {@code r} in a BFT validator set, so the guarantees would not apply.
    */
   public static final int SILENT_PERCENT_MAX = 33;
 

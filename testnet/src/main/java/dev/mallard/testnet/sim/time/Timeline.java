@@ -15,7 +15,7 @@ import java.util.PriorityQueue;
 public final class Timeline {
   /**
    * Events with a delay below this many milliseconds go into a ring buffer with one bucket per
-   * millisecond. It must be a power of two.
+   * millisecond. The value must be a power of two.
    */
   private static final int NEAR_MILLIS = 1024;
 

@@ -9,8 +9,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a simulator run. It always computes a digest of the events, and keeps the events
- * themselves only if {@code isTraced} is set.
+ * Records the events of a simulator run. It always computes a digest of the events, and keeps the
+ * events themselves only if {@code isTraced} is set.
  *
  * <p>Two runs of the same {@link SimPlan} have the same digest on any machine, whether traced or
  * not: events that are recorded only for display are not part of the digest.

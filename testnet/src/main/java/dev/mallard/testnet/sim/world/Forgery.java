@@ -193,8 +193,9 @@ final class Forgery {
   /**
    * Returns a forged bundle that only the Byzantine replicas of this replica's chain have signed.
    * Their stake is at most {@code r}, which is too little for a certificate. The forgery is an
-   * altered copy of a random finalized bundle, relabelled with the first epoch. The result is empty
-   * if there is no such bundle yet, or the chosen one is from the first epoch.
+   * altered copy of a random finalized bundle, with a consistent accumulator, relabelled with the
+   * first epoch. The result is empty if there is no such bundle yet, or the chosen one is from the
+   * first epoch.
    */
   Optional<PeerMessage> shortCertificate() {
     return forgedBundle(Epoch.FIRST, this::certifyByColluders);
@@ -202,8 +203,8 @@ final class Forgery {
 
   /**
    * Returns a forged bundle, certified by all validators of an ended or invented epoch. It is an
-   * altered copy of a random finalized bundle. The result is empty if there is no such bundle yet,
-   * or the chosen one is from the signers' epoch.
+   * altered copy of a random finalized bundle, with a consistent accumulator. The result is empty
+   * if there is no such bundle yet, or the chosen one is from the signers' epoch.
    */
   Optional<PeerMessage> ofAnotherEpoch() {
     FormerValidators former = former(self.side());

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NodeKillTest {
   /**
    * The number of rounds of kills. Each round kills one node of each chain three times: twice with
-   * the normal disk, and once with a slow disk.
+   * the normal disk, and once with a slow disk. Two more kills follow the last round.
    */
   private static final int ROUNDS = 2;
 
