@@ -111,8 +111,8 @@ final class Acknowledger {
               ? new LastCrossing(source.table().keyOf(sender), sequence)
               : LastCrossing.NONE;
       if (isByFirstPair && !isSampled) {
-        // Once, ack a bundle that arrived through its first pair to all source replicas, so that
-        // each can measure this replica's ack delay without waiting to become a collector.
+        // All source replicas get an ack for the first bundle to arrive through its first pair, so
+        // that each can measure this replica's ack delay without waiting to become a collector.
         isSampled = true;
         collectors.onDurable(
             collecting(IntStream.range(0, source.table().size()).boxed()), sample, bytes);

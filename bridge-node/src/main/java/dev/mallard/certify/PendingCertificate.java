@@ -30,8 +30,8 @@ final class PendingCertificate {
   private final Set<ReplicaId> late = new HashSet<>();
 
   /**
-   * Attestations that arrived through another peer instead of from their signer, by signer. They
-   * are compared to detect equivocation, but never count towards a certificate ([CERT-5]).
+   * For each signer, an attestation that another peer relayed. Relayed attestations are compared to
+   * detect equivocation, but never count towards a certificate ([CERT-5]).
    */
   private final Map<ReplicaId, SignedAttestation> relayed = new HashMap<>();
 

@@ -82,7 +82,8 @@ final class StatementsByCount {
    * Records evidence against a replica, and returns whether it should be reported. So that a
    * Byzantine replica cannot fill the disk, at most two pieces of evidence are reported per
    * replica: the first of any kind, and the first that is slashable and recent enough to prove on
-   * chain.
+   * chain. The second is needed so that unusable evidence cannot hide later evidence that allows
+   * slashing.
    */
   boolean recordEvidence(EquivocationEvidence evidence) {
     boolean isRecent =

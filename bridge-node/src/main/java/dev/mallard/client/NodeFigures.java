@@ -39,7 +39,7 @@ public record NodeFigures(
   /**
    * The progress of a stream for which this node is a source replica. {@code built}, {@code
    * certified} and {@code quacked} are bundle sequence numbers; {@code crossings} counts this
-   * node's scheduled first transmissions, and {@code resends} its retransmissions.
+   * node's first transmissions, and {@code resends} its retransmissions.
    */
   public record Source(
       String stream, long built, long certified, long quacked, long crossings, long resends) {}

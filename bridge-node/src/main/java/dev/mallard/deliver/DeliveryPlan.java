@@ -330,9 +330,9 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Recomputes by how many blocks deliveries are late. After a short delay, this replica stops
-   * holding back for other submitters; once the delay reaches the timeout, the turn passes to the
-   * next replica.
+   * Recomputes by how many blocks deliveries are late. Once this lag reaches a few blocks, this
+   * replica stops holding back for other submitters; once it reaches the timeout, the turn passes
+   * to the next replica.
    */
   private void checkTimeouts() {
     lag = pace.lagBlocks(turnSinceBlock);

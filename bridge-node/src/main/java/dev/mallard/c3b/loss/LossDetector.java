@@ -297,7 +297,8 @@ public final class LossDetector {
   /**
    * Counts a complaint (one replica's report of a loss) for each overdue bundle that an ack shows
    * as missing. Ignores an ack that follows the receiver's last examined ack too closely to be
-   * separate evidence.
+   * separate evidence. The scan stops at the first bundle that is younger than the minimum loss
+   * timeout, which keeps it short on a stream without losses.
    *
    * @param cumulative the ack's cumulative number; the receiver holds every bundle up to it
    * @param phi the ack's phi-list, which covers the bundles after {@code cumulative}

@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * If the source resends a bundle that this replica already has, other replicas must lack it, so
  * this replica broadcasts it again. The first broadcast may have been lost, or the bundle may have
  * come from a local peer that sent it to no other replica. Two broadcasts of one bundle are at
- * least the minimum retransmission timeout apart.
+ * least the minimum loss timeout apart.
  */
 public final class RebroadcastThrottle {
   private final long intervalMillis;

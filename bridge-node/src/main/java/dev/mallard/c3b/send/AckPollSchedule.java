@@ -8,13 +8,12 @@ import java.util.function.Function;
 /**
  * Decides when a sender polls the destination for acks that would otherwise go only to collectors
  * ([LOSS-3]). A sender polls when it is due to resend a bundle, and when the oldest unquacked
- * bundle has waited for several retransmission timeouts. Progress therefore never depends on a
- * collector.
+ * bundle has waited for several loss timeouts. Progress therefore never depends on a collector.
  */
 public final class AckPollSchedule {
   /**
-   * The number of retransmission timeouts for which the oldest bundle may stay unquacked before
-   * every source replica requests acks directly from the destination.
+   * The number of loss timeouts for which the oldest bundle may stay unquacked before every source
+   * replica requests acks directly from the destination.
    */
   private static final int TIMEOUTS_UNTIL_ALL_POLL = 5;
 

@@ -61,8 +61,9 @@ public final class ResendTurn {
 
   /**
    * Returns the milliseconds needed to transfer {@code bytes} at 2 MiB/s, counting only whole units
-   * of 256 KiB. Retransmission timeouts are extended by this time, so that a bundle that is merely
-   * slow to arrive is not resent.
+   * of 256 KiB. The loss timeout is extended by this time for the bytes in flight and for the
+   * bundle's broadcast. Each resend is broadcast too, so on a slow link a premature resend would
+   * add to the delay.
    */
   public static long transferMillis(long bytes) {
     return bytes / QUEUE_UNIT_BYTES * QUEUE_UNIT_MILLIS;

@@ -131,9 +131,9 @@ public final class ValidatorCommand extends CommandGroup {
   }
 
   /**
-   * Throws if the key was used in another bridge deployment on this chain, because its honest
-   * attestations for one deployment could get it slashed in the other. Skips the check if the key
-   * is already registered, or the user has declared it unused.
+   * Throws if the key was used in another bridge deployment on this chain and an honest attestation
+   * for one deployment could get it slashed in the other, as version 1 attestations allow. Skips
+   * the check if the key is already registered, or the user has declared it unused.
    */
   private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isDeclaredUnused)
       throws IOException {
