@@ -91,7 +91,8 @@ public final class Audit {
       }
     }
     if (cut.first().block() < earlyA.block() || cut.second().block() < earlyB.block()) {
-      return Optional.empty(); // A reorg shortened a chain; its log scan went too far.
+      // A reorg has shortened a chain, so its scanned history includes blocks beyond the cut.
+      return Optional.empty();
     }
     return Optional.of(new AuditReport(chains, streams, tokens, covers, mismatches, warnings));
   }

@@ -50,8 +50,8 @@ final class BridgeHistory {
 
   /**
    * The payout cancellations that the Outbox deferred instead of reporting them to the other chain
-   * at once, because its rate of system entries was used up. Each is identified by the hash, in
-   * hex, of the incoming entry that caused the payout.
+   * at once, because its rate limit on governance entries was exhausted. Each is identified by the
+   * hash, in hex, of the incoming entry that caused the payout.
    */
   final Set<String> deferredCancellations = new LinkedHashSet<>();
 

@@ -50,7 +50,12 @@ final class GovernanceReader {
     this.now = wall.isAfter(pinned.time()) ? wall : pinned.time();
   }
 
-  /** unused the maximum number of each council's newest proposals to read */
+  /**
+   * Reads the pending governance actions at the pinned block.
+   *
+   * @param remotes the connected chains to check
+   * @param proposalsMax the maximum number of each council's newest proposals to read
+   */
   static Governance read(PinnedChain pinned, List<RsmId> remotes, int proposalsMax)
       throws IOException {
     return read(pinned, remotes, proposalsMax, new PriceNotices());

@@ -228,7 +228,7 @@ final class Obligations {
       if (cancelled.isPresent() && (incoming.isPresent() || !isVoid(side, cause))) {
         add(InFlight.CLAIMS, refundOf(side, cancelled.get()));
       } else if (incoming.isPresent() && side.sent.hasTransfer(subject)) {
-        add(InFlight.CLAIMS, refundOf(other, incoming.get())); // A cancelled refund.
+        add(InFlight.CLAIMS, refundOf(other, incoming.get())); // This chain cancelled a refund.
       }
     }
   }
@@ -274,8 +274,8 @@ final class Obligations {
 
   /**
    * Returns whether a refund must be added to the obligations, and remembers it so that it is added
-   * only once. The result is false if the refund is already paid, or its transfer was never sent.
-   * It is always true for old contracts that do not track refunds.
+   * only once. The result is false if the refund is already paid or counted, or if its transfer was
+   * never sent. It is always true for old contracts that do not track refunds.
    */
   private boolean countOnce(Refund refund) throws IOException {
     PinnedChain payer = refund.payer().pinned;

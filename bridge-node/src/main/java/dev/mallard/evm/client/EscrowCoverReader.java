@@ -51,8 +51,8 @@ public final class EscrowCoverReader {
   }
 
   /**
-   * Returns the stake that covers the escrow for a remote chain whose chain file is missing. The
-   * remote stake that can be slashed is reported as zero if that chain is a ledger, and as unknown
+   * Returns the escrow that is held for a remote chain whose chain file is missing. The remote
+   * stake that can be slashed is reported as zero if that chain is a ledger, and as unknown
    * otherwise.
    */
   public static EscrowCover withoutFile(DeployedChain local, RsmId remote, List<Holding> escrow)

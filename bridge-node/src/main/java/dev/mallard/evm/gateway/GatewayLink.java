@@ -158,7 +158,7 @@ public final class GatewayLink {
 
   /**
    * Returns a plan for each missing gateway link that can be created now, if a wallet in {@code
-   * ends} belongs to the administrator of the gateway that lacks the link.
+   * deployments} belongs to the administrator of the gateway that lacks the link.
    */
   public List<TransactionPlan> planLinks(List<WritableChain> deployments) throws IOException {
     return plans(linkable, deployments);

@@ -123,8 +123,8 @@ public final class AcceptedHistory {
   }
 
   /**
-   * Returns the index of the last entry of one delivery that no rewind has undone. The delivery is
-   * the element of {@link #effective()} at {@code position}.
+   * Returns the index of the last entry that no rewind has undone, within the delivery at {@code
+   * position} in {@link #effective()}.
    */
   long lastEffectiveIndex(int position) {
     return position + 1 < effective.size()

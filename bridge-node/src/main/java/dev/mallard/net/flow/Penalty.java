@@ -18,9 +18,9 @@ public final class Penalty {
   static final int FAULTS_PER_SECOND = 100;
 
   /**
-   * How many harmless faults a fault that proves misbehaviour, such as an invalid signature, counts
-   * as. A peer is thus banned if it exceeds a burst of 30 such faults or a sustained rate of one
-   * per second. A malformed frame causes a ban regardless of this weight.
+   * The weight of a fault that proves misbehaviour, such as an invalid signature; other faults
+   * weigh 1. A peer is thus banned if it exceeds a burst of 30 faults of this weight or a sustained
+   * rate of one per second. A malformed frame causes a ban regardless of this weight.
    */
   static final int MISBEHAVIOUR_PENALTY = 100;
 
