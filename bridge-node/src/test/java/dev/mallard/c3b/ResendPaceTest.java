@@ -33,8 +33,8 @@ final class ResendPaceTest {
   /**
    * A Byzantine receiver makes its link from one sender look slow: it reports bundle 2 as missing,
    * and later reports that the bundle arrived over that link. The first resend of the lost bundle 1
-   * uses the same link. The extra time for a slow link, at most 6 s, must count from the bundle's
-   * certification and not start again with each resend.
+   * uses the same link. The extra time for a slow link, at most twice the initial timeout (6 s),
+   * must count from the bundle's certification and not start again with each resend.
    */
   @Test
   @Tag("LOSS-1")

@@ -189,8 +189,8 @@ class DeliveryPlanTest {
   }
 
   /**
-   * Deliveries that a replica sent before a restart may still be pending, so it must not submit the
-   * same bundles again while those transactions are being mined.
+   * Up to eight deliveries that a replica sent before a restart may still be pending, so it must
+   * not submit the same bundles again while those transactions are being mined.
    */
   @Test
   @Tag("DLV-2")

@@ -36,8 +36,8 @@ final class RetryableMessages {
   private final Map<Long, Long> open = BoundedMap.fifo(OPEN_MAX);
 
   /**
-   * Creates the tracker, and loads from the message index the receipts that the contract which sent
-   * the original message failed to handle. Blocks on disk reads.
+   * Creates the tracker, and loads the unhandled receipts from the message index. Blocks on disk
+   * reads.
    *
    * @param stream the incoming stream, which carries the messages and receipts
    */

@@ -93,8 +93,8 @@ public sealed interface StoreWrite {
   record InboundRewound(StreamId stream, long sequence, long count) implements StoreWrite {}
 
   /**
-   * Lowers the quack frontier to {@code quacked} after a rewind of the destination's Inbox, because
-   * the destination no longer holds bundles that it had quacked ([EPOCH-9]).
+   * Lowers the quack frontier to {@code quacked} because the destination no longer holds bundles
+   * that it had quacked, for example after a rewind of its Inbox ([EPOCH-9]).
    *
    * @param isReadAgain whether the store lacks some of the bundles after {@code quacked}, or the
    *     validator set that certified them, so that the Outbox must be read again from its start

@@ -222,8 +222,8 @@ class MisbehavingPeersTest {
   }
 
   /**
-   * Each malformed frame closes its connection, so the test needs 100 connections. They are spread
-   * over five validators to stay within each peer's connection rate limit.
+   * The test sends 100 frames on each of 100 connections. The connections are spread over five
+   * validators to stay within each peer's connection rate limit.
    */
   @Test
   @Tag("RECV-1")

@@ -37,7 +37,7 @@ final class StreamWarningsTest {
   @ParameterizedTest
   @CsvSource({
     // Columns: the tokens leave their origin chain; the fault is in the outgoing stream; the fault
-    // is a reorg; it stops the transfer if read from the chains; it does if a node reports it.
+    // is a reorg; it is fatal if the chains show it; it is fatal if a node reports it.
     "true, true, true, true, true",
     "true, false, true, true, true",
     "true, true, false, true, false",
