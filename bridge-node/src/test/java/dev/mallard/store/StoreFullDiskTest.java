@@ -53,7 +53,7 @@ class StoreFullDiskTest {
     assertTrue(report.failure.contains("File too large"), report.failure);
     assertTrue(report.failure.contains(folder.toString()), report.failure);
     assertTrue(report.failure.contains("Free space"), report.failure);
-    assertTrue(report.later.contains("rejects writes after"), report.later);
+    assertTrue(report.later.contains("takes no writes"), report.later);
     assertEquals("read " + report.acknowledged, report.read, "reads go on");
     assertEquals("closed", report.last);
     checkReopened(folder, report);
@@ -86,7 +86,7 @@ class StoreFullDiskTest {
     }
     assertTrue(report.failure.contains("No space left on device"), report.failure);
     assertTrue(report.failure.contains("Free space"), report.failure);
-    assertTrue(report.later.contains("rejects writes after"), report.later);
+    assertTrue(report.later.contains("takes no writes"), report.later);
     checkReopened(copy, report);
   }
 

@@ -73,8 +73,7 @@ public interface RecordStore {
    */
   default StoreException refusedAfter(StoreException first) {
     return new StoreException(
-        "store " + name() + " rejects writes after an earlier write failure: " + first.getMessage(),
-        first);
+        "store " + name() + " takes no writes since one failed: " + first.getMessage(), first);
   }
 
   /** Returns a reader for a record, whose error messages name the store, the family and the key. */

@@ -207,7 +207,7 @@ final class VirtualDiskTest {
     disk.freeSpace();
     StoreException later = assertThrows(StoreException.class, () -> write(3, 30, true));
     assertEquals(Optional.of(first), disk.failure());
-    assertTrue(later.getMessage().contains("rejects writes after"), later.getMessage());
+    assertTrue(later.getMessage().contains("takes no writes"), later.getMessage());
     assertEquals(List.of(1), keys(), "reads still work");
     disk.crash(0);
     assertEquals(List.of(1), keys());
