@@ -1,5 +1,6 @@
 package dev.mallard.api;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -132,11 +133,7 @@ final class QuoteRoutesTest {
       for (int i = 0; i < 4; i++) {
         slow.add(clients.submit(() -> rest.get(NATIVE_QUOTE).statusCode()));
       }
-      long deadline = System.nanoTime() + 10_000_000_000L;
-      while (guide.quoteRequests().size() < 2) {
-        assertTrue(System.nanoTime() - deadline < 0, "the quote requests did not arrive");
-        Thread.onSpinWait();
-      }
+      waitFor("two quote requests have arrived", () -> guide.quoteRequests().size() >= 2);
       rest.json("/v1/quote?from=2&to=1&gas=100000");
       assertTrue(slow.stream().noneMatch(Future::isDone));
       guide.releaseQuotes();

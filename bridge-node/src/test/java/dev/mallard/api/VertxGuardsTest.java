@@ -1,5 +1,6 @@
 package dev.mallard.api;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -130,10 +131,9 @@ final class VertxGuardsTest {
         for (int i = 0; i < 50; i++) {
           clients.add(scrape(port));
         }
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (backlog(port) < 50) {
-          assertTrue(System.nanoTime() - deadline < 0, "another thread has accepted them");
-        }
+        waitFor(
+            "50 connections wait in the backlog, as no other thread accepts them",
+            () -> backlog(port) >= 50);
       } finally {
         metrics.complete("");
       }

@@ -27,7 +27,7 @@ final class Claim {
    */
   private static final long GAS = 2_300_000;
 
-  private final WritableChain end;
+  private final WritableChain deployment;
   private final BigInteger remote;
   private final byte[] cause;
   private final Sent sent;
@@ -35,15 +35,15 @@ final class Claim {
   private List<String> nextSteps = List.of();
 
   /**
-   * Prepares the settlement of a claim on the chain {@code end}.
+   * Prepares the settlement of a claim on the chain {@code deployment}.
    *
    * @param cause the hash of the entry that caused the cancelled payout
    * @param sent the entry of this chain's Outbox that the claim refers to
    * @param isForRefund whether the cancelled payout was this chain's refund of the transfer {@code
    *     sent}, rather than a payout on the remote chain
    */
-  Claim(WritableChain end, byte[] cause, Sent sent, boolean isForRefund) {
-    this.end = end;
+  Claim(WritableChain deployment, byte[] cause, Sent sent, boolean isForRefund) {
+    this.deployment = deployment;
     this.remote = BigInteger.valueOf(sent.stream().destination().value());
     this.cause = cause.clone();
     this.sent = sent;
@@ -51,9 +51,9 @@ final class Claim {
   }
 
   Claimable toClaimable() throws IOException {
-    String name = "The claim for " + sent.id() + " on chain " + end.id();
-    if (callView(end.inbox().recoveryOf(remote)).component1()
-        || callView(end.inbox().isVoid(remote, cause))) {
+    String name = "The claim for " + sent.id() + " on chain " + deployment.id();
+    if (callView(deployment.inbox().recoveryOf(remote)).component1()
+        || callView(deployment.inbox().isVoid(remote, cause))) {
       return new Claimable.Blocked(
           name
               + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
@@ -62,8 +62,8 @@ final class Claim {
     Step.Task settle = this::settle;
     Step settling =
         new Step(description(), GAS, this::isClosed, settle.unlessPreempted(this::isClosed));
-    List<Step> steps = List.of(new EntryProof(end, sent).step(), settling);
-    return new Claimable.Due(end.plan(steps), () -> nextSteps);
+    List<Step> steps = List.of(new EntryProof(deployment, sent).step(), settling);
+    return new Claimable.Due(deployment.plan(steps), () -> nextSteps);
   }
 
   private String description() {
@@ -76,19 +76,19 @@ final class Claim {
   }
 
   private boolean isClosed() throws IOException {
-    return Hash32.of(callView(end.outbox().claims(remote, cause))).equals(Hash32.ZERO);
+    return Hash32.of(callView(deployment.outbox().claims(remote, cause))).equals(Hash32.ZERO);
   }
 
   private void settle() throws IOException {
-    var call = end.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
-    nextSteps = nextSteps(end.wallet().send(end.inbox(), BigInteger.ZERO, call));
+    var call = deployment.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
+    nextSteps = nextSteps(deployment.wallet().send(deployment.inbox(), BigInteger.ZERO, call));
   }
 
   private Hash32 accBefore() throws IOException {
     long before = sent.entry().index() - 1;
     return before == 0
         ? Hash32.ZERO
-        : new SentSearch(end, remote)
+        : new SentSearch(deployment, remote)
             .at(before)
             .orElseThrow(() ->
                 new IOException(
@@ -105,7 +105,7 @@ final class Claim {
             lines.add(
                 "The refund is a delayed payout. Release it when it is ready:  mallard claim "
                     + sent.id()));
-    for (Sent followUp : SentSearch.in(receipt.getLogs(), end.file(), remote)) {
+    for (Sent followUp : SentSearch.in(receipt.getLogs(), deployment.file(), remote)) {
       lines.add(
           "Next, "
               + followUp.id()

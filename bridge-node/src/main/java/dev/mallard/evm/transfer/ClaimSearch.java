@@ -29,11 +29,11 @@ import org.web3j.protocol.core.methods.response.Log;
  * Outbox entry that must be proven to settle the claim.
  */
 final class ClaimSearch {
-  private final WritableChain end;
+  private final WritableChain deployment;
   private final BigInteger remote;
 
-  ClaimSearch(WritableChain end, RsmId remote) {
-    this.end = end;
+  ClaimSearch(WritableChain deployment, RsmId remote) {
+    this.deployment = deployment;
     this.remote = BigInteger.valueOf(remote.value());
   }
 
@@ -51,7 +51,9 @@ final class ClaimSearch {
       Sent sent = proof.getValue();
       for (byte[] cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
         if (only.isEmpty() || isAbout(sent, only.get())) {
-          found.add(new Claim(end, cause, sent, !proof.getKey().equals(sent.hash())).toClaimable());
+          found.add(
+              new Claim(deployment, cause, sent, !proof.getKey().equals(sent.hash()))
+                  .toClaimable());
         }
       }
     }
@@ -66,7 +68,7 @@ final class ClaimSearch {
         "Claim "
             + Hash32.of(cause).toHex()
             + " on chain "
-            + end.id()
+            + deployment.id()
             + " matches no transfer to chain "
             + remote
             + " in the Outbox's logs: its payout was forged. It stays open.");
@@ -75,10 +77,10 @@ final class ClaimSearch {
   private Map<Hash32, List<byte[]>> openCausesBySubject() throws IOException {
     Map<Hash32, List<byte[]>> causes = new LinkedHashMap<>();
     Set<Hash32> seen = new HashSet<>();
-    for (Log log : end.events(end.outbox(), Outbox.CLAIMOPENED_EVENT).all()) {
+    for (Log log : deployment.events(deployment.outbox(), Outbox.CLAIMOPENED_EVENT).all()) {
       Outbox.ClaimOpenedEventResponse opened = Outbox.getClaimOpenedEventFromLog(log);
       if (opened.chain.equals(remote) && seen.add(Hash32.of(opened.cause))) {
-        Hash32 subject = Hash32.of(callView(end.outbox().claims(remote, opened.cause)));
+        Hash32 subject = Hash32.of(callView(deployment.outbox().claims(remote, opened.cause)));
         if (!subject.equals(Hash32.ZERO)) {
           causes.computeIfAbsent(subject, first -> new ArrayList<>()).add(opened.cause);
         }
@@ -96,7 +98,7 @@ final class ClaimSearch {
     Map<Hash32, Sent> proofs = new LinkedHashMap<>();
     if (!subjects.isEmpty()) {
       var _ =
-          new SentSearch(end, remote)
+          new SentSearch(deployment, remote)
               .newest(sent -> {
                 subjectsOf(sent).stream()
                     .filter(subjects::contains)
@@ -120,7 +122,7 @@ final class ClaimSearch {
           ? List.of(sent.hash())
           : List.of();
     }
-    if (sent.transfer(end.file()).isEmpty()) {
+    if (sent.transfer(deployment.file()).isEmpty()) {
       return List.of();
     }
     return List.of(sent.hash(), SentEntries.refundOf(entry.index(), entry.payload()));

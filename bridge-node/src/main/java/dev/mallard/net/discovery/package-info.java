@@ -1,4 +1,7 @@
-/** Stores, gossips and resolves the network addresses of peers. */
+/**
+ * Stores, gossips and resolves the network addresses of peers. The connections that exchange them
+ * are opened by {@code PeerDiscovery}, in {@code net.connection}.
+ */
 @NullMarked
 package dev.mallard.net.discovery;
 

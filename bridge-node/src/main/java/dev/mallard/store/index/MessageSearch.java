@@ -291,11 +291,11 @@ final class MessageSearch {
             outcome,
             stages.reason(stream, index),
             delay,
-            receipt.isEmpty() ? Optional.empty() : unhandledResponses(stream, index, stages),
+            receipt.isEmpty() ? Optional.empty() : unhandledResponse(stream, index, stages),
             stages.times(stream, index)));
   }
 
-  private static Optional<MessageId> unhandledResponses(
+  private static Optional<MessageId> unhandledResponse(
       StreamId stream, long index, StageTable stages) throws StoreException {
     return stages
         .find(stream, StageTable.UNHANDLED_RESPONSE, index)

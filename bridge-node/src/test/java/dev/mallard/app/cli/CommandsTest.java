@@ -269,7 +269,7 @@ final class CommandsTest {
   void aRejectedStatusRequestDoesNotCountAsAHealthyNode() throws IOException {
     assertTrue(
         liveCheckWithNodeResponse(401, "{\"status\": 401}")
-            .contains("node: is not running here yet"));
+            .contains("node: is not running here, or"));
   }
 
   /**

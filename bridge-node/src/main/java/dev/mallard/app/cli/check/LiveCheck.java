@@ -109,8 +109,8 @@ final class LiveCheck {
       return List.of(
           CheckRow.ok(
               "node",
-              "is not running here yet. Check again once it is: it learns from its peers whether"
-                  + " remote.inbox is correct"));
+              "is not running here, or its status cannot be read. Check again once it responds: it"
+                  + " learns from its peers whether remote.inbox is correct"));
     }
     List<CheckRow> failed =
         status

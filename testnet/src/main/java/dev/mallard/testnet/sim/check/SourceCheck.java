@@ -67,7 +67,7 @@ final class SourceCheck extends PairCheck {
     check(
         Clause.QUACK_1,
         isHeld,
-        () -> replica.name() + " drops up to " + q + ", which nobody correct holds");
+        () -> replica.name() + " drops up to " + q + ", which no correct replica holds");
     count(Clause.GC_1);
     check(
         Clause.QUACK_2,

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.rpc;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -72,12 +73,10 @@ final class BatchingWeb3jServiceTest {
                 web3j.ethGetBalance(account, () -> "latest").send().getBalance().longValueExact()));
         callers.add(Thread.ofPlatform().daemon().start(responses.getLast()));
       }
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
-      while (!callers.stream()
-          .allMatch(caller -> caller.getState() == Thread.State.TIMED_WAITING)) {
-        assertTrue(System.nanoTime() - deadline < 0, "not all callers are waiting");
-        Thread.onSpinWait();
-      }
+      waitFor(
+          "all callers are waiting",
+          () ->
+              callers.stream().allMatch(caller -> caller.getState() == Thread.State.TIMED_WAITING));
       allWaiting.countDown();
       for (int i = 0; i < CALLERS; i++) {
         assertEquals(i, responses.get(i).get(20, TimeUnit.SECONDS));
