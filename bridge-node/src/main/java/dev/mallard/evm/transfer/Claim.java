@@ -35,7 +35,7 @@ final class Claim {
   private List<String> nextSteps = List.of();
 
   /**
-   * Prepares the settlement of a claim on the chain {@code deployment}.
+   * Prepares the settlement of a claim on the chain of the given deployment.
    *
    * @param cause the hash of the entry that caused the cancelled payout
    * @param sent the entry of this chain's Outbox that the claim refers to
