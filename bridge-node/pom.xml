@@ -467,6 +467,8 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
+                  <!-- These tests start one process at a time, so each uses one core. -->
+                  <forkCount>2</forkCount>
                   <!-- Not with the properties below, which accept only strings. -->
                   <argLine>-Dmallard.offline=${session.offline}</argLine>
                   <systemPropertyVariables>

@@ -39,7 +39,7 @@ final class DemoTest {
   }
 
   private static int execute(StringWriter text, String... args) {
-    CommandLine command = MallardTestnet.commandLine();
+    CommandLine command = MallardTestnet.commandLineFor(args);
     command.setOut(new PrintWriter(text));
     command.setErr(new PrintWriter(text));
     return command.execute(args);

@@ -138,9 +138,10 @@ final class HolderChains implements AutoCloseable {
     arguments.addAll(more);
     arguments.addAll(List.of("--key", key, "--yes"));
     StringWriter out = new StringWriter();
-    CommandLine command = Mallard.commandLine();
+    String[] words = arguments.toArray(String[]::new);
+    CommandLine command = Mallard.commandLineFor(words);
     command.setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
-    return new Result(command.execute(arguments.toArray(String[]::new)), out.toString());
+    return new Result(command.execute(words), out.toString());
   }
 
   void save() throws IOException {
