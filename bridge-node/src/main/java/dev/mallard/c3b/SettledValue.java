@@ -25,7 +25,10 @@ public final class SettledValue {
     this.pending = start;
   }
 
-  /** Records the current value. */
+  /**
+   * Samples the current value, at most once per {@code delayMillis}; calls in between are ignored.
+   * Each new sample makes the previous one the settled value.
+   */
   public void observe(long value, long now) {
     if (now - pendingSince >= delayMillis) {
       settled = pending;

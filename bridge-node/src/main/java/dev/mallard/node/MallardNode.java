@@ -349,8 +349,9 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Stops the components in the reverse order of their start. Durable state is kept, and work in
-   * flight resumes at the next start.
+   * Stops the background tasks, the REST API, the streams and the services, and then closes the
+   * chain connector and the store. Durable state is kept, and work in flight resumes at the next
+   * start.
    */
   @Override
   public void close() {

@@ -82,9 +82,8 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
               ? new PriceBounds(state.range().movedTowards(price), time, Optional.of(time))
               : new PriceBounds(state.range(), time, state.rangeSetAt());
       waits |=
-          step
-              .movesRange(); // Moving the range sends an entry; from then on, changes must be a day
-                             // apart.
+          step.movesRange(); // Moving the range sends an entry; from then on, changes must be a day
+      // apart.
       price = step.price();
       steps.add(step);
     }
@@ -92,9 +91,9 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   }
 
   /**
-   * Returns the next price change towards {@code wanted}, or empty if none is possible. If the
-   * price can still advance within the current {@link PriceRange}, the change does not wait for the
-   * time at which the range may move.
+   * Returns the next price change towards {@code wanted}, or empty if none is possible. The allowed
+   * {@link PriceRange} can be moved only once per {@link PriceBounds#RANGE_INTERVAL}. Until it can
+   * be moved, a smaller step within the current range is preferred to waiting.
    */
   private static Optional<Step> next(
       Price present, PriceBounds bounds, Price wanted, Instant allowed, Instant now) {

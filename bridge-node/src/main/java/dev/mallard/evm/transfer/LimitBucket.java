@@ -21,7 +21,8 @@ import org.web3j.utils.Numeric;
  * level is read directly from the TokenBridge's storage.
  *
  * @param used the bucket's level: the amount that has been paid or promised and has not drained yet
- * @param isExact false if the RPC did not return the level, so that {@code used} is a lower bound
+ * @param isExact false if the bucket is full and its level could not be read from storage, so that
+ *     {@code used} is only a lower bound
  */
 record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, boolean isExact) {
   /** The longest delay that a rate limit can impose, the contract's {@code WAIT_SECONDS_MAX}. */

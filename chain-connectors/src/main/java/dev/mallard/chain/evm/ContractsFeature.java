@@ -1,8 +1,8 @@
 package dev.mallard.chain.evm;
 
 /**
- * The features that differ between versions of the contracts. Nodes and commands test for them with
- * {@link ContractsVersion#has}, and never compare version numbers.
+ * The features that differ between versions of the contracts. Test for them with {@link
+ * ContractsVersion#has} instead of comparing version numbers.
  */
 public enum ContractsFeature {
   /**

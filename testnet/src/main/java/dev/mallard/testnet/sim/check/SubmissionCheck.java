@@ -22,8 +22,9 @@ import java.util.Arrays;
  */
 final class SubmissionCheck extends PairCheck {
   /**
-   * The highest entry index that one replica has submitted, in total and before its latest start,
-   * and the time and chain state at that start.
+   * One replica's submissions: the highest entry index that it has submitted so far, and a snapshot
+   * from its latest start. The snapshot holds that index, the time, the latest block and the last
+   * bundle that the Inbox had accepted.
    */
   private static final class SubmissionHistory {
     long sentEarlier;

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the anchor: the newest finalized block that this node knows, which every endpoint's chain
- * must contain ([OUT-2]). While no endpoint has it, the node is <i>detached</i>: it displays the
- * heads that it reads, but does not act on them. That ends only when a quorum of endpoints has the
- * anchor again. Thread-safe.
+ * must contain ([OUT-2]). The node becomes <i>detached</i> if a quorum of endpoints reports a
+ * different block at a finalized height, or if the endpoints have not reached an anchor loaded from
+ * the database. It then displays the heads that it reads, but does not act on them, until a quorum
+ * of endpoints has the anchor again. Thread-safe.
  */
 public final class FinalizedAnchor {
 

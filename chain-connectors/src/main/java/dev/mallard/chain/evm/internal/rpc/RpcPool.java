@@ -344,9 +344,9 @@ public final class RpcPool {
       if (suspect.isPresent()) {
         return suspect.get();
       }
-      // A fork is credible unless other endpoints have since finalized more blocks on the node's
-      // chain. Without this exception, a backup endpoint stuck on a fork would be taken for a
-      // reorg whenever the good endpoint fails.
+      // An endpoint's fork report is not credible if other endpoints have finalized more blocks on
+      // the node's chain since that report. Otherwise, a backup endpoint stuck on a fork would
+      // look like a reorg whenever the good endpoint fails.
       Optional<EndpointFaultException> other =
           all.stream().filter(fault -> !forks.contains(fault)).findFirst();
       List<EndpointFaultException> credible =
