@@ -10,7 +10,6 @@ public final class TokenBucket {
 
   private final int perSecond;
   private final int burst;
-  private final long fillNanos;
   private long available;
   private long filledNanos;
 
@@ -21,7 +20,6 @@ public final class TokenBucket {
   public TokenBucket(int perSecond, int burst, long nowNanos) {
     this.perSecond = perSecond;
     this.burst = burst;
-    this.fillNanos = NANOS * burst / perSecond;
     this.available = burst;
     this.filledNanos = nowNanos;
   }
@@ -43,13 +41,14 @@ public final class TokenBucket {
   public long reserveNanos(int tokens, long nowNanos) {
     refill(nowNanos);
     available -= tokens;
-    return available >= 0 ? 0 : -available * NANOS / perSecond;
+    return available >= 0 ? 0 : Math.ceilDiv(-available * NANOS, perSecond);
   }
 
   private void refill(long nowNanos) {
     long elapsedNanos = nowNanos - filledNanos;
-    if (elapsedNanos >= fillNanos) {
-      available = Math.min(burst, available + burst);
+    long debt = Math.max(0, -available);
+    if (elapsedNanos >= (debt + burst) * NANOS / perSecond) {
+      available = burst;
       filledNanos = nowNanos;
     } else {
       long added = elapsedNanos * perSecond / NANOS;

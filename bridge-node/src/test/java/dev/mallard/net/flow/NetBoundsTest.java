@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests each of the network's limits in isolation, without sockets. */
 @Tag("G-4")
@@ -124,6 +126,24 @@ class NetBoundsTest {
     assertEquals(SECOND / 2, rate.reserveNanos(50, 0));
     assertFalse(rate.tryAcquire(1, SECOND / 2));
     assertEquals(0, rate.reserveNanos(0, SECOND / 2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 50, 500", "3, 10, 11"})
+  void aTokenBucketsDebtIsRepaidAfterTheTimeToWait(int perSecond, int burst, int tokens) {
+    TokenBucket rate = new TokenBucket(perSecond, burst, 0);
+    long repaid = rate.reserveNanos(tokens, 0);
+    assertEquals(0, rate.reserveNanos(0, repaid));
+    assertFalse(rate.tryAcquire(1, repaid));
+  }
+
+  @Test
+  void anOverdrawnTokenBucketRefillsToItsBurstAfterALongPause() {
+    TokenBucket rate = new TokenBucket(1_000_000, 50, 0);
+    assertTrue(rate.reserveNanos(500, 0) > 0);
+    long later = TimeUnit.DAYS.toNanos(365);
+    assertTrue(rate.tryAcquire(50, later));
+    assertFalse(rate.tryAcquire(1, later));
   }
 
   /**
