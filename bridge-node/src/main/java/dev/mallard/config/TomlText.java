@@ -34,11 +34,22 @@ public final class TomlText {
   }
 
   /**
-   * Returns the text in double quotes for a TOML file, with backslashes and quotes escaped. Control
-   * characters are not escaped.
+   * Returns the text in double quotes for a TOML file, with backslashes, quotes and control
+   * characters escaped.
    */
   public static String quoted(String text) {
-    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    StringBuilder quoted = new StringBuilder("\"");
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c == '\\' || c == '"') {
+        quoted.append('\\').append(c);
+      } else if (Character.isISOControl(c)) {
+        quoted.append(String.format(Locale.ROOT, "\\u%04X", (int) c));
+      } else {
+        quoted.append(c);
+      }
+    }
+    return quoted.append('"').toString();
   }
 
   /**

@@ -13,6 +13,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -118,6 +119,19 @@ final class TypedValuesTest {
     assertTrue(TomlText.parse(toml, errors, UnaryOperator.identity()).isEmpty());
     assertEquals("line 2", errors.getFirst().key());
     assertTrue(errors.getFirst().remedy().contains("16 deep"));
+  }
+
+  @Test
+  void quotedTextIsReadBackUnchanged() {
+    for (char c = 0; c <= 0xff; c++) {
+      String text = "a" + c + "b";
+      String toml = "path = " + TomlText.quoted(text);
+      assertEquals(
+          Optional.of(text),
+          TomlText.parse(toml, new ArrayList<>(), UnaryOperator.identity())
+              .map(table -> table.getString("path")),
+          "character " + (int) c);
+    }
   }
 
   @Test
