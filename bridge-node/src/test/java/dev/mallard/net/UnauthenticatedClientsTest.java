@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.mallard.net.flow.NetLimits;
 import dev.mallard.net.tls.TlsEngine;
 import dev.mallard.wire.PeerMessage;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,6 +121,32 @@ class UnauthenticatedClientsTest {
         "the oldest unauthenticated client was evicted for the peer");
     for (RawPeer peer : silent) {
       peer.close();
+    }
+  }
+
+  @Test
+  void aClientEvictedAfterTlsIsCountedOnce() throws IOException {
+    NetLimits oneSlot =
+        new NetLimits(
+            NetworkFixture.limits().wire(),
+            new NetLimits.Deadlines(60_000, 60_000, 60_000, 60_000, 20_000, 60_000, 50),
+            new NetLimits.Admission(1, 1000),
+            NetworkFixture.limits().outbound(),
+            NetworkFixture.limits().inbound(),
+            NetworkFixture.limits().retry());
+    PeerNetwork network = fixture.start(2, oneSlot, listener);
+
+    try (RawPeer evicted = RawPeer.tls(fixture.port(2), fixture.identity(0))) {
+      waitFor("the TLS handshake is complete", () -> network.traffic().handshakes() == 1);
+      Channel accepted = fixture.sockets().getFirst();
+      try (RawPeer _ = RawPeer.plain(fixture.port(2))) {
+        evicted.awaitClosed();
+        waitFor("the socket is deregistered", () -> !accepted.isRegistered());
+        // This task runs after the socket's close handler.
+        Future<Long> refused = accepted.eventLoop().submit(network::refusedConnections);
+        waitFor("the close handler has run", refused::isDone);
+        assertEquals(1, refused.resultNow());
+      }
     }
   }
 

@@ -123,7 +123,7 @@ public final class PeerAcceptor {
       gate.leave(this);
       if (connection != null) {
         connections.onSocketClosed(connection);
-        if (connection.isUnauthenticated()) {
+        if (connection.isUnauthenticated() && isRefused.compareAndSet(false, true)) {
           refused.incrementAndGet();
         }
       }
