@@ -19,8 +19,9 @@ public sealed interface BundleVerdict {
   }
 
   /**
-   * The validator set that certified the bundle is no longer trusted, or is not known yet. The
-   * current validators may re-sign the bundle ([EPOCH-8]).
+   * The validator set that certified the bundle is no longer trusted, or the bundle was re-signed
+   * by a later set that is not known yet. The current validators may re-sign the bundle
+   * ([EPOCH-8]).
    */
   record Untrusted() implements BundleVerdict {}
 

@@ -31,8 +31,8 @@ public final class CertificateCheck {
   }
 
   /**
-   * Returns whether the validator set that must sign the attestation is known and trusted; see
-   * {@link CertificateVerifier#hasTrustedSigners}.
+   * Returns whether the validator set of the attestation's epoch is known, is trusted, and may
+   * attest the bundle; see {@link CertificateVerifier#hasTrustedSigners}.
    */
   public boolean hasTrustedSigners(Attestation attestation) {
     return verifier.hasTrustedSigners(attestation);

@@ -41,8 +41,8 @@ public final class CertificateVerifier {
 
   /**
    * The digests of valid certificates, so that their signatures are verified only once, whichever
-   * peer sends them. Rejected certificates are not cached, because a Byzantine peer could use them
-   * to exhaust memory.
+   * peer sends them. Rejected certificates are not cached, because a Byzantine peer could fill the
+   * cache with them.
    */
   private final Set<Hash32> valid = Collections.newSetFromMap(BoundedMap.lru(CACHE_SIZE));
 
@@ -111,14 +111,18 @@ public final class CertificateVerifier {
             && attestation.equals(first.withEpoch(attestation.epoch())));
   }
 
-  /** Returns whether the validator set that must sign the attestation is known and trusted. */
+  /**
+   * Returns whether the validator set of the attestation's epoch is known and trusted, and that
+   * epoch did not end before the attested bundle.
+   */
   public boolean hasTrustedSigners(Attestation attestation) {
     return source.signers(attestation.epoch(), attestation.sequence()).isPresent();
   }
 
   /**
    * Returns whether a certificate's signers are validators of its epoch with enough stake, and all
-   * their signatures are valid ([CERT-2]).
+   * their signatures are valid ([CERT-2]). Always false if {@link #hasTrustedSigners} is false for
+   * its attestation.
    */
   public boolean isValid(Certificate certificate) {
     Attestation attestation = certificate.attestation();

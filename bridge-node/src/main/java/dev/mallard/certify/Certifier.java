@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  * verifies signatures.
  *
  * <p>The certifier never requests a signature before the bundle's double-signing protection record
- * is durable, because only {@link CertifyInput.BundleDurable} leads to such a request. Attestations
- * from peers that are ahead are buffered until this replica has built the bundle itself, and count
- * only if they equal its own. In a large validator set, attestations go to {@link Collectors},
- * which share the certificate ([CERT-4]).
+ * is durable: it requests signatures only for bundles that it has received in a {@link
+ * CertifyInput.BundleDurable}. Attestations from peers that are ahead are buffered until this
+ * replica has built the bundle itself, and count only if they equal its own. In a large validator
+ * set, attestations go to {@link Collectors}, which share the certificate ([CERT-4]).
  */
 public final class Certifier {
   /** The number of most recent certificates that are retained for lagging peers. */
@@ -33,7 +33,7 @@ public final class Certifier {
 
   /**
    * The initial delay before the attestations of uncertified bundles are resent. It doubles with
-   * each resend.
+   * each resend, up to {@link #RESEND_MILLIS_MAX}.
    */
   private static final long RESEND_MILLIS_MIN = 500;
 
@@ -249,7 +249,8 @@ public final class Certifier {
    * Handles an attestation for a bundle that is already certified. Sends the certificate to the
    * peer if the peer has attested the bundle before, because the repetition shows that it lacks the
    * certificate. If this replica is a collector of the bundle and has not broadcast the
-   * certificate, it replies to a peer's first attestation in the same way.
+   * certificate, it also sends it in reply to the first attestation of a peer that supports
+   * collectors. In both cases the attestation must match the certificate, apart from the epoch.
    */
   private void onLateAttestation(
       ReplicaId replica,

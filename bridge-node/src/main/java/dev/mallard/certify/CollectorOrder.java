@@ -37,8 +37,8 @@ public final class CollectorOrder {
 
   /**
    * Returns a bundle's collectors: first its scheduled sender, then the owners of slots picked from
-   * all around the stake-weighted {@link SlotRing}. Collectors are thus chosen by stake, and
-   * validators that are adjacent in the set rarely collect the same bundle.
+   * all around the stake-weighted {@link SlotRing}. Collectors are thus chosen by stake. The list
+   * has no duplicates, and at most {@link #COLLECTORS_MAX} replicas.
    */
   public List<ReplicaId> of(long sequence) {
     int size = slots.size();

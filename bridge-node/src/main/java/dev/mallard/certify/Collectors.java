@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * validator set, a replica therefore sends it to a few collectors, which assemble the certificate
  * and share it. This takes a linear number of messages, at the cost of a second network delay. If
  * no certificate arrives in time, the attestation goes to four more collectors, then to all
- * collectors, and finally to all peers, so liveness never depends on a collector. Collectors that
- * supply no certificate in time are suspected to be faulty until they send one.
+ * collectors, and finally to all peers, so liveness never depends on a collector. If the
+ * certificate comes after a timeout and from none of the first collectors, those are suspected to
+ * be faulty until they send a certificate or the epoch changes.
  *
  * <p>Collectors are always chosen from the start of the bundle's collector list. A suspected
  * collector still receives the attestation, and one more collector is added to make up for it.
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Collectors {
   /**
    * The number of collectors that receive an attestation as soon as it is signed, not counting
-   * those that are suspected to be faulty.
+   * peers that are suspected to be faulty, are disconnected, or do not support collectors.
    */
   public static final int FIRST_STAGE_SIZE = 2;
 
@@ -94,8 +95,9 @@ public final class Collectors {
   }
 
   /**
-   * Chooses the first collectors to which this replica sends a newly signed attestation, records
-   * the choice in {@code route}, and returns them.
+   * Chooses the first collectors to which this replica sends a newly signed attestation, and
+   * records the choice in {@code route}. Returns the chosen collectors, except this replica and
+   * peers that are disconnected or do not support collectors.
    */
   List<ReplicaId> start(AttestationRoute route, long nowMillis) {
     route.sentAtMillis = nowMillis;
@@ -149,7 +151,7 @@ public final class Collectors {
   }
 
   /**
-   * Stops treating a peer as a possibly faulty collector. Called whenever the peer sends a
+   * Stops treating a peer as a possibly faulty collector. Called when the peer sends a valid
    * certificate, even one that this replica already has.
    */
   void clearSuspicion(ReplicaId peer) {

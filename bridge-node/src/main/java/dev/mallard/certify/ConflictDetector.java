@@ -77,8 +77,8 @@ final class ConflictDetector {
   /**
    * Forwards an attestation by {@code replica} that does not match the bundle that this node built.
    * The recipients are the first collectors of {@code bundle}, and of any other local bundle with
-   * the attested entry count. If the signer also attests the correct bundle, those collectors
-   * receive both attestations and detect the equivocation.
+   * the attested entry count. If the signer also sends one of those collectors a correct
+   * attestation, that collector has both and detects the equivocation.
    */
   void relay(
       ReplicaId replica,

@@ -7,8 +7,9 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 
 /**
- * Two contradictory attestations signed by the same replica. Both signatures have been verified,
- * and any third party with the validator set can verify them again ([CERT-3], [G-6]).
+ * Two contradictory attestations signed by the same replica. The constructor checks nothing, but
+ * any third party with the validator set can verify the evidence with {@link #isProof} ([CERT-3],
+ * [G-6]).
  */
 public record EquivocationEvidence(
     ReplicaId replica, SignedAttestation one, SignedAttestation other) {

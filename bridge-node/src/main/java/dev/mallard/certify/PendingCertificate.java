@@ -144,7 +144,8 @@ final class PendingCertificate {
 
   /**
    * Returns whether this replica has yet to re-sign the bundle in the given epoch, and if so
-   * records the request, so that the result is true only once per epoch.
+   * records the request, so that the result is true only once per epoch. False if the bundle is not
+   * built, or belongs to that epoch.
    */
   boolean isRenewalDue(Epoch current) {
     boolean isDue = isBuilt() && !current.equals(renewedIn.orElse(epoch().orElse(current)));

@@ -81,9 +81,10 @@ final class StatementsByCount {
   /**
    * Records evidence against a replica, and returns whether it should be reported. So that a
    * Byzantine replica cannot fill the disk, at most two pieces of evidence are reported per
-   * replica: the first of any kind, and the first that is slashable and recent enough to prove on
-   * chain. The second is needed so that unusable evidence cannot hide later evidence that allows
-   * slashing.
+   * replica: the first of any kind, and the first that is slashable and recent. The second is
+   * needed so that evidence that is harmless or too old to prove on chain cannot hide later
+   * evidence that allows slashing. Evidence is recent unless its entry count is below that of the
+   * oldest locally built bundle in memory.
    */
   boolean recordEvidence(EquivocationEvidence evidence) {
     boolean isRecent =

@@ -68,8 +68,8 @@ public final class MessageLifecycle {
   public record Stage(String stage, Instant at, String node) {}
 
   /**
-   * Queries all nodes for a message and merges their responses. Returns empty if no node knows the
-   * message.
+   * Queries all nodes for a message and merges their responses. Returns empty if no reachable node
+   * knows the message.
    *
    * @param nodes the nodes' clients, by node name
    * @param id the message id, in the form {@code SOURCE-DESTINATION-INDEX}
@@ -116,8 +116,9 @@ public final class MessageLifecycle {
 
   /**
    * Returns whether a destination node reports the message as executed. Such a report is recognised
-   * by the lifecycle stage "held", which only destination nodes include. It takes precedence
-   * because those nodes are the first to learn that a delayed payout has been released.
+   * by the lifecycle stage "held", which only destination nodes include. If it shows no delayed
+   * payout, it overrides other nodes' reports of a delay, because destination nodes are the first
+   * to learn that a payout has been released.
    */
   private static boolean isExecutedAtDestination(JsonNode message) {
     return "executed".equals(message.path("outcome").asString(""))
@@ -163,8 +164,8 @@ public final class MessageLifecycle {
   }
 
   /**
-   * Returns whether the message has reached its final state: it has been executed, its receipt has
-   * arrived if one was requested, and no payout is delayed.
+   * Returns whether the message has reached its final state: the Inbox has processed it with any
+   * outcome, its receipt has arrived if one was requested, and no payout is delayed.
    */
   boolean isSettled() {
     return !isDelayed()

@@ -73,7 +73,8 @@ public final class Announcer {
    * Handles a tick: starts a sweep (one announcement to each lagging replica) if one is due, and
    * sends the next few announcements of the current sweep.
    *
-   * @param isOutstanding whether any bundle is waiting for its quack
+   * @param isOutstanding whether a new sweep may start, typically because a bundle is waiting for
+   *     its quack
    * @param isBehind tests whether a replica has yet to acknowledge some bundle
    */
   public void sendDue(

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The send window: the certified bundles that have no cumulative quack yet ([SEND-2]). At most
  * {@code bundlesMax} bundles and {@code bytesMax} bytes are in flight, and later bundles wait in a
- * queue. All bundles in flight belong to one epoch, because a receiver must know the next validator
- * set before it gets a bundle signed by that set ([EPOCH-6]).
+ * queue. A bundle that exceeds {@code bytesMax} by itself is sent alone. All bundles in flight
+ * belong to one epoch, because a receiver must know the next validator set before it gets a bundle
+ * signed by that set ([EPOCH-6]).
  */
 public final class OutboundWindow {
   private final int bundlesMax;

@@ -10,7 +10,7 @@ import java.util.List;
  * collectors ([LOSS-3]). Without the acks, senders cannot tell when another sender's attempt has
  * failed, so each sender-receiver pair in the bundle's resend order gets a fixed time instead.
  *
- * <p>The first resend is due when the bundle times out. The next 2, 4 and 8 pairs follow at
+ * <p>The first resend is due when the bundle times out. Groups of 2, 4 and 8 pairs follow at
  * intervals of a third of the timeout, and then 8 more pairs after each full timeout. After the
  * last pair the order repeats, one pair at a time, with exponential back-off.
  */

@@ -4,8 +4,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A bundle's entries in their wire encoding, an RLP list (see {@code EntriesCodec}). Entries stay
- * encoded so that the bytes read from the network are exactly those that reach the disk, the local
- * peers and the chain.
+ * encoded so that the bytes read from the network are exactly those that reach the disk and the
+ * local peers.
  */
 public record EncodedEntries(Bytes encoded) {
   /**
