@@ -13,7 +13,7 @@ import dev.mallard.stake.BridgeAddress;
  * either directly or in the broadcast by that pair's receiver ([ACK-3]).
  *
  * @param sender the bridge key of the source replica that sent the bundle
- * @param sequence the bundle's sequence number, or 0 if no bundle has arrived yet
+ * @param sequence the bundle's sequence number, or 0 if the value names no bundle
  */
 public record LastCrossing(BridgeAddress sender, long sequence) {
   /** The value that names no bundle. */

@@ -10,7 +10,7 @@ public final class PhiBuilder {
    * Creates a builder in which no bundle is marked as held.
    *
    * @param cumulative the cumulative ack number p
-   * @param last the highest bundle known to exist; the list does not extend beyond it
+   * @param last the highest bundle that the list may cover
    * @param bitsMax φ, the maximum length of the list
    */
   public PhiBuilder(long cumulative, long last, int bitsMax) {

@@ -9,8 +9,8 @@ package dev.mallard.c3b.base;
  * @param windowBytes B, the maximum payload bytes in flight ([SEND-2])
  * @param phiBits φ, the number of bundles beyond the cumulative ack that a phi-list can cover
  *     ([ACK-1]); at most {@code windowBundles}
- * @param quantum q, the length of the repeating cycle of slots in the transmission schedule, which
- *     are divided among a chain's replicas by stake ([SCHED-1]); must be the same at all replicas
+ * @param quantum q, the number of slots that the transmission schedule divides among each chain's
+ *     replicas in proportion to their stake ([SCHED-1]); must be the same at all replicas
  * @param tickMillis the interval at which the state machines need a {@code Tick} input while
  *     bundles are outstanding
  * @param lossTimeoutMillisInitial the time after which an unacknowledged bundle is overdue, until
@@ -39,7 +39,8 @@ public record C3bParameters(
 
   /**
    * An upper bound on sequence numbers that no real stream reaches. Higher numbers can only come
-   * from Byzantine peers, and are clamped to this value so that arithmetic on them cannot overflow.
+   * from Byzantine peers. Those in acks and announcements are clamped to this value, so that
+   * arithmetic on them cannot overflow.
    */
   public static final long SEQUENCE_MAX = 1L << 62;
 
@@ -123,8 +124,8 @@ public record C3bParameters(
   }
 
   /**
-   * Returns the minimum interval between two acks for them to count as separate evidence of one
-   * loss ([LOSS-1]).
+   * Returns the minimum interval between two acks from one replica for them to count as separate
+   * evidence of one loss ([LOSS-1]).
    */
   public long lossConfirmMillis() {
     return Math.max(2L * tickMillis, lossTimeoutMillisMin / 4);
@@ -132,8 +133,9 @@ public record C3bParameters(
 
   /**
    * Returns how long a source replica with unquacked bundles waits without progress before it
-   * announces its bundle numbers to the destination, which prompts acks ([SEND-3]). The wait
-   * doubles with each repetition, up to {@code heartbeatMillis}.
+   * announces its highest certified and quacked bundles to the destination, which prompts acks
+   * ([SEND-3]). The wait doubles with each repetition, up to {@code heartbeatMillis}. On a stream
+   * with collectors, this is instead the minimum interval between two polls for acks ([LOSS-3]).
    */
   public long announceMillis() {
     return Math.max(ackIntervalMillis, lossTimeoutMillisMin / 2);

@@ -4,7 +4,8 @@ import java.util.function.Supplier;
 
 /**
  * Checks the conditions that must hold after every input to a protocol state machine. The checks
- * also run in production. A violation always indicates a bug in this code, never peer misbehaviour.
+ * also run in production. As long as the fault model holds, a violation indicates a bug in this
+ * code, not peer misbehaviour.
  */
 public final class Invariant {
   private Invariant() {}

@@ -22,7 +22,10 @@ public enum PeerFault {
   BAD_CERTIFICATE,
   /** An acknowledgement, attestation or handshake has an invalid signature. */
   BAD_SIGNATURE,
-  /** The frame cannot be decoded or exceeds the size limits. */
+  /**
+   * The frame cannot be decoded, exceeds the size limits, or carries a message that the connection
+   * does not allow, such as a second Hello.
+   */
   BAD_FRAME,
   /**
    * The peer exceeded a limit on the rate or size of its messages, or sent an invalid fetch

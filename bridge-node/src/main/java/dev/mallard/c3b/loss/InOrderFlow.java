@@ -4,9 +4,10 @@ import dev.mallard.c3b.base.StepClock;
 
 /**
  * Detects that a destination replica is working through a backlog, because it acknowledges many
- * first transmissions in order. Bundles that such a replica lacks are queued, not lost ([LOSS-1]).
- * Only acks that cover at least {@link #BUNDLES_MIN} bundles within one loss timeout count, so a
- * replica that is held up by a lost bundle, or that advances slowly, does not qualify.
+ * first transmissions in order. Bundles that such a replica lacks are presumed to be queued, not
+ * lost ([LOSS-1]). Its cumulative ack must advance by at least {@link #BUNDLES_MIN} bundles within
+ * one loss timeout, so a replica that is held up by a lost bundle, or that advances slowly, does
+ * not qualify.
  */
 final class InOrderFlow {
   /**

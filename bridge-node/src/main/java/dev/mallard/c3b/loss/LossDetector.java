@@ -25,11 +25,14 @@ import java.util.stream.LongStream;
  * directly from the source. A missing bundle may merely be slow, so the detector learns from
  * earlier bundles how long delivery takes, for each receiver ({@link LossTimer}) and for each
  * sender-receiver pair ({@link SlowPairs}). Delays run from certification to ack on the local
- * clock, so no clocks are compared. A single late ack proves little, because it may have waited in
- * a queue. A complaint therefore takes two acks some time apart: one that arrives when the bundle
- * is already overdue, and a later one that still shows it missing. A bundle is lost once the
- * complaining replicas have more stake than may be Byzantine in the destination. At least one of
- * them is correct, so Byzantine replicas alone cannot cause a resend.
+ * clock, so no clocks are compared. Here, a bundle's certification time is the time at which it
+ * entered the send window.
+ *
+ * <p>A single late ack proves little, because it may have waited in a queue. A complaint therefore
+ * takes two acks some time apart: one that arrives when the bundle is already overdue, and a later
+ * one that still shows it missing. A bundle is lost once the complaining replicas have more stake
+ * than may be Byzantine in the destination. At least one of them is correct, so Byzantine replicas
+ * alone cannot cause a resend.
  */
 public final class LossDetector {
   /**
@@ -150,8 +153,9 @@ public final class LossDetector {
   // --- delay measurement ---
 
   /**
-   * Records the current time as a bundle's certification time. Not called for bundles restored
-   * after a restart.
+   * Records the current time as the certification time of a bundle that has just entered the send
+   * window. Not called for the bundles that refill the window after a restart, or that were in
+   * flight when a validator set changed.
    */
   public void onCertified(long sequence) {
     if (sequence != last + 1) {
@@ -193,10 +197,10 @@ public final class LossDetector {
   }
 
   /**
-   * Begins processing an ack. If {@code crossing} names a new bundle that the receiver got directly
-   * from the source, records its delay for that sender-receiver pair, provided that this is the
-   * bundle's first pair. After many resends the same pair sends the bundle again, so the delay may
-   * be that of a resend; that only overestimates it.
+   * Begins processing an ack. If {@code crossing} differs from that in the receiver's previous ack,
+   * and names a bundle that the receiver got as a member of the bundle's first pair, records the
+   * bundle's delay for that pair. After many resends the first pair sends the bundle again, so the
+   * reported arrival may be that of a resend. The delay is then only overestimated.
    */
   public void onAck(int receiver, LastCrossing crossing) {
     ReceiverState state = receivers[receiver];
@@ -213,8 +217,9 @@ public final class LossDetector {
 
   /**
    * Counts the bundles that an ack newly covers, to detect a receiver that is steadily working
-   * through a queue of bundles. Called after {@link #onAck}, and only for a receiver that does not
-   * use collectors, because only its acks arrive often enough.
+   * through a queue of bundles. Counts none if any of them may have been resent. Called after
+   * {@link #onAck}, and only for a receiver that does not use collectors, because only its acks
+   * arrive often enough.
    *
    * @param before the cumulative ack number of the replica's earlier acks
    */
@@ -280,8 +285,9 @@ public final class LossDetector {
   /**
    * Records that an ack shows, for the first time, that the receiver holds a bundle. Also measures
    * the receiver's delay from certification to ack, for at most one bundle per ack: the oldest that
-   * cannot have been resent. The measurement is discarded if the bundle's sender-receiver pair is
-   * known to be slow enough to explain it.
+   * is not excluded from sampling. Measures nothing for an ack that was passed to {@link
+   * #onCollectedAck}. The measurement is discarded if the bundle's sender-receiver pair is known to
+   * be slow enough to explain it.
    */
   public void onHeld(int receiver, OutboundBundle bundle) {
     ReceiverState state = receivers[receiver];
@@ -302,8 +308,7 @@ public final class LossDetector {
    *
    * @param cumulative the ack's cumulative number; the receiver holds every bundle up to it
    * @param phi the ack's phi-list, which covers the bundles after {@code cumulative}
-   * @param lost called for each bundle about which enough stake complains, to open its next resend
-   *     round
+   * @param lost called for each bundle about which enough stake complains, so that it can be resent
    */
   public void onMissing(int receiver, long cumulative, PhiList phi, Consumer<OutboundBundle> lost) {
     ReceiverState state = receivers[receiver];
@@ -356,7 +361,7 @@ public final class LossDetector {
 
   /**
    * Returns whether the bundle is suitable for measuring network delay: its certification time is
-   * known, and it cannot have been resent.
+   * known, and {@link #excludeFromSampling} has not marked it as possibly resent.
    */
   private boolean isValidSample(long sequence) {
     return isKnown(sequence) && !excludedFromSampling.get(slot(sequence));

@@ -42,7 +42,8 @@ final class LossTimer {
   }
 
   /**
-   * Adds a delay sample, which must come from a bundle that was never resent (Karn's algorithm).
+   * Adds a delay sample. A sample from a resent bundle overstates the delay, so callers should
+   * avoid those where they can (Karn's algorithm).
    *
    * @param delayMillis the time from the bundle's local certification to the first ack that covers
    *     it

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * replica, and a correct replica acknowledges only bundles that are on its disk or finally
  * executed. The source can therefore stop sending every bundle up to the frontier, although the
  * destination chain may not have executed them yet. A Byzantine replica can claim any number, but
- * cannot advance the frontier beyond a correct replica's ack. The tracker keeps each replica's
- * highest signed ack, because these acks prove the quack to third parties ([QUACK-2]).
+ * cannot advance the frontier beyond the highest ack of any correct replica. The tracker keeps each
+ * replica's highest signed ack, because these acks prove the quack to third parties ([QUACK-2]).
  */
 public final class QuackTracker {
   private final StakeTable destination;

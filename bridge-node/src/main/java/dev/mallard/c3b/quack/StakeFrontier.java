@@ -8,8 +8,8 @@ import java.util.TreeSet;
 /**
  * Tracks the frontier: the highest number n such that the replicas that have reported n or more
  * together hold a given threshold of stake. Each replica reports increasing numbers, such as its
- * cumulative acks. A report takes time logarithmic in the size of the validator set, whether or not
- * the frontier advances.
+ * cumulative acks. A report takes amortized time logarithmic in the size of the validator set,
+ * whether or not the frontier advances.
  */
 public final class StakeFrontier {
   /** The number reported by a replica, kept while it exceeds {@link #frontier()}. */

@@ -19,9 +19,8 @@ public final class BroadcastBudget {
 
   /**
    * Each time this replica has broadcast this many bundles that the schedule assigns to it, every
-   * sender may cause one more broadcast of a bundle assigned to a different receiver. That is twice
-   * what a correct sender with 1/3 of the stake needs for its resends while 1/3 of each chain's
-   * stake is offline.
+   * sender may cause one more broadcast of a bundle assigned to a different receiver. The refill
+   * leaves room for a correct sender's resends.
    */
   private static final int BUNDLES_PER_REFILL = 3;
 

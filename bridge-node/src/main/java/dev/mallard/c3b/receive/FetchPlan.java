@@ -158,8 +158,9 @@ public final class FetchPlan {
    * validator that is responsive and has no request in flight. Otherwise it rotates among current
    * validators, former validators and source replicas, so that former validators whose nodes were
    * stopped long ago cannot hold up the fetch. Source replicas and unresponsive peers are asked
-   * only when no request is in flight. With two concurrent requests and two unresponsive peers,
-   * each request would keep returning to the same peer, because the other would always be busy.
+   * only when no request is in flight. If unresponsive peers were asked concurrently, two requests
+   * to two such peers could each keep returning to the same peer, because the other peer would
+   * always be busy.
    */
   private @Nullable ReplicaId nextPeer() {
     List<Group> groups = List.of(current, former, sourceReplicas);

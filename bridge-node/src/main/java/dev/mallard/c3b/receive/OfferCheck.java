@@ -85,10 +85,11 @@ public final class OfferCheck {
   }
 
   /**
-   * Returns whether a current source validator sent a bundle that no correct one would send: more
-   * than one send window beyond both this replica's cumulative ack and the quack frontier announced
-   * by that sender or by a quorum. Always false for other peers, such as local ones, which may be
-   * arbitrarily far ahead of this replica.
+   * Returns whether a current source validator sent a bundle that lies outside its send window, as
+   * far as this replica can tell. The bundle must be more than {@code windowBundles} beyond each of
+   * three numbers: this replica's cumulative ack, the quack frontier that the sender announced, and
+   * the quack frontier that a quorum of the source announced. Always false for other peers, such as
+   * local ones, which may be arbitrarily far ahead of this replica.
    */
   private boolean isBeyondAnyWindow(ReplicaId from, long sequence) {
     long frontier = Math.max(held.cumulative(), progress.quacked());

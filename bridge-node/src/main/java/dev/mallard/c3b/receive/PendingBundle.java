@@ -72,8 +72,8 @@ public final class PendingBundle {
   }
 
   /**
-   * Keeps a copy as a fallback and returns true, unless the bundle is already verified, that peer
-   * has already sent a copy, or {@link #ALTERNATES_MAX} fallbacks are already kept.
+   * Keeps a copy as a fallback and returns true, unless the bundle is already verified, a copy from
+   * the same peer is being verified or kept, or {@link #ALTERNATES_MAX} fallbacks are already kept.
    */
   public boolean addAlternate(Offer other) {
     boolean isKept =

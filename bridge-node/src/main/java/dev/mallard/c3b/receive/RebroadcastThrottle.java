@@ -5,10 +5,10 @@ import java.util.TreeMap;
 
 /**
  * Limits how often a destination replica broadcasts the same bundle to its local peers ([RECV-2]).
- * If the source resends a bundle that this replica already has, other replicas must lack it, so
- * this replica broadcasts it again. The first broadcast may have been lost, or the bundle may have
- * come from a local peer that sent it to no other replica. Two broadcasts of one bundle are at
- * least the minimum loss timeout apart.
+ * If the source resends an unquacked bundle that this replica already has, other replicas probably
+ * lack it, so this replica broadcasts it again. The first broadcast may have been lost, or the
+ * bundle may have come from a local peer that sent it to no other replica. Two broadcasts of one
+ * bundle are at least the minimum loss timeout apart.
  */
 public final class RebroadcastThrottle {
   private final long intervalMillis;

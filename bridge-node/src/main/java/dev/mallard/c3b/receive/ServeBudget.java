@@ -3,10 +3,12 @@ package dev.mallard.c3b.receive;
 import java.util.Arrays;
 
 /**
- * Rate-limits local peers that fetch missing bundles from this replica ([GC-2], [G-4]). Each peer
- * has one budget of requests and one of bundles. A correct peer stays within both, because it waits
- * for a response or a timeout between requests, and needs each bundle only once. A peer that keeps
- * requesting the same bundles is eventually throttled.
+ * Rate-limits the destination replicas that fetch missing bundles from this replica, which may
+ * belong to the destination or the source ([GC-2], [G-4]). A source replica also uses this class to
+ * limit requests to re-sign a bundle. Each peer has one budget of requests and one of bundles. A
+ * correct peer normally stays within both, because it waits for a response or a timeout between
+ * requests, and needs each bundle only once. A peer that keeps requesting the same bundles is
+ * eventually throttled.
  */
 public final class ServeBudget {
   /** The maximum number of requests that a peer may make in a burst. */
@@ -30,7 +32,7 @@ public final class ServeBudget {
    * Creates a full budget for each peer.
    *
    * @param refillMillis the interval at which a peer earns one more request and one more bundle
-   * @param bundlesMax the cap on a peer's bundle budget: the most bundles that a peer can lack
+   * @param bundlesMax the cap on a peer's bundle budget
    */
   public ServeBudget(int peers, long refillMillis, long bundlesMax) {
     this.refillMillis = refillMillis;

@@ -8,7 +8,8 @@ import dev.mallard.stake.StakeTable;
  * Tracks the highest certified and quacked bundles that the source's replicas announce ([SEND-3]).
  * Individual replicas may be Byzantine, so a number is trusted only once replicas with more than
  * {@code r} of the source's stake have announced it ([GC-2]). A number that less stake has
- * announced influences only the acks that this node sends.
+ * announced influences only the acks that this node sends, and whether the announcer is blamed for
+ * a bundle beyond the receive window.
  */
 public final class SourceProgress {
   private final StakeFrontier quacked;

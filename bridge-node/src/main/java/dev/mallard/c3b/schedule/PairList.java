@@ -8,8 +8,8 @@ import java.util.RandomAccess;
 
 /**
  * A compact list of one bundle's sender-receiver pairs, at four bytes per pair. Size matters
- * because every bundle in flight may need such a list for resends, and in a large validator set
- * each list has hundreds of pairs ([G-4]).
+ * because every bundle in flight may need such a list for resends, and in a large validator set a
+ * list can have hundreds of pairs ([G-4]).
  */
 final class PairList extends AbstractList<SendPair> implements RandomAccess {
   private static final int SIDE_BITS = 16;

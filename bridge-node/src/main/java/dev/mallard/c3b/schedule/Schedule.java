@@ -14,8 +14,8 @@ public interface Schedule {
   SendPair firstPair(long sequence);
 
   /**
-   * Returns a bundle's pairs in resend order. Element i is used in resend round i, and element 0 is
-   * {@link #firstPair} ([SCHED-3]).
+   * Returns a bundle's pairs in resend order. Element 0 is {@link #firstPair}, and resends use the
+   * following elements in turn ([SCHED-3]).
    */
   List<SendPair> pairs(long sequence);
 
