@@ -13,9 +13,9 @@ import java.util.List;
 
 /**
  * Groups one stream's finalized entries into bundles: one per block, or several if a limit is
- * reached or an epoch ends ([OUT-3], [EPOCH-1]). The result depends only on the chain, so all
- * correct replicas build the same bundles no matter how many blocks each passes to {@link #build}
- * at a time.
+ * reached or an epoch ends ([OUT-3], [EPOCH-1]). The result depends only on the chain and the
+ * limits, so all correct replicas build the same bundles no matter how many blocks each passes to
+ * {@link #build} at a time.
  */
 public final class BundleBuilder {
   private final StreamId stream;

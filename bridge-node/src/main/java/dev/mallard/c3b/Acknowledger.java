@@ -186,10 +186,11 @@ final class Acknowledger {
   }
 
   /**
-   * Decides whether to ack to all source replicas instead of only to collectors. That happens while
-   * this replica lacks a bundle, if a source replica has announced that bundle as quacked or the
-   * cumulative ack has not advanced for twice the initial loss timeout. The reason is that this
-   * replica fetches a missing bundle only after a quorum of source replicas has announced it as
+   * Decides whether to ack to all source replicas instead of only to collectors. This replica acks
+   * to all while it lacks a bundle and either a source replica has announced that bundle as
+   * quacked, or the cumulative ack has not advanced for twice the initial loss timeout.
+   *
+   * <p>It can fetch a missing bundle only after a quorum of source replicas has announced it as
    * quacked ([GC-2]), and they send that announcement in response to an ack.
    */
   private void updateStuck(boolean isOutstanding, long now) {
@@ -222,10 +223,10 @@ final class Acknowledger {
   }
 
   /**
-   * Builds the phi-list. The list ends at the last bundle that this replica can accept now, because
-   * reporting later bundles as missing would cause useless resends ([G-4]). Within that limit it
-   * extends to the highest bundle that is held or that any source replica has announced, because a
-   * single replica may be the only one that knows of a bundle.
+   * Builds the phi-list. Up to its maximum length, it extends to the highest bundle that is held or
+   * that any source replica has announced, because a single replica may be the only one that knows
+   * of a bundle. It omits bundles that this replica cannot accept yet, because reporting them as
+   * missing would cause useless resends ([G-4]).
    */
   private PhiList phi() {
     PhiBuilder phi =

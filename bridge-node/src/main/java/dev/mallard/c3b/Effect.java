@@ -55,8 +55,8 @@ public sealed interface Effect {
   }
 
   /**
-   * Reports, for status and metrics, that a single bundle has a quack ([QUACK-1]). Earlier bundles
-   * may still lack one.
+   * Reports, for message status, that a single bundle has a quack ([QUACK-1]). Earlier bundles may
+   * still lack one.
    */
   record BundleQuacked(long sequence) implements Sender {}
 
@@ -71,7 +71,7 @@ public sealed interface Effect {
   }
 
   /**
-   * Reports, for metrics, that a bundle is due to be resent because a quorum of destination
+   * Reports, for diagnostics, that a bundle is due to be resent because a quorum of destination
    * replicas reports it missing ([LOSS-2]).
    */
   record RoundOpened(long sequence, int round) implements Sender {}
@@ -123,7 +123,7 @@ public sealed interface Effect {
 
   /**
    * Reports that all bundles up to {@code sequence} are executed in a finalized block. The runtime
-   * drops them after the retention period ([GC-1]).
+   * deletes them, except for a configured number of the newest ones ([GC-1]).
    */
   record InboundExecuted(long sequence) implements Receiver {}
 

@@ -124,8 +124,8 @@ public sealed interface Input {
   }
 
   /**
-   * A source replica has announced its progress, as it does with every bundle that it sends and in
-   * separate messages ([SEND-3]).
+   * A source replica has announced its progress, either along with a bundle or in a separate
+   * message ([SEND-3]).
    *
    * @param top the highest bundle that the replica knows to be certified
    * @param quacked the number up to which the replica knows all bundles to be quacked
@@ -141,8 +141,8 @@ public sealed interface Input {
   record InboxFinalized(long sequence, long count) implements Receiver {}
 
   /**
-   * A destination replica requests bundles that it lacks. It tries its local peers first, and the
-   * source if none of them still has the bundles ([GC-2], [EPOCH-4]).
+   * A destination replica requests bundles that it lacks. It asks its local peers first, and falls
+   * back to source replicas if they do not respond ([GC-2], [EPOCH-4]).
    */
   record FetchRequested(ReplicaId peer, long from, int count) implements Sender, Receiver {}
 

@@ -58,9 +58,9 @@ final class ResendOrders {
   /**
    * Returns the sender-receiver pairs that transmit the bundle in turn while it is lost. For a
    * bundle of an earlier epoch, pairs from that epoch's schedule alternate with pairs from the
-   * current schedule. The earlier schedule is needed because a replica whose send window is full
-   * stops reading the chain, and so may still follow it. If the other replicas followed only the
-   * current schedule, each group could wait for the other to resend.
+   * current schedule. Some replicas may still follow the earlier schedule, because a replica whose
+   * send window is full stops reading the chain and does not learn of the new epoch. If the other
+   * replicas followed only the current schedule, each group could wait for the other to resend.
    */
   List<SendPair> resendOrder(CertifiedBundle bundle) {
     List<SendPair> currentPairs = schedule.pairs(bundle.sequence());

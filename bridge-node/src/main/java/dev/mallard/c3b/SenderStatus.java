@@ -12,9 +12,10 @@ import java.util.Optional;
  * @param inFlight the number of unquacked bundles that some source replica has sent or is due to
  *     send
  * @param inFlightBytes the payload size of the bundles in flight
- * @param waiting the number of certified bundles that do not fit in the send window yet
+ * @param waiting the number of certified bundles that wait to be put in flight
  * @param isWindowOpen whether the send window can take more bundles ([SEND-2])
- * @param acknowledged each destination replica's last cumulative ack, by index; 0 before its first
+ * @param acknowledged each destination replica's highest cumulative ack, by index; 0 before its
+ *     first
  * @param oldest the bundle after {@code quacked}; empty if all bundles are quacked
  */
 public record SenderStatus(

@@ -41,9 +41,10 @@ import java.util.function.Consumer;
  * bundle itself. The source stops sending a bundle once it is quacked, so a replica acknowledges
  * only durable bundles, and one that missed a broadcast must fetch the bundle.
  *
- * <p>For each frame, the caller must pass {@link Input.Announced} before {@link
- * Input.BundleOffered}, so that a lagging replica knows that a bundle beyond its window is not the
- * sender's fault. The caller must respond exactly once to each {@link Effect.VerifyBundle}.
+ * <p>A source replica's message carries both a bundle and an announcement of that replica's
+ * progress. The caller must pass {@link Input.Announced} before {@link Input.BundleOffered}, or a
+ * lagging receiver could blame the sender for a bundle that is too far ahead. The caller must
+ * respond exactly once to each {@link Effect.VerifyBundle}.
  */
 public final class StreamReceiver {
   /**
@@ -327,8 +328,9 @@ public final class StreamReceiver {
 
   /**
    * Returns whether the bundle arrived through its first pair, so that its delay can be measured
-   * ([LOSS-1]). That means from the pair's sender if this replica is the pair's receiver, and
-   * otherwise from that receiver. Always false for a bundle outside the source's newest epoch.
+   * ([LOSS-1]). If this replica is the pair's receiver, the bundle must have come from the pair's
+   * sender. Otherwise the pair's receiver must have passed it on. Always false for a bundle outside
+   * the source's newest epoch.
    */
   private boolean isByFirstPair(ReplicaId from, BundleHeader header) {
     if (!header.epoch().equals(source.epoch())) {

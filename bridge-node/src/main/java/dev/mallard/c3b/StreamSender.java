@@ -239,8 +239,8 @@ public final class StreamSender {
   }
 
   /**
-   * Puts waiting bundles in flight while the window has capacity. A receiver would reject bundles
-   * beyond the window.
+   * Puts waiting bundles in flight while the window has capacity; a receiver would reject bundles
+   * beyond the window. Once this sender has started, it also sends those that are assigned to it.
    */
   private void admit(Consumer<Effect.Sender> out) {
     for (CertifiedBundle next = window.takeAdmissible();
@@ -263,8 +263,8 @@ public final class StreamSender {
 
   /**
    * Handles a change of the local or remote validator set ([EPOCH-3]). Rebuilds the state and puts
-   * the bundles in flight back into the send window without sending them again. The current
-   * validators resend them if they turn out to be lost.
+   * the bundles in flight back into the send window without sending them again. They are resent if
+   * they turn out to be lost.
    */
   private void onValidatorSetsChanged(Consumer<Effect.Sender> out) {
     List<CertifiedBundle> bundlesInFlight = window.inFlightBundles();
@@ -362,7 +362,7 @@ public final class StreamSender {
   }
 
   /**
-   * Applies a quack that a local peer shared. Each of its acks counts as if its signer had sent it,
+   * Applies a quack that a local peer shared. Each of its acks counts towards the quack frontier,
    * but is not used to detect losses or to measure delays.
    */
   private void onShared(Input.QuackShared shared, Consumer<Effect.Sender> out) {
@@ -425,9 +425,9 @@ public final class StreamSender {
 
   /**
    * Starts the next attempt to resend a lost bundle, with the next sender-receiver pair that the
-   * schedule lists for it. Every source replica computes the same pair, and only the pair's sender
-   * resends ([LOSS-2]). Eventually a pair consists of two correct replicas, so the bundle arrives
-   * ([G-2]).
+   * schedule lists for it. Used only without collectors. Every source replica computes the same
+   * pair, and only the pair's sender resends ([LOSS-2]). Eventually a pair consists of two correct
+   * replicas, so the bundle arrives ([G-2]).
    */
   private void openRound(OutboundBundle bundle, Consumer<Effect.Sender> out) {
     List<SendPair> pairs = bundle.pairs();

@@ -48,7 +48,8 @@ record SuspectedPeers(Set<Integer> locals, Set<Integer> remotes) {
    * none, it stays the same. The receiver is chosen in the same way. The search never goes
    * backwards, so peers that keep reconnecting cannot cause endless transmissions.
    *
-   * @param pair an element of {@code resendOrder}, or an earlier result of this method
+   * @param pair the bundle's current pair; its sender or receiver is kept if it does not occur in
+   *     {@code resendOrder}, which can happen for a bundle of an earlier epoch
    * @param resendOrder the pairs that the schedule assigns to the bundle's successive transmissions
    *     ([SCHED-3])
    */

@@ -116,9 +116,9 @@ class BundleBuilderTest {
   }
 
   /**
-   * Returns copies of the blocks that carry the accumulator after each entry, continuing from
-   * {@code start}. Each copy is concatenated from single-entry parts, as when a chain connector
-   * reads a block in several requests.
+   * Returns copies of the blocks with precomputed accumulators, one after each entry, continuing
+   * from {@code start}. Each copy is concatenated from single-entry parts, as when a chain
+   * connector reads a block in several requests.
    */
   private static List<BlockEntries> hashed(Hash32 start, List<BlockEntries> blocks) {
     List<BlockEntries> hashed = new ArrayList<>();

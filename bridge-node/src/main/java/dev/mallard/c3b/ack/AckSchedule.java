@@ -11,10 +11,10 @@ import java.util.function.IntPredicate;
  * Decides when a destination replica sends an ack to each source replica ([ACK-2]).
  *
  * <p>Acks are sent in sweeps: each increase of the cumulative ack number schedules one ack to every
- * source replica. A sweep is divided into steps, one ack interval apart, each of which sends a few
- * of these acks. While bundles are missing, sweeps repeat with exponential back-off until something
- * changes, so that no peer can provoke a flood of acks. An idle stream only sends a slow heartbeat
- * to each source replica in turn.
+ * source replica, unless {@link #sweepOnly} excludes it. A sweep is sent in small batches, one ack
+ * interval apart, or faster under load. While bundles are missing, sweeps repeat with exponential
+ * back-off until something changes, so that no peer can provoke a flood of acks. An idle stream
+ * only sends a slow heartbeat to each source replica in turn.
  */
 public final class AckSchedule {
   /**
@@ -46,7 +46,7 @@ public final class AckSchedule {
   private long unackedBytes;
 
   /**
-   * Creates a schedule in which an ack is due to every source replica.
+   * Creates a schedule that starts by sending an ack to every source replica.
    *
    * @param sources the number of source replicas
    * @param self this replica's index, which selects the source replica that is acked first, so that
@@ -91,8 +91,8 @@ public final class AckSchedule {
   }
 
   /**
-   * Records that the cumulative ack number has increased, which makes an ack due to every source
-   * replica and resets the back-off.
+   * Records that the cumulative ack number has increased. This schedules a new round of acks to the
+   * source replicas, and resets the back-off.
    */
   public void onProgress() {
     owed = sources;
@@ -123,7 +123,7 @@ public final class AckSchedule {
 
   /**
    * Records that a source replica appears to lack an ack. It is sent an extra ack after a short
-   * delay, unless a regular ack goes to it first.
+   * delay, unless another ack goes to it first or it no longer appears to lack one.
    */
   public void onRequested(int replica, long now) {
     if (!requesting.get(replica)) {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.ObjIntConsumer;
 
 /**
- * Tracks the acks that are due to collectors ([ACK-3]). Acks due to the same collector are merged.
- * They are sent a few at a time, at the pace of {@link AckSchedule}, so that even under load they
- * never cost more than acknowledging to every source replica.
+ * Tracks the acks that wait to be sent to collectors ([ACK-3]). Waiting acks for the same collector
+ * are merged into one. They are sent a few at a time, at the pace of {@link AckSchedule}, so that
+ * even under load they cost about the same as acknowledging to every source replica, or less.
  */
 public final class CollectorAcks {
   private final C3bParameters parameters;
@@ -41,7 +41,7 @@ public final class CollectorAcks {
   }
 
   /**
-   * Records that a bundle has become durable, which makes an ack due to each of its collectors.
+   * Records that a bundle has become durable, and schedules an ack to each of its collectors.
    *
    * @param sample identifies the bundle if it arrived through its first pair, so that the
    *     collectors can measure its delay; otherwise {@code LastCrossing.NONE}
@@ -66,8 +66,8 @@ public final class CollectorAcks {
   }
 
   /**
-   * Records that the cumulative ack number has advanced to a bundle with the given collectors,
-   * which makes an ack due to each of them.
+   * Records that the cumulative ack number has advanced to a bundle with the given collectors, and
+   * schedules an ack to each of them.
    */
   public void onProgress(List<Integer> collectors) {
     collectors.forEach(owed::set);

@@ -119,7 +119,8 @@ public final class ValidatorCommand extends CommandGroup {
 
   /**
    * Returns the total bond to request, in wei: {@code wanted}, or less if the StakeRegistry's cap
-   * on newly bonded stake does not allow it all. In that case it prints an explanation.
+   * on newly bonded stake does not allow it all. In that case it prints an explanation. Throws if
+   * the cap keeps the key from joining at all.
    */
   private BigInteger allowedBond(ValidatorContext context, BigInteger wanted) throws IOException {
     EpochOutlook outlook = context.outlook();
@@ -131,9 +132,11 @@ public final class ValidatorCommand extends CommandGroup {
   }
 
   /**
-   * Throws if the key was used in another bridge deployment on this chain and an honest attestation
-   * for one deployment could get it slashed in the other, as version 1 attestations allow. Skips
-   * the check if the key is already registered, or the user has declared it unused.
+   * Throws if the key was used in another bridge deployment on this chain, and either deployment
+   * uses version 1 attestations. An honest attestation for one could then get the key slashed in
+   * the other. If this deployment uses them, it also throws when the search for earlier use is
+   * incomplete. Skips the check if the key is already registered, or the user has declared it
+   * unused.
    */
   private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isDeclaredUnused)
       throws IOException {
@@ -302,7 +305,7 @@ public final class ValidatorCommand extends CommandGroup {
 
   /**
    * Executes the transactions that {@code change} plans, such as joining or leaving the validator
-   * set, prints advice for the node's operator, and returns the exit code.
+   * set, and returns the exit code. On success it prints advice for the node's operator.
    *
    * @param extraLines additional lines to print after a successful change
    */

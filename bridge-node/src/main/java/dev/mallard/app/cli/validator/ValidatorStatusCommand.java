@@ -106,8 +106,8 @@ final class ValidatorStatusCommand extends BaseCommand {
   }
 
   /**
-   * Returns the number of bundles that the node holds and its chain has not executed; 0 if the node
-   * is not running.
+   * Returns the number of bundles that the node holds and its chain has not executed; 0 if the
+   * node's API gives no status, as when the node is not running.
    */
   private static long unexecutedBundles(NodeConfig node) throws IOException {
     try (HttpClient http = NodeApi.newHttpClient()) {
