@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 /**
  * The node's read-only REST server. Its resource use is bounded whatever its clients do ([G-4]).
  *
- * <p>A single thread accepts connections, reads requests and writes responses, so the server never
- * accepts more work than it can handle; excess connections wait in the kernel's bounded queues.
- * Only blocking reads of the message index and of the chains run on other threads.
+ * <p>A single thread accepts connections, reads requests and writes responses, so while that thread
+ * is busy, new connections wait in the kernel's bounded backlog. Only blocking reads of the message
+ * index and of the chains run on other threads.
  */
 public final class ApiServer implements AutoCloseable {
   private final NodeConfig.Api config;

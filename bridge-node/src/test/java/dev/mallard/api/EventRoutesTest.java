@@ -203,8 +203,8 @@ final class EventRoutesTest {
   }
 
   /**
-   * When one client exceeds the limit on event streams, the server closes that client's streams and
-   * keeps the other client's single stream open.
+   * All clients share one limit on event streams. When one client's many streams exceed it, the
+   * server closes that client's oldest streams, and keeps another client's single stream open.
    */
   @ParameterizedTest
   @CsvSource({"127.0.0.2, Accept: */*", "127.0.0.1, X-Forwarded-For: 203.0.113.1"})
@@ -281,8 +281,9 @@ final class EventRoutesTest {
   }
 
   /**
-   * A browser reconnects whenever an event stream ends, unless it gets status 204. It would
-   * otherwise receive a message's final event endlessly.
+   * A browser reconnects whenever an event stream ends, unless it gets status 204. The server
+   * therefore responds with 204 after a message's final event, so that the browser does not fetch
+   * that event endlessly.
    */
   @Test
   void reconnectingAfterTheFinalEventReturnsNoContent() throws Exception {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests a REST server, running with the same heap limit as a real node, against clients that send
+ * Tests a REST server, running in a separate JVM with a small heap, against clients that send
  * requests as fast as possible and never read a response.
  */
 @Tag("G-4")

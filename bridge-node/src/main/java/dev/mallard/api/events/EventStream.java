@@ -21,7 +21,8 @@ public final class EventStream implements Watcher {
 
   /**
    * The server-sent event ID that marks the event after which a message no longer changes. A
-   * browser that reconnects with this {@code Last-Event-ID} has missed nothing.
+   * browser that reconnects to a single message's event stream with this {@code Last-Event-ID} has
+   * missed nothing.
    */
   public static final String FINAL = "final";
 

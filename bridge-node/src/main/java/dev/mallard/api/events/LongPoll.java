@@ -28,7 +28,7 @@ final class LongPoll implements Watcher {
   /**
    * Creates a long poll and starts its timeout.
    *
-   * @param state the name of the message's current state
+   * @param state the name of the state that the client waits for the message to leave
    */
   LongPoll(
       ResponseWriter writer,

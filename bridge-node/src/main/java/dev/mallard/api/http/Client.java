@@ -28,8 +28,8 @@ public record Client(long network, long host) {
    * Returns the client that sent a request, which is normally the connection's {@code peer}. A
    * loopback peer is trusted as a proxy: the client is then the last address in {@code
    * X-Forwarded-For}, which the proxy appended, if that address is present and valid. Local
-   * programs can forge the header, but web pages cannot, because browsers require a CORS preflight
-   * for it.
+   * programs can forge the header. Web pages of other origins cannot, because the server's response
+   * to a CORS preflight does not allow it.
    */
   public static Client of(InetAddress peer, HttpHeaders headers) {
     List<String> forwarded = headers.getAll("X-Forwarded-For");

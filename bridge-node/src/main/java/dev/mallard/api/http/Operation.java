@@ -19,7 +19,7 @@ public record Operation(
 
   /**
    * The path of the liveness probe. {@link RequestFilter} requires no API token for it or for
-   * {@link #READY}.
+   * {@link #READY}, but refuses a request for {@link #READY} that carries a wrong token.
    */
   public static final String LIVE = "/health/live";
 

@@ -26,7 +26,8 @@ public final class Parameters {
   /**
    * An invalid parameter and the advice on how to correct it.
    *
-   * @param parameter the parameter's name, as the OpenAPI document spells it
+   * @param parameter the parameter's name; for an unknown parameter, a sanitized copy of the name
+   *     that the client sent
    */
   public record ParameterError(String parameter, String remedy) {}
 

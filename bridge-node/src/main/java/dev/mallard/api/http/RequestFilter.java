@@ -20,8 +20,9 @@ final class RequestFilter {
   private static final String BEARER = "bearer ";
 
   /**
-   * The paths that a node with {@code api.public} serves without the API token. Dapps and users
-   * need them, and they do not reveal the node's operational state.
+   * The paths that {@code api.public} opens to clients without the API token, in addition to the
+   * web UI's files. Dapps and users need them. Paths for operators, such as {@code /v1/status} and
+   * {@code /metrics}, are not among them.
    */
   private static final Pattern PUBLIC_PATHS =
       Pattern.compile(

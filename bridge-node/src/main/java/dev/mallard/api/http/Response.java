@@ -17,7 +17,7 @@ public record Response(int status, Map<String, String> headers, Buffer body, Bod
      * connections until it is sent.
      */
     OWN,
-    /** The body is cached and shared by all clients. */
+    /** The body is shared by all clients or empty, and counts against no connection's memory. */
     SHARED,
     /** The body is empty, and server-sent events follow. */
     EVENTS

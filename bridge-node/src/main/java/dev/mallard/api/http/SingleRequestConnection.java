@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * An HTTP connection that serves exactly one request.
  *
  * <p>This handler sits between Netty's HTTP decoder and the Vert.x server, which would queue
- * pipelined requests without a bound. It stops reading after the first request, and closes the
+ * pipelined requests without a bound. It passes only the first request on to Vert.x, and closes the
  * connection after the response. Each phase, from reading the request to closing, has a timeout. It
  * must be used only on the server's event loop.
  */
@@ -112,8 +112,8 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Returns the instance installed on the request's connection, after setting it to write to the
-   * request's response.
+   * Returns the handler of the request's connection. Also gives that handler the request's Vert.x
+   * response object, to which it will write.
    */
   static SingleRequestConnection of(HttpServerRequest request) {
     SingleRequestConnection handler =
@@ -162,7 +162,8 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
    * of the request on to it.
    *
    * <p>Also sets the HTTP version to 1.0 or 1.1, because Vert.x would reject any other version with
-   * its own response instead of the API's JSON error document.
+   * its own response instead of the API's JSON error document. A request whose major version is not
+   * 1 is marked as malformed.
    */
   private static HttpRequest asLastRequest(HttpRequest request) {
     HttpVersion version = request.protocolVersion();

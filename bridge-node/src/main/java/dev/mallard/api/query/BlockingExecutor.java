@@ -40,7 +40,8 @@ final class BlockingExecutor implements AutoCloseable {
 
   /**
    * Submits a task, or returns false if too many tasks are pending. Must be called on the event
-   * loop, where the callbacks also run.
+   * loop, where the callbacks also run. {@code onFailure} is called if {@code work} or {@code
+   * onDone} throws.
    */
   <T> boolean trySubmit(Callable<T> work, Consumer<T> onDone, Consumer<Exception> onFailure) {
     if (pending >= pendingMax) {

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
  * Runs the chain queries that REST clients trigger, and limits them so that clients cannot flood
  * the chains' RPC endpoints through this node ([G-4]).
  *
- * <p>Queries are rate-limited per client and in total. Each stream has its own bounded executor, so
- * a slow chain delays only the queries that involve it.
+ * <p>Queries passed to {@code submit} are rate-limited per client and in total. Each stream has its
+ * own bounded executor, so a slow chain delays only the queries that involve it.
  */
 public final class ChainQueries implements AutoCloseable {
   /** The maximum number of concurrent queries per stream. */

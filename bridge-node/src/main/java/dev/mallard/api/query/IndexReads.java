@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  */
 public final class IndexReads implements AutoCloseable {
   /**
-   * The pause between two message index reads of one client, as a multiple of the first read's
+   * The pause between two message index reads of one client, as a multiple of the earlier read's
    * duration. It stops one IP address from occupying a whole CPU core. {@link #PAUSE_NANOS_MAX}
    * caps the pause.
    */
@@ -32,8 +32,8 @@ public final class IndexReads implements AutoCloseable {
           + " start at the newest message";
 
   /**
-   * The longest pause between two message index reads of one client. The pause grows with the first
-   * read's duration, and is capped so that a slow disk does not penalize the client.
+   * The longest pause between two message index reads of one client. The pause grows with the
+   * earlier read's duration, and is capped so that a slow disk does not penalize the client.
    */
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 

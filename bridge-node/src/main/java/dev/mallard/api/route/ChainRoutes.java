@@ -148,8 +148,8 @@ public final class ChainRoutes {
    */
   private QuoteJson json(StreamId stream, Quote quote) {
     List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
-    // The quote and the latency estimate may be cached, so each request checks afresh whether a
-    // message of this stream is overdue.
+    // The latency estimate and parts of the quote are cached, so they can miss a new delay. Each
+    // request therefore checks afresh whether a message of this stream is overdue.
     Optional<Quote.Warning> overdue = overdue(stream);
     overdue.ifPresent(warnings::add);
     boolean isHalted =

@@ -39,8 +39,9 @@ final class MessageLatency {
   }
 
   /**
-   * Returns the median latency of the stream's recent messages in seconds, or empty if this node
-   * has no sample.
+   * Returns the median latency of the stream's recent messages in seconds, rounded up. Returns
+   * empty if this node has no sample or cannot read the message index. The result is cached for
+   * {@link #TTL_NANOS}.
    */
   synchronized OptionalLong seconds(StreamId stream) {
     long now = nanoClock.getAsLong();
@@ -56,7 +57,7 @@ final class MessageLatency {
     try {
       return median(stream);
     } catch (StoreException unreadable) {
-      // Not logged, because the node's health check of its database reports the failure.
+      // The estimate is optional, so the quote is served without it.
       return OptionalLong.empty();
     }
   }

@@ -99,7 +99,8 @@ public record NodeRoutes(NodeView view) {
 
   /**
    * Responds to the readiness probe. If an API token is configured, only a client that sends it
-   * sees which health checks failed; the status code is the same for all clients.
+   * sees which health checks failed. A client that sends no token gets the same status code without
+   * those details.
    */
   private void ready(Exchange exchange) {
     List<NodeStatus.Health> reasons = view.unhealthy();
