@@ -48,8 +48,8 @@ public final class NodeApi implements BundleSource {
   private static final int BUNDLES_BYTES_MAX = 4 << 20;
 
   /**
-   * The maximum size of a response body, in bytes. It must fit the largest response, the peer list,
-   * which takes under 1 KiB per validator of each chain.
+   * The maximum size of a response body, in bytes. It must be large enough for the largest
+   * response, the peer list, which takes under 1 KiB per validator of each chain.
    */
   private static final int RESPONSE_BYTES_MAX = 32 << 20;
 
@@ -192,16 +192,16 @@ public final class NodeApi implements BundleSource {
   }
 
   /**
-   * Returns the response of {@code /v1/messages/{id}}, or empty if the node is unreachable or does
-   * not know the message.
+   * Returns the response of {@code /v1/messages/{id}}, or empty if the request fails or the node
+   * does not know the message.
    */
   public Optional<JsonNode> message(String id) {
     return json("/v1/messages/" + id);
   }
 
   /**
-   * Returns the response of {@code /v1/messages/{id}/details}, or empty if the node is unreachable
-   * or cannot read the details.
+   * Returns the response of {@code /v1/messages/{id}/details}, or empty if the request fails or the
+   * node cannot read the details.
    */
   public Optional<JsonNode> details(String id) {
     return json("/v1/messages/" + id + "/details");

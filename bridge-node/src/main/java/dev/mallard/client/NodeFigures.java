@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param startedMillis the node's start time, which identifies a run; counters reset when it
  *     changes
  * @param stake the node's stake in its chain's current epoch, in decimal; "0" if it is not a
- *     validator, and empty while unknown
+ *     validator or is still starting
  * @param complaints the failed health checks, each as "component: detail"
  * @param notices the informational health checks about governance, prices and fees, each as
  *     "component: detail"
@@ -38,8 +38,9 @@ public record NodeFigures(
 
   /**
    * The progress of a stream for which this node is a source replica. {@code built}, {@code
-   * certified} and {@code quacked} are bundle sequence numbers; {@code crossings} counts this
-   * node's first transmissions, and {@code resends} its retransmissions.
+   * certified} and {@code quacked} are the sequence numbers up to which bundles have reached those
+   * stages. {@code crossings} counts this node's first transmissions of bundles to the destination,
+   * and {@code resends} its retransmissions.
    */
   public record Source(
       String stream, long built, long certified, long quacked, long crossings, long resends) {}

@@ -8,7 +8,8 @@ public sealed interface ConfigResult {
   /**
    * A configuration that passed all checks.
    *
-   * @param warnings warnings about deprecated or ignored settings, which never contain secrets
+   * @param warnings warnings that do not prevent the node from starting, for example about
+   *     deprecated or ignored settings
    */
   record Valid(NodeConfig config, List<String> warnings) implements ConfigResult {
     public Valid {
@@ -19,7 +20,8 @@ public sealed interface ConfigResult {
   /**
    * A configuration that cannot be used.
    *
-   * @param errors all configuration errors, at least one; they never contain secrets
+   * @param errors the configuration errors found, at least one; the values of keys that may hold
+   *     secrets are redacted
    */
   record Invalid(List<Mistake> errors) implements ConfigResult {
     public Invalid {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Validates the environment variables that {@code logback.xml} reads before the configuration is
- * loaded.
+ * Validates the environment variables for logging. They are not configuration keys: {@code
+ * logback.xml} reads them directly.
  */
 final class LogSettings {
   private static final String PREFIX = "MALLARD_LOG_";

@@ -77,9 +77,10 @@ public record NodeConfig(
    *
    * @param familyConfig the settings specific to the type of chain, such as EVM
    * @param pollMillis the interval between polls of the chain when no new-head notification arrives
-   * @param headAgeSecondsMax the age of the newest block above which the node is unhealthy
-   * @param rpcCa the private CAs of all RPC endpoints that the node calls, including those of
-   *     remote chains
+   * @param headAgeSecondsMax how long the chain may go without a new block before the node, after a
+   *     short grace period, becomes unhealthy; ignored if the chain produces no empty blocks
+   * @param rpcCa the private CAs that are trusted, besides the JVM's, for all RPC endpoints that
+   *     the node calls, including those of remote chains
    */
   public record Chain(
       RsmId id,
@@ -103,7 +104,8 @@ public record NodeConfig(
    * local Inbox.
    *
    * @param inbox the remote chain's Inbox contract, to which this node's attestations are bound
-   * @param bridge the remote chain's TokenBridge, used only to display its messages as transfers
+   * @param bridge the remote chain's TokenBridge, used to display its messages as transfers and to
+   *     monitor its governance
    * @param contacts the addresses of some of the remote chain's nodes, from which the others are
    *     discovered
    * @param registry the remote chain's StakeRegistry, as a further source of node addresses
@@ -142,8 +144,8 @@ public record NodeConfig(
   /**
    * The settings of the REST API.
    *
-   * @param tokenFile the file with the bearer token; required unless {@code host} is a loopback
-   *     address
+   * @param tokenFile the file with the bearer token; required if {@code isPublic} is set or {@code
+   *     host} is not a loopback address
    * @param isPublic whether the routes that dapps and users need are served without a token
    * @param allowedOrigins the web origins, besides the node's own, that may send requests; {@code
    *     *} allows all
@@ -181,8 +183,8 @@ public record NodeConfig(
   /**
    * The settings for submitting deliveries.
    *
-   * @param takeoverBlocks the most local blocks by which deliveries may lag before the next replica
-   *     takes over submitting them ([DLV-2])
+   * @param takeoverBlocks the longest time, in local blocks, for which a replica's deliveries may
+   *     be late before the next replica takes over submitting them ([DLV-2])
    * @param gasMax the gas limit of one delivery transaction
    * @param retentionBundles the number of finally executed bundles kept for peers that were offline
    * @param waitSecondsMax the longest time that a message may wait for its next step, such as

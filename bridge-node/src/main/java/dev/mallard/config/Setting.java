@@ -12,8 +12,8 @@ import org.apache.tuweni.toml.TomlTable;
  * The unvalidated value of one configuration key, after the file, environment and flags are merged.
  *
  * @param value the parsed TOML value, or the text of an environment variable or flag
- * @param origin where the value was set, for error messages: {@code line 7}, {@code environment
- *     MALLARD_NET_PORT} or {@code --set}
+ * @param origin where the value was set, for error messages, such as {@code line 7}, {@code
+ *     environment MALLARD_NET_PORT} or {@code --set}
  */
 record Setting(Object value, String origin) {
   static final String NOT_SHOWN = "(not shown)";

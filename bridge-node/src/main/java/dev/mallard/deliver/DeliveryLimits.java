@@ -6,8 +6,8 @@ package dev.mallard.deliver;
  * @param entriesMax the maximum number of entries in one transaction
  * @param turnBundles the number of consecutive bundles that one replica submits before the next
  *     replica's turn; must be equal at all replicas
- * @param takeoverBlocks the most local blocks by which a submitter's deliveries may lag before the
- *     next replica takes over ([DLV-2])
+ * @param takeoverBlocks the longest time, in local blocks, for which a submitter's deliveries may
+ *     be late before the next replica takes over ([DLV-2])
  * @param slotMillis on a chain that produces no empty blocks, the idle time that timeouts count as
  *     one block
  * @param stallMillis how long bundles may wait for delivery, with no progress of the Inbox, before
@@ -29,8 +29,8 @@ public record DeliveryLimits(
   public static final long STALL_MILLIS = 30_000;
 
   /**
-   * The number of blocks that are equivalent to {@code stallMillis} without a delivery. It converts
-   * the timeout {@code takeoverBlocks} into a time, for when the chain produces hardly any blocks.
+   * The number of blocks that one period of {@code stallMillis} stands for. It converts the timeout
+   * {@code takeoverBlocks} into a time, which applies while the chain produces hardly any blocks.
    */
   private static final int STALL_BLOCKS = 6;
 
@@ -75,7 +75,8 @@ public record DeliveryLimits(
 
   /**
    * Returns the number of consecutive {@code stallMillis} periods without a delivery after which
-   * the next replica takes over.
+   * the next replica takes over submitting, on a chain that has halted or produces hardly any
+   * blocks.
    */
   public int takeoverStalls() {
     return Math.max(TAKEOVER_STALLS_MIN, Math.ceilDiv(takeoverBlocks, STALL_BLOCKS));

@@ -32,10 +32,10 @@ public final class DeliveryPlan {
   private static final int BACKOFF_BLOCKS_MAX = 32;
 
   /**
-   * The number of blocks for which a replica holds back its deliveries when another replica may be
-   * submitting: after a validator set change, after a restart, or after another replica delivered
-   * first. In the last two cases the wait is extended by {@link #usualLag}, which is at most this
-   * value.
+   * The base wait, in blocks, of a replica that holds back its deliveries because another replica
+   * may be submitting. After a change of the local validators, it waits this long. After a restart,
+   * or after another replica has delivered in its turn, it waits until deliveries are late by this
+   * value plus {@link #usualLag}, or by the takeover timeout if that is less.
    */
   private static final int YIELD_BLOCKS = 3;
 
@@ -110,9 +110,11 @@ public final class DeliveryPlan {
   private int failures;
 
   /**
-   * A range of bundles to submit in one transaction.
+   * The bundles that this replica may submit next. One transaction carries all of them, or only the
+   * first few.
    *
-   * @param from the first bundle that is neither in the Inbox nor in a pending transaction
+   * @param from the first bundle that is neither in the Inbox nor in a pending transaction of this
+   *     replica
    * @param to the last bundle that this replica holds without a gap
    */
   public record Range(long from, long to) {}
@@ -148,10 +150,10 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Handles a change of the local or remote validator set. If the local validators have changed, so
-   * has the order of submitters, and the delivery timeout restarts. If this replica has a pending
-   * transaction, it remains the submitter. Otherwise it waits a few blocks, to learn from the next
-   * delivery on chain which replica is submitting.
+   * Handles a change of the local or remote validator set. Only a change of the local validators
+   * has an effect: it changes the order of submitters, and restarts the delivery timeout. If this
+   * replica then has a pending transaction, it remains the submitter. Otherwise it waits a few
+   * blocks, to learn from the next delivery on chain which replica is submitting.
    */
   public void onTablesChanged() {
     if (turns.refresh() && isInboxSeen()) {
@@ -174,8 +176,8 @@ public final class DeliveryPlan {
   }
 
   /**
-   * Records the last bundle that the Inbox has accepted as of the newest block. Both numbers may
-   * decrease after a reorg.
+   * Records the last bundle that the Inbox has accepted as of the newest block. Both {@code
+   * sequence} and {@code blockNumber} may decrease after a reorg.
    */
   public void onInbox(long sequence, long blockNumber) {
     if (blockNumber + emptySlots != block) {
@@ -267,7 +269,8 @@ public final class DeliveryPlan {
    * Records which account delivered the bundles up to {@code sequence}.
    *
    * <p>If this replica did not observe the start of the current turn, it cannot know which replica
-   * has taken over, so it treats that account as the current submitter. It does so only once per
+   * has taken over, so it treats that account as the current submitter. The delivery must be the
+   * Inbox's latest, and lie within the current turn. This replica adopts a submitter only once per
    * turn, so that a Byzantine replica cannot keep restarting the timeout. It ignores its own
    * delivery if it may have sent later ones that are still pending, as after a restart.
    */
@@ -332,7 +335,7 @@ public final class DeliveryPlan {
   /**
    * Recomputes by how many blocks deliveries are late. Once this lag reaches a few blocks, this
    * replica stops holding back for other submitters; once it reaches the timeout, the turn passes
-   * to the next replica.
+   * to the next replica. The timeout is one block if the submitter is suspected to be down.
    */
   private void checkTimeouts() {
     lag = pace.lagBlocks(turnSinceBlock);
@@ -395,8 +398,8 @@ public final class DeliveryPlan {
 
   /**
    * Records that the range from {@link #next} was not sent, and defers the next attempt by one
-   * block. Typically the bundles have already been delivered, in a block that {@link #onInbox} has
-   * not reported yet.
+   * block. For example, the bundles may have been delivered in a block that {@link #onInbox} has
+   * not reported yet, or sending may have failed while earlier transactions are pending.
    */
   public void onSendDeferred() {
     isPreparing = false;

@@ -13,11 +13,11 @@ import java.util.stream.LongStream;
 /**
  * Computes which destination replica submits a bundle ([DLV-2]).
  *
- * <p>The submitter depends only on the first undelivered bundle and on how often the current turn
- * has timed out, so all replicas compute the same order without communicating. A turn spans a run
- * of bundles, so that one replica can have several consecutive transactions pending. Replicas get
- * turns in proportion to their stake. After a timeout, the next distinct replica in the {@link
- * SlotRing} takes over the rest of the turn.
+ * <p>For a given validator set, the submitter depends only on the first undelivered bundle and on
+ * how often the current turn has timed out, so all replicas compute the same order without
+ * communicating. A turn spans a run of bundles, so that one replica can have several consecutive
+ * transactions pending. Replicas get turns in proportion to their stake. After a timeout, the next
+ * distinct replica in the {@link SlotRing} takes over the rest of the turn.
  */
 public final class DeliveryTurns {
   private final StakeTables destinations;

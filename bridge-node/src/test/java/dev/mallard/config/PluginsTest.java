@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests third-party connector and ledger providers, which each test installs through its own class
- * loader.
+ * Tests third-party connector and ledger providers, which are installed through the thread's
+ * context class loader.
  */
 final class PluginsTest {
   private static final String BUILT_IN = "cometbft, evm, ledger";

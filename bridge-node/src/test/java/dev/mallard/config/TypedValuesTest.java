@@ -121,6 +121,26 @@ final class TypedValuesTest {
     assertTrue(errors.getFirst().remedy().contains("16 deep"));
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 1_000_000_000_000_000_000L, Long.MAX_VALUE})
+  void aQuotedNumberIsRead(long number) {
+    assertEquals(Optional.of(number), quotedPositive(Long.toString(number), new ArrayList<>()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"0", "9223372036854775808", "-9999999999999999999", "18446744073709551617"})
+  void aQuotedNumberOutOfRangeIsRefused(String text) {
+    List<Mistake> errors = new ArrayList<>();
+    assertEquals(Optional.empty(), quotedPositive(text, errors));
+    assertEquals(List.of("write the ID"), errors.stream().map(Mistake::remedy).toList());
+  }
+
+  private static Optional<Long> quotedPositive(String text, List<Mistake> errors) {
+    return TomlText.parse("id = " + TomlText.quoted(text), errors, UnaryOperator.identity())
+        .flatMap(table -> new TomlFields(table, "", errors).positive("id", "write the ID"));
+  }
+
   @Test
   void quotedTextIsReadBackUnchanged() {
     for (char c = 0; c <= 0xff; c++) {

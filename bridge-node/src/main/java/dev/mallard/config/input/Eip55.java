@@ -39,8 +39,8 @@ public final class Eip55 {
   }
 
   /**
-   * Parses an address like {@link #parse}, but also accepts the zero address, which some inputs use
-   * to denote the native token, for example.
+   * Parses an address like {@link #parse}, but also accepts the zero address. Some inputs give it a
+   * special meaning, such as the native token.
    */
   public static BridgeAddress parseOrZero(String text) {
     String trimmed = PastedText.trim(text);

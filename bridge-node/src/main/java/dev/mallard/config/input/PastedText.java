@@ -11,10 +11,7 @@ public final class PastedText {
 
   private PastedText() {}
 
-  /**
-   * Returns the text without leading or trailing white space of any kind, or invisible format
-   * characters.
-   */
+  /** Removes white space of any kind and invisible format characters from both ends of the text. */
   public static String trim(String text) {
     return MARGIN.matcher(text).replaceAll("");
   }

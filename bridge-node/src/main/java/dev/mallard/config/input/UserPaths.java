@@ -9,11 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Resolves paths that no shell has expanded. A leading {@code ~} is the home folder; {@code ~user}
- * and {@code $VARIABLE} are rejected.
+ * Resolves paths that no shell has expanded. A leading {@code ~} is the home folder; a leading
+ * {@code ~user} or {@code $VARIABLE} is rejected.
  *
- * <p>The exception is a path that exists exactly as written, which is used unexpanded. This keeps
- * nodes working whose data an earlier release put in a folder literally named {@code ~}.
+ * <p>However, a path that exists exactly as written is used unexpanded, unless it is an empty
+ * folder. This keeps nodes working whose data an earlier release put in a folder literally named
+ * {@code ~}.
  */
 public final class UserPaths {
   private static final String HOME = "~";
