@@ -27,8 +27,9 @@ public final class BridgeOptions extends CommandSupport {
   private static final Path LOCAL_NETWORK = Path.of(".mallard/testnet");
 
   /**
-   * The file that marks a folder as a local test network. Commands use a keystore without {@code
-   * --key} only in such a folder, because a keystore elsewhere may control real funds.
+   * The file that marks a folder as a local test network. Only in such a folder may a command pay
+   * from the keystore {@code user.json} without {@code --key}, because a keystore elsewhere may
+   * control real funds.
    */
   private static final String LOCAL_STATE = "network.json";
 

@@ -87,9 +87,9 @@ public abstract class CommandSupport {
   }
 
   /**
-   * Parses an option's value as an address; an invalid one is a usage error. It is meant for
-   * options that accept either an address or a name. Options that take only an address use {@link
-   * Converters.Address}.
+   * Parses an option's value as an address; an invalid one is a usage error. Use it for an option
+   * declared as a string, such as one that accepts either an address or a name. Other options can
+   * use {@link Converters.Address}.
    */
   public final BridgeAddress address(String option, String text) {
     try {

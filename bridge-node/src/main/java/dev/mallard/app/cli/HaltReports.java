@@ -230,7 +230,7 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
 
   /**
    * Returns the reports of streams that were halted because of a reorg of the source chain. Such a
-   * halt affects all nodes of that chain.
+   * halt normally affects all nodes of that chain.
    */
   public List<StreamFault> reorgs() {
     return faults.stream().filter(StreamFault::isReorg).toList();

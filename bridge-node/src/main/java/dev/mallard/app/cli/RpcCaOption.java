@@ -13,20 +13,26 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** The {@code --rpc-ca-file} option, which is added to every command that may call an RPC. */
+/**
+ * The {@code --rpc-ca-file} option, which names a file with private certificate authorities that
+ * RPC connections trust.
+ */
 public final class RpcCaOption {
   private static final String NAME = "--rpc-ca-file";
   private static final String VARIABLE = "MALLARD_RPC_CA_FILE";
 
-  /** The names of the commands that never call a chain's RPC endpoint, not even in a subcommand. */
+  /**
+   * The names of the commands that do not get {@code --rpc-ca-file}, nor do their subcommands.
+   * Apart from {@code ledger connect}, they call no chain's RPC endpoint.
+   */
   private static final Set<String> WITHOUT_RPC =
       Set.of("new", "import", "doctor", "ledger", "mirror", "reconcile", "help", "completion");
 
   private RpcCaOption() {}
 
   /**
-   * Adds {@code --rpc-ca-file} to a command if it may call an RPC endpoint. For a command with
-   * subcommands, does so for each subcommand instead.
+   * Adds {@code --rpc-ca-file} to a command, unless {@link #WITHOUT_RPC} lists it. For a command
+   * with subcommands, does so for each subcommand instead.
    */
   public static void addTo(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();

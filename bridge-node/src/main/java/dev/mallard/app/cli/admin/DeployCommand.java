@@ -213,9 +213,9 @@ public final class DeployCommand extends BaseCommand {
    * Returns the step that deploys the ERC-7786 gateway. It must run after the other deployment
    * steps, because it reads the deployed Outbox.
    *
-   * <p>Returns no step if a gateway exists, or if the first epoch has begun. In the latter case
-   * nodes may already be running, and those of earlier releases would reject a chain file with a
-   * {@code gateway} entry.
+   * <p>Returns no step if the chain file names a gateway that is already deployed, or if the first
+   * epoch has begun. In the latter case nodes may already be running, and those of releases before
+   * 0.2.0 would reject a chain file with a {@code gateway} entry.
    */
   private List<Step> gateway(WritableChain end) throws IOException {
     ChainClient chain = end.chain();

@@ -20,8 +20,8 @@ import java.util.Optional;
  *
  * @param directions the message price and delivery cost of each stream, before {@code --set}
  *     changed anything
- * @param calls the price changes that the Outboxes allowed at the time, each with its state after
- *     {@code --set} ran; empty without {@code --set}
+ * @param calls the {@code setPrice} calls that were due when the command ran, each with its state
+ *     after {@code --set} ran; empty without {@code --set}
  */
 record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
   /**

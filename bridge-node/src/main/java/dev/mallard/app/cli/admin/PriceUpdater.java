@@ -121,9 +121,10 @@ final class PriceUpdater {
   }
 
   /**
-   * Returns transactions that force a new block on each chain whose newest block is older than the
-   * time from which its price change is allowed. The change is simulated at the newest block before
-   * it is sent, so it would fail on an idle chain.
+   * Returns transactions that force a new block on idle chains. A price change is simulated at the
+   * newest block before it is sent, and fails if that block is older than the time from which the
+   * Outbox allows the change. Skips a chain on which the account is neither the administrator nor a
+   * validator on the council.
    */
   private static List<TransactionPlan> blocksOnIdleChains(List<DueStep> due) throws IOException {
     List<TransactionPlan> plans = new ArrayList<>();

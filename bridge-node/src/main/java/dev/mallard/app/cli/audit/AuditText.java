@@ -24,7 +24,8 @@ final class AuditText {
   /**
    * Returns the lines of the report.
    *
-   * @param chainsWithoutStatus the chains for which no bridge node returned its status
+   * @param chainsWithoutStatus the chains none of whose own bridge nodes reported whether it has
+   *     halted the chain's outgoing stream
    */
   static List<String> lines(AuditReport report, List<RsmId> chainsWithoutStatus) {
     AuditText text = new AuditText();

@@ -19,8 +19,8 @@ import java.util.OptionalInt;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs the checks of {@code mallard check --live}: tests everything that a node depends on, in
- * dependency order.
+ * Runs the checks of {@code mallard check --live}: tests a node's RPC endpoints, bridge key,
+ * contracts and peers, and then queries the running node.
  */
 final class LiveCheck {
   private final NodeConfig config;

@@ -29,7 +29,7 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
 
   /**
    * Asks bridge nodes whether a message failed in the ERC-7786 gateway. Uses the first node whose
-   * response includes the message's delivery transaction, and returns empty if there is none.
+   * response shows that the message was delivered, and returns empty if there is none.
    */
   static Optional<GatewayOutcome> ofNodes(MessageId id, Collection<NodeApi> nodes) {
     return nodes.stream()

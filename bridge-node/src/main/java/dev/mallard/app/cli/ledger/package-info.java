@@ -1,6 +1,6 @@
 /**
- * The commands for ledgers (sources without contracts, such as etcd), and for mirroring and
- * reconciling etcd keys.
+ * The commands for ledgers (chains without contracts, such as an etcd cluster), and for mirroring
+ * and reconciling etcd keys.
  */
 @NullMarked
 package dev.mallard.app.cli.ledger;

@@ -27,8 +27,7 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
   }
 
   /**
-   * Returns the contract address and RPC endpoints with which to read a validator's fees on one of
-   * its node's remote chains.
+   * Returns the Inbox address and RPC endpoints of a remote chain in a node's configuration.
    *
    * @param chosen the chain files given on the command line, which take precedence over the
    *     configuration

@@ -120,8 +120,8 @@ final class StakeLimitsText {
   }
 
   /**
-   * Returns a warning if the validator's exit would put the remaining stake below the minimum total
-   * that the StakeRegistry requires to begin a new epoch.
+   * Returns a warning if the validator's exit would leave the remaining stake below the minimum
+   * total that the StakeRegistry requires to begin a new epoch.
    */
   Optional<String> exitWarning(Member member) {
     if (outlook.epoch() == 0 || !member.isListed()) {

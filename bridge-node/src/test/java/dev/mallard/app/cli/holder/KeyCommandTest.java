@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class KeyCommandTest {
-  /** The private key of the first account of every development chain, in hex. */
+  /** The private key of the first default account of development chains such as Anvil, in hex. */
   private static final String KEY = HexFormat.of().formatHex(Wallet.testKey(0));
 
   private static final String ADDRESS = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
