@@ -10,6 +10,7 @@ import dev.mallard.config.input.UserPaths;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -44,7 +45,7 @@ public final class TomlFields implements ChainSettings {
 
   private static final Pattern HOST = Pattern.compile("[0-9a-zA-Z_:.-]{1,253}");
   private static final Pattern PUBLIC_KEY = Pattern.compile("0x[0-9a-fA-F]{128}");
-  private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}");
+  private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,19}");
   private static final String ADDRESS_REMEDY =
       "write a contract's or account's address: 0x and 40 hex digits";
 
@@ -149,7 +150,9 @@ public final class TomlFields implements ChainSettings {
           case String text ->
               Optional.of(PastedText.trim(text))
                   .filter(DECIMAL.asMatchPredicate())
-                  .map(Long::valueOf);
+                  .map(BigInteger::new)
+                  .filter(value -> value.bitLength() < Long.SIZE)
+                  .map(BigInteger::longValueExact);
           default -> Optional.empty();
         };
     return number.filter(value -> value >= min && value <= max);
