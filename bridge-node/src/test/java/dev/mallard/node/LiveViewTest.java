@@ -2,26 +2,43 @@ package dev.mallard.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
+import dev.mallard.certify.Validators;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigFolder;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.health.ChainStatusTest;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.Validator;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.stake.registry.RegistryEntry;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreLimits;
+import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the status that a node shows before it has loaded the validator sets. */
+/** Tests the status that a node shows while it starts and connects to remote chains. */
 class LiveViewTest {
   private static final BridgeAddress KEY =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000a11ce");
@@ -69,12 +86,44 @@ class LiveViewTest {
   }
 
   @Test
-  void aRemoteChainHasAHealthCheckUntilItIsConnected() {
+  void aRemoteChainHasAHealthCheckUntilItIsConnected(@TempDir Path folder) throws IOException {
     RsmId other = Blocks.STREAM.destination();
-    view.onWaiting(other, "the Inbox does not know it");
-    view.onConnected(other);
-    view.onWaiting("starting again");
-    assertEquals("starting again", healthCheck("start").detail());
+    String component = "chain " + other;
+    Vertx vertx = Vertx.vertx();
+    try (RunningNode node = unstartedNode(folder, vertx)) {
+      view.onRunning(node);
+      view.onWaiting(other, "the Inbox does not know it");
+      assertFalse(healthCheck(component).ok());
+      assertEquals("not served yet: the Inbox does not know it", healthCheck(component).detail());
+
+      view.onConnected(other);
+      assertTrue(
+          view.status().health().stream().noneMatch(check -> check.component().equals(component)));
+    } finally {
+      vertx.close().await();
+    }
+  }
+
+  /** Returns a node that is its chain's only validator. It opens no socket. */
+  private RunningNode unstartedNode(Path folder, Vertx vertx) throws IOException {
+    Path file = ConfigFolder.withApiPort(Files.createDirectory(folder.resolve("config")), 8080);
+    NodeConfig config =
+        assertInstanceOf(ConfigResult.Valid.class, ConfigFile.read(file, Map.of(), Map.of()))
+            .config();
+    BridgeKey key = Validators.key(1);
+    Validator self = new Validator(0, key.address(), Stake.of(1));
+    RsmId rsm = config.chain().id();
+    StakeTable table = new StakeTable(rsm, Epoch.FIRST, List.of(self), FaultModel.bft(Stake.of(1)));
+    return new RunningNode(
+        config,
+        new Registry(table, List.of(new RegistryEntry(self, "127.0.0.1:7001"))),
+        key,
+        SignatureSchemes.fastest(),
+        new FakeChain(rsm),
+        store,
+        ChainStatusTest.status(600, true),
+        vertx,
+        new NodeEnvironment() {});
   }
 
   @Test
