@@ -105,7 +105,8 @@ class DeliveryPlanTest {
 
   /**
    * When a replica has taken over from an unresponsive submitter, a change of the remote validator
-   * set must not hand the turn back, because such changes are much more frequent than takeovers.
+   * set must not hand the turn back, because the order of submitters depends only on the local
+   * validators.
    */
   @Test
   @Tag("DLV-2")
@@ -165,8 +166,8 @@ class DeliveryPlanTest {
   }
 
   /**
-   * While the scheduled submitter was down, another replica took over its turn. After its restart,
-   * it learns from the last delivery on chain which replica submits now.
+   * While the scheduled submitter was down, another replica took over its turn. After the restart,
+   * the scheduled submitter learns from the last delivery on chain which replica submits now.
    */
   @Test
   @Tag("DLV-2")

@@ -161,8 +161,9 @@ public final class AdminCalls {
 
   /**
    * Verifies a call that registers a remote TokenBridge or a wrapped token; neither can be
-   * corrected later. If the remote chain's file is missing, a council's call only causes a warning,
-   * because the validators' scripts may run without that file; any other call is refused.
+   * corrected later. If the remote chain's file cannot be read, a council's call passes unverified
+   * with a warning, because the validators' scripts may run without that file. Any other call is
+   * then refused.
    */
   private void verifyBinding(Invocation invocation, String subject, boolean isByCouncil)
       throws IOException {

@@ -155,7 +155,8 @@ public final class AdminChange {
    * Returns the transactions by which the user's account can advance this change now; there may be
    * none.
    *
-   * @throws IOException if the call would revert
+   * @throws IOException if the call would revert; this is not checked while a prerequisite is
+   *     pending
    */
   public TransactionPlan plan() throws IOException {
     if (step.isDone().holds()) {

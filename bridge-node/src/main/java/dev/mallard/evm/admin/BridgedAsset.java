@@ -18,9 +18,9 @@ import java.util.Optional;
 public record BridgedAsset(WritableChain origin, BridgeAddress address, TokenMetadata metadata) {
   /**
    * Returns the tokens of {@code origin} that {@code mallard connect} registers: the native token
-   * and those in the chain file. A token is omitted if its name, symbol or decimals can be read
-   * neither from it nor from its wrapped token on {@code other}; it needs {@code mallard token
-   * add}.
+   * and those in the chain file. The result omits a token whose name, symbol or decimals can be
+   * read neither from the token itself nor from its wrapped token on {@code other}. Such a token
+   * must be registered with {@code mallard token add}.
    */
   public static List<BridgedAsset> listed(WritableChain origin, WritableChain other)
       throws IOException {

@@ -100,8 +100,9 @@ public final class ChainConnection {
   /**
    * Returns the steps that the local administrator can take next to connect the remote chain:
    * opening the stream, registering the remote validator set, or setting up the message price and
-   * tokens. The plan is empty if all of that is done or the remote chain must act first, so call
-   * this for the two chains alternately. The local chain's first epoch must have begun.
+   * tokens. The plan is empty if all of that is done, or if the next stage must wait: for the
+   * remote administrator, for finality, or for both Inboxes to hold a valid set. Call this for the
+   * two chains alternately. The local chain's first epoch must have begun.
    *
    * @param weiPerGas the price, in local wei, that a message pays for a unit of gas on either chain
    * @throws IOException if the chain files disagree with the chains

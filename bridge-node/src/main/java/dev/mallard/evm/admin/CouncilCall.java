@@ -115,7 +115,10 @@ public record CouncilCall(
         line.substring(meaning + 3));
   }
 
-  /** Returns all calls that a council can make. */
+  /**
+   * Returns all calls that the CLI supports, including those that some contracts versions reject
+   * (see {@link #refusal}).
+   */
   public static List<CouncilCall> all() {
     return ALL;
   }
@@ -215,7 +218,8 @@ public record CouncilCall(
   /**
    * Checks the syntax of the user's arguments, without contacting a chain.
    *
-   * @throws IllegalArgumentException if {@link #encode} would reject the arguments
+   * @throws IllegalArgumentException if an argument does not fit its type, or the number of
+   *     arguments does not match {@link #usage}
    */
   public void check(List<String> arguments) {
     if (needsCompletion(arguments)) {

@@ -258,8 +258,8 @@ public final class CouncilClient {
 
   /**
    * Runs {@link #verifyProposal} if the proposal creates a wrapped token, and does nothing
-   * otherwise. It is called before a proposal is executed, because the validators may have approved
-   * it without that check.
+   * otherwise. Use it before executing a proposal, because the validators may have approved the
+   * proposal without that check.
    */
   public void verifyTokenProposal(
       long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings) throws IOException {

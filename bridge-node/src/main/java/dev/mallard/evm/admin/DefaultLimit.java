@@ -17,9 +17,10 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The rate limit capacity that is proposed if the user chooses none. No chain knows a token's
- * price, so the capacity is a share of the token's supply or, for a native token, of its chain's
- * stake; if that amount is too small, it is 1,000 tokens. It is rounded down to one significant
- * digit, so that council members who compute it at different times usually get the same value.
+ * price, so the capacity is 1 % of the token's supply, or 1,000 tokens if the supply is unknown or
+ * below 100 of its smallest units. For a native token it is 10 % of its chain's stake, but at least
+ * 1,000 tokens. The capacity is rounded down to one significant digit, so that council members who
+ * compute it at different times usually get the same value.
  *
  * @param capacity the capacity, in the token's smallest unit
  * @param basis a text for the user that explains how the capacity was chosen

@@ -135,10 +135,10 @@ public final class FirstEpoch {
   }
 
   /**
-   * Plans the start of the first epoch. The last step fails if the candidates or their stakes have
-   * changed since the administrator reviewed them. The first step closes registration for an hour,
-   * so that validators cannot make a repeated attempt fail in the same way by joining, leaving or
-   * moving stake in a staking module.
+   * Plans the start of the first epoch. The last step fails if the number of included candidates or
+   * their total stake differs from what the administrator reviewed. The first step closes
+   * registration for an hour, so that candidates cannot make a retry fail too by joining, leaving
+   * or changing their stake.
    */
   public TransactionPlan plan() throws IOException {
     List<Step> steps = new ArrayList<>();

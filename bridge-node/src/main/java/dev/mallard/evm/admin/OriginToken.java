@@ -22,7 +22,8 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * this original before they register it.
  *
  * @param address the token's address; zero for the native token
- * @param reported the metadata that the token itself reports
+ * @param reported the metadata that the token itself reports; for the native token, the metadata in
+ *     the chain file
  */
 record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported) {
   /**

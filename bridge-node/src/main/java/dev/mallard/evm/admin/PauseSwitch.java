@@ -123,7 +123,8 @@ public final class PauseSwitch {
 
   /**
    * Returns empty if the user's account is the guardian. Otherwise returns a message that names the
-   * guardian and tells the user how to send the call from that account.
+   * guardian and tells the user how to send the call from that account. The call is a pause if
+   * {@code pauses} is true, and a resume otherwise.
    */
   public Optional<String> describeOtherGuardian(boolean pauses) throws IOException {
     String guardian = callView(guarded.guardian());

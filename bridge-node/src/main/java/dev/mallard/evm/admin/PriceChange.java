@@ -22,8 +22,9 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * A planned change of a stream's message price. The Outbox accepts only prices within a range that
  * moves gradually, so reaching the target price may take several steps.
  *
- * @param isRangeHeld whether a pause or a cancelled payout currently keeps that range from moving.
- *     The Outbox does not expose for how long, so the schedule counts the delay from now
+ * @param isRangeHeld whether the Outbox refused a simulated step that moves the range, as it does
+ *     for some time after a pause or a cancelled payout. The Outbox does not expose when that time
+ *     began, so the schedule assumes that it begins now
  */
 public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean isRangeHeld) {
   private static final long GAS = 100_000;

@@ -313,8 +313,8 @@ public final class RecoveryStatus {
   }
 
   /**
-   * Returns whether the guardian can pause the TokenBridge now, which it cannot during a pause or
-   * the cooldown after one.
+   * Returns whether the guardian can pause the TokenBridge now. The contract refuses until the
+   * guardian's previous pause, and the cooldown after it, have ended.
    */
   private static boolean canPause(DeployedChain deployment, DeployedChain other)
       throws IOException {

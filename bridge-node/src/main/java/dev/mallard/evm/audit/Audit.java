@@ -42,11 +42,13 @@ public final class Audit {
   }
 
   /**
-   * Runs the audit, and repeats it if a reorg interrupts it.
+   * Runs the audit, and repeats it if a reorg interrupts it, for at most {@link #ATTEMPTS_MAX}
+   * attempts.
    *
    * @param coinValue the value of one native token of the first chain in native tokens of the
    *     second, if the user gave it
-   * @throws IOException if a chain cannot be read, or a chain file does not match its chain
+   * @throws IOException if a chain cannot be read, a chain file does not match its chain, or every
+   *     attempt is interrupted
    */
   public static AuditReport run(ChainFile first, ChainFile second, Optional<BigDecimal> coinValue)
       throws IOException {

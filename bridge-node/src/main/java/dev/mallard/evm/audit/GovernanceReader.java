@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a chain's pending governance actions with a bounded number of RPC calls. Each instance
+ * Reads a chain's pending governance actions, such as council proposals and pauses. Each instance
  * serves a single read.
  */
 final class GovernanceReader {
@@ -118,8 +118,8 @@ final class GovernanceReader {
 
   /**
    * Returns advice for holders when the remote chain has announced that it will replace this
-   * chain's validator set. The remote chain does not report when its announcement lapses, so the
-   * text explains both cases.
+   * chain's validator set. This chain is not told when that announcement lapses, so the text covers
+   * both a standing and a lapsed announcement.
    */
   private static String remoteAdvice(RsmId remote) {
     return "; only chain "

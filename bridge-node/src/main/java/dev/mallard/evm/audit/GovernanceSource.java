@@ -103,7 +103,7 @@ public final class GovernanceSource implements AutoCloseable {
   /**
    * Reads the pending governance actions at the newest block. This call blocks.
    *
-   * @throws IOException if no RPC responds
+   * @throws IOException if the read fails on every RPC
    */
   public Governance read() throws IOException {
     return read(pinned -> GovernanceReader.read(pinned, remotes, PROPOSALS_MAX, prices));

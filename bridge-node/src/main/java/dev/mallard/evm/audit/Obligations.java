@@ -40,7 +40,10 @@ final class Obligations {
   /** A token, identified by its origin chain and its address on that chain. */
   private record Asset(long chain, BridgeAddress address) {}
 
-  /** The refund of a transfer, which the sender's chain pays at most once. */
+  /**
+   * The refund of a transfer. {@code payer} is the chain on which the transfer was sent, and {@code
+   * name} is the hash by which its TokenBridge identifies the refund.
+   */
   private record Refund(Side payer, Hash32 name, TokenTransfer tokens) {}
 
   /** One chain of the connection, with its outgoing stream. */

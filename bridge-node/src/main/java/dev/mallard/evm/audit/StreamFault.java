@@ -7,7 +7,8 @@ import dev.mallard.stake.StreamId;
  * A reason why a stream cannot deliver new messages.
  *
  * @param text one sentence, without an initial capital or a full stop
- * @param isReorg whether the source has replaced finalized blocks; false if that is not known
+ * @param isReorg whether the fault is attributed to a reorg of the source's finalized blocks; false
+ *     if the cause is not known
  */
 public record StreamFault(StreamId stream, String text, boolean isReorg) {
   private static final String REORG_RUNBOOK =
