@@ -120,7 +120,8 @@ final class GovernanceWatch implements AutoCloseable {
   /**
    * Returns a passing health check, flagged for attention, for each outgoing stream of a chain that
    * has a price warning. A stream has one if the allowed range of its message price has recently
-   * changed, or if its {@code messageGas} setting is far from what the validator sets need.
+   * changed, or if the fixed gas that every message pays for ({@code messageGas}) is far from the
+   * value that the Outbox recommends.
    */
   static List<NodeStatus.Health> priceHealth(GovernanceStatus status) {
     Map<RsmId, String> texts = new TreeMap<>();

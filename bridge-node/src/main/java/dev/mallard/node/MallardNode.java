@@ -245,10 +245,11 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Runs the node's background maintenance until the node closes. It first retries with back-off
-   * until the local validator set is known and every remote chain is served; an unavailable remote
-   * chain does not delay the others. After that it periodically sends heartbeats and misbehaviour
-   * reports, checks for rewinds and looks for missing peers.
+   * Runs the node's background maintenance until the node closes. Once the local validator set is
+   * known, each round checks for rewinds, connects the remote chains that are not served yet, sends
+   * any due heartbeats and misbehaviour reports, and looks for missing peers. An unavailable remote
+   * chain does not keep the others from being served. Rounds repeat with back-off until every
+   * remote chain is served and its peers are found, and then every {@link #UPKEEP_MILLIS}.
    */
   private void runUpkeep() {
     int pause = RETRY_MILLIS_MIN;

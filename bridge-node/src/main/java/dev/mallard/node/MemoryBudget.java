@@ -14,8 +14,8 @@ record MemoryBudget(long bytes) {
   private static final long MIB = 1L << 20;
 
   /**
-   * The smallest budget that lets one stream fill its send and receive windows at their default
-   * sizes.
+   * The minimum budget. It is enough for one stream to fill its send and receive windows at their
+   * default sizes.
    */
   private static final long BYTES_MIN = 192 * MIB;
 

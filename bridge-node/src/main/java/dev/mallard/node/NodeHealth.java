@@ -43,8 +43,9 @@ final class NodeHealth {
   }
 
   /**
-   * Returns the health check of whether enough of a remote chain's stake is connected. If this
-   * node's {@code remote.inbox} disagrees with its peers, which then refuse its connections, the
+   * Returns the health check of whether enough of a remote chain's stake is connected. Peers refuse
+   * this node's connections if they use a different Inbox address ({@code remote.inbox}) or {@code
+   * net.protection}. If peers with more stake than can be Byzantine agree on one such value, the
    * check reports that configuration error instead.
    */
   private static Health peers(RunningNode node, ChainLink link) {

@@ -53,8 +53,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The components of a node that need the local validator set: the peer network, the chain follower,
- * and the streams with each remote chain added by {@link #connect}. The constructor wires them,
- * {@link #start} starts them, and {@link #close} stops them in the reverse order.
+ * and the streams with each remote chain added by {@link #connect}. The constructor wires the
+ * network and the follower, {@link #start} starts both, and {@link #close} stops everything.
  */
 final class RunningNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);

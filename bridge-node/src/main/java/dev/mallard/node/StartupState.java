@@ -19,9 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and stores the finalized contract state that a node needs to start. If the finalized block
- * is behind the newest block and its state is unreadable, for example because it was pruned, the
- * stored copy is used ([CATCH-3]). All methods block.
+ * Reads and stores the finalized contract state that a node needs to start. The state that an
+ * earlier read stored is used instead in two cases ([CATCH-3]). One is that the finalized block is
+ * behind the newest block and its state is unreadable, for example because it was pruned. The other
+ * is that the RPC endpoints may follow a different chain from the one that the stored state came
+ * from. All methods block.
  */
 final class StartupState {
   private static final Logger LOG = LoggerFactory.getLogger(StartupState.class);

@@ -29,8 +29,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads what a node cannot learn from its own files: the validator sets of the local and connected
- * chains, and the validators' addresses. All methods block. An {@code IOException} says what is
- * missing and how to fix it, and a retry may succeed.
+ * chains, and the validators' addresses. Also rewinds streams and performs the node's periodic
+ * duties, such as heartbeats. All methods block. An {@code IOException} says what is missing and
+ * how to fix it, and a retry may succeed.
  */
 final class ValidatorSetLoader {
   private static final Logger LOG = LoggerFactory.getLogger(ValidatorSetLoader.class);

@@ -80,8 +80,8 @@ public final class PeerTable {
   }
 
   /**
-   * Returns the peer's display name, such as {@code 31338/2}, or its id with the key if it is not a
-   * current validator.
+   * Returns the peer's display name, such as {@code 31338/2}, or {@code chainId/bridgeKey} if it is
+   * not a current validator.
    */
   String nameOf(ReplicaId peer) {
     StakeTable table = newest(peer.rsm());
@@ -121,7 +121,10 @@ public final class PeerTable {
     return Math.max(1, peers.size());
   }
 
-  /** Returns the number of current validators of all chains, including this node. */
+  /**
+   * Returns the number of current validators of all chains. This node counts too if it is one of
+   * them.
+   */
   public int currentValidatorCount() {
     return tables.values().stream().mapToInt(known -> known.lastEntry().getValue().size()).sum();
   }

@@ -148,8 +148,8 @@ public final class AddressBook {
   }
 
   /**
-   * Returns messages with all known contacts, for a peer that has just connected. The list always
-   * has at least one message.
+   * Returns messages with the known contacts of this node and of all its peers. The list always has
+   * at least one message.
    */
   public List<PeerMessage> allMessages() {
     return messages(contacts.keySet());

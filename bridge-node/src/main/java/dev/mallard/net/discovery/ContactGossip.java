@@ -35,7 +35,10 @@ public final class ContactGossip {
   private final RandomGenerator random;
   private final TokenBucket fullBookRate;
 
-  /** The connected peers that have not been sent every contact. */
+  /**
+   * The peers that have not been sent every contact. Disconnected peers are removed every {@link
+   * #CATCH_UP_NANOS}.
+   */
   private final Set<ReplicaId> peersMissingContacts = new HashSet<>();
 
   private long caughtUpNanos;

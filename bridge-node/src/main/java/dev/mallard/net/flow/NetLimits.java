@@ -67,7 +67,8 @@ public record NetLimits(
   /**
    * Returns how many encrypted bytes may wait in one socket, given the number of peers. The result
    * is in whole TLS records, and is chosen so that all sockets together hold at most about a
-   * quarter of {@code outbound.totalBytesMax}. It is capped at {@code outbound.inFlightBytes}.
+   * quarter of {@code outbound.totalBytesMax}. It is raised to at least one record, and then capped
+   * at {@code outbound.inFlightBytes}.
    */
   public int inFlightBytes(int peers) {
     long records = Math.max(1, outbound.totalBytesMax / 4 / Math.max(1, peers) / RECORD_BYTES);
@@ -98,8 +99,8 @@ public record NetLimits(
   }
 
   /**
-   * Returns a copy for peers that sign nothing. Their messages are cheap to process, so they may
-   * send 8 times as many.
+   * Returns a copy for peers that do not sign their attestations and acks. Their messages are cheap
+   * to process, so they may send 8 times as many per second.
    */
   public NetLimits forUnsigned() {
     Inbound faster =
@@ -148,7 +149,8 @@ public record NetLimits(
    * The limits on inbound connections that have not yet authenticated.
    *
    * @param placesMax the maximum number of these connections. At the maximum, a new connection
-   *     closes the oldest connection of the IP address that has the most
+   *     closes the oldest connection of the IP address that has the most. All addresses that belong
+   *     to no known peer count as one address
    * @param perSecond the limit on new connections per second. It applies separately to two groups:
    *     the addresses of known peers, each of which is guaranteed an equal share, and all other
    *     addresses. Connections above the rate are closed immediately
@@ -191,8 +193,9 @@ public record NetLimits(
    *     pauses
    * @param totalBytesMax the limit on the unprocessed bytes of all peers together; see {@link
    *     ReceiveBudget}
-   * @param perSecond the sustained message rate of one peer, where each signature of a certificate
-   *     counts as a message. Reading pauses while the peer exceeds it
+   * @param perSecond the sustained rate of one peer, in messages per second. Large messages and
+   *     those with several signatures count as several; see {@link InboundWork}. Reading pauses
+   *     while the peer exceeds the rate
    * @param burst the number of messages that are read in one burst without a pause
    */
   public record Inbound(int peerBytesMax, long totalBytesMax, int perSecond, int burst) {

@@ -25,9 +25,9 @@ public final class Penalty {
   static final int MISBEHAVIOUR_PENALTY = 100;
 
   /**
-   * How long a peer is treated as offline after a fault that proves misbehaviour. During that time,
-   * other replicas take over its scheduled transmissions and deliveries without the usual timeout
-   * ([DLV-5]).
+   * How long this node treats a peer as offline after a fault that proves misbehaviour. During that
+   * time, this node skips the peer in the transmission schedule, and waits less before taking over
+   * its deliveries ([DLV-5]).
    */
   static final long SUSPECT_NANOS = TimeUnit.MINUTES.toNanos(1);
 

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 
 /**
- * Bounds the memory of unprocessed messages from all peers ([G-4]). Half of the budget is split
- * equally among the peers, and the other half is shared. Once the shared half is used up,
- * connections above their share pause, and later resume in the order in which they paused.
- * Thread-safe.
+ * Bounds the memory of unprocessed messages from all peers ([G-4]). Any connection may read while
+ * all connections together hold at most half of the budget. Above that, a connection pauses if it
+ * holds more than its equal share of the other half. When the total falls back to half, paused
+ * connections are woken in the order in which they paused. Thread-safe.
  */
 public final class ReceiveBudget {
   private final long halfBytes;

@@ -16,8 +16,8 @@ public final class TlsContext {
   private static final String TLS_1_3 = "TLSv1.3";
 
   /**
-   * The type of the temporary in-memory key store. The default, PKCS12, would spend 40,000 rounds
-   * of PBKDF2 on a key that is never written.
+   * The type of the temporary in-memory key store. The default, PKCS12, would spend thousands of
+   * rounds of PBKDF2 on a key that is never written.
    */
   private static final String IN_MEMORY_STORE = "JKS";
 

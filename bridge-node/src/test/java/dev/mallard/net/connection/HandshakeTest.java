@@ -82,8 +82,8 @@ class HandshakeTest {
   }
 
   /**
-   * A correct peer sends this node a Hello addressed to another node if a third validator
-   * advertises this node's endpoint as its own.
+   * If validator X advertises this node's endpoint as its own, a correct peer that dials X reaches
+   * this node, and sends it a Hello addressed to X.
    */
   @Test
   void aHelloForAnotherNodeLeavesTheExistingConnectionUp() throws IOException {
