@@ -15,9 +15,10 @@ import java.util.Optional;
  *     gives the reason
  * @param arrives the address on the destination of the token that the recipient gets; empty for
  *     messages
- * @param balance the sender's balance of the token
+ * @param balance the sender's balance of the transferred token or, for a message, of the native
+ *     token
  * @param allowance the sender's ERC-20 allowance for the TokenBridge; empty if no approval is
- *     needed
+ *     needed or no sender is given
  * @param balanceThere the token balance on the destination of the recipient or, if none is given,
  *     of the sender
  * @param limitSeconds how long the destination's rate limit would delay the payout; 0 for no delay

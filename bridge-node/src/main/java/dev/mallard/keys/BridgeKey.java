@@ -8,7 +8,7 @@ import java.security.SecureRandom;
 
 /**
  * A validator's bridge key, held in this process. The private key is never printed, and is exported
- * only to an encrypted keystore or a transaction signer.
+ * only to an encrypted keystore.
  */
 public final class BridgeKey implements BridgeSigner {
   /** The length of a private key in bytes. */
@@ -62,10 +62,7 @@ public final class BridgeKey implements BridgeSigner {
     return scheme.sign(digest, privateKey, address);
   }
 
-  /**
-   * Returns a copy of the private key. Use it only for an encrypted keystore or a transaction
-   * signer.
-   */
+  /** Returns a copy of the private key. Use it only to write an encrypted keystore. */
   public byte[] exportPrivateKey() {
     return privateKey.clone();
   }

@@ -59,7 +59,7 @@ public final class BridgeKeystore {
    * Decrypts a keystore with the password in a file.
    *
    * @throws IOException if a file is missing or damaged, the password is wrong, or key derivation
-   *     would be too expensive; the message names the file and the remedy
+   *     would be too expensive
    */
   public static BridgeKey load(Path keystore, Path passwordFile, SignatureScheme scheme)
       throws IOException {

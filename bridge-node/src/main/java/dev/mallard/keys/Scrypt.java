@@ -14,9 +14,9 @@ import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
  * An implementation of scrypt (RFC 7914) that trades time for memory. Scrypt's table V has n
- * blocks, which is 256 MiB with geth's parameters. This class stores only every {@code stride}-th
- * block and recomputes the others on demand. The table is off-heap, so its memory returns to the
- * operating system immediately.
+ * blocks, which is 256 MiB with geth's parameters. If the table would exceed 64 MiB, this class
+ * stores only evenly spaced blocks and recomputes the others on demand. The table is off-heap, so
+ * its memory returns to the operating system immediately.
  *
  * @param n the cost parameter, a power of two
  * @param r the block size in units of 128 bytes

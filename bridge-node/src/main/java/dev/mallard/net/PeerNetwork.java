@@ -68,10 +68,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains one connection with each peer, over TCP and TLS 1.3, authenticated by bridge keys (see
- * docs/ARCHITECTURE.md). In each pair, the replica with the smaller id dials and retries
- * indefinitely, and the other replica listens. A pair therefore reconnects after either replica was
- * offline, and never opens two competing connections.
+ * Maintains one connection with each peer, authenticated by bridge keys (see docs/ARCHITECTURE.md).
+ * Connections use TCP and, unless the protection level is {@code PLAIN}, TLS 1.3. In each pair, the
+ * replica with the smaller id dials and retries indefinitely, and the other replica listens. A pair
+ * therefore reconnects after either replica was offline, and never opens two competing connections.
  */
 public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
@@ -444,8 +444,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   /**
-   * Closes all connections and stops listening. Waits for completion unless called on an event
-   * loop.
+   * Closes all connections and stops listening. Waits up to {@link #CLOSE_SECONDS_MAX} seconds for
+   * completion, unless called on an event loop.
    */
   @Override
   public void close() {

@@ -26,8 +26,8 @@ public interface PeerTransport {
   boolean send(ReplicaId to, PeerMessage message);
 
   /**
-   * Returns a replica's name for logs and error messages. {@link PeerNetwork} names a peer by its
-   * index in the validator set and its endpoint.
+   * Returns a replica's name for logs and error messages. {@link PeerNetwork} names a current
+   * validator by its chain, its index in the validator set and its endpoint.
    */
   default String name(ReplicaId replica) {
     return replica.toString();

@@ -58,8 +58,8 @@ public final class NetworkFixture implements AutoCloseable {
   private static final int REPLICAS_MAX = 12;
 
   /**
-   * The bridge keys by replica number. Within an RSM they are sorted by address, as in every
-   * validator set.
+   * The bridge keys by replica number. Within an RSM they are sorted by address, so that a higher
+   * number means a larger replica id.
    */
   private static final List<BridgeKey> KEYS =
       Stream.concat(keys(0, 2), keys(2, REPLICAS_MAX)).toList();

@@ -26,7 +26,8 @@ public final class ConnectionRegistry {
    * socket's event loop.
    *
    * @param tlsKey the hash of the other side's TLS key
-   * @param onAuthenticated receives the peer's id once the peer is authenticated
+   * @param onAuthenticated receives the peer's id once its Hello is accepted; not called if the
+   *     connection only serves peer discovery
    */
   PeerConnection accepted(NetSocket socket, Hash32 tlsKey, Consumer<ReplicaId> onAuthenticated) {
     return start(new PeerConnection(socket, tlsKey, context, Optional.empty(), onAuthenticated));

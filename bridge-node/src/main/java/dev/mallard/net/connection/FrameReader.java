@@ -65,7 +65,7 @@ final class FrameReader {
 
   /**
    * Returns how long the current frame has been incomplete, or 0 if there is no partial frame or
-   * reading is paused.
+   * reading is paused. The time restarts when reading resumes.
    */
   long partialNanos(long nowNanos) {
     return midFrame && !paused ? nowNanos - midFrameSinceNanos : 0;

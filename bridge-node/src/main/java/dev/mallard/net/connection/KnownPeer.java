@@ -138,10 +138,10 @@ public final class KnownPeer {
 
   /**
    * Queues a message, and returns false if it was dropped. A message is dropped if the peer is
-   * disconnected, if the queue is full, or if it needs a later wire version than the agreed
-   * version. It is also dropped if it concerns a chain that the peer does not serve or for which
-   * the peer is configured with a different Inbox, because the peer would count such a message as
-   * misbehaviour.
+   * disconnected, if its queue or the send budget of all peers is full, or if the message needs a
+   * later wire version than the agreed version. It is also dropped if it concerns a chain that the
+   * peer does not serve or for which the peer is configured with a different Inbox, because the
+   * peer would count such a message as misbehaviour.
    */
   public boolean send(PeerMessage message) {
     int sizeBytes = MessageSize.bytes(message);
@@ -237,9 +237,9 @@ public final class KnownPeer {
   }
 
   /**
-   * Charges processing cost, measured in signature checks, to the peer's own rate limit, which
-   * persists across connections, and to the limit that it shares with other peers. Returns how long
-   * reading from the peer should pause.
+   * Charges {@code work}, a processing cost measured in signature checks, to two rate limits: the
+   * peer's own, which persists across connections, and one that it shares with other peers. Returns
+   * how long reading from the peer should pause.
    */
   synchronized long reserveNanos(int work, long nowNanos) {
     GlobalRateLimit global =
@@ -262,8 +262,8 @@ public final class KnownPeer {
   }
 
   /**
-   * Records a protocol violation by the peer. Repeated violations cause a ban, which grows longer
-   * each time.
+   * Records a protocol violation by the peer. A malformed frame causes a ban at once, and other
+   * violations do so if they are frequent. {@link Penalty} decides how long a ban lasts.
    */
   public void onFault(PeerFault fault, String reason) {
     PeerConnection toClose = null;

@@ -5,8 +5,8 @@ import java.util.Map;
 
 /**
  * Bounds the memory of partly received frames across all connections. When the limit is exceeded,
- * the connection with the oldest partial frame is closed, because correct peers finish their frames
- * quickly. Thread-safe.
+ * it closes the connection that has gone longest without reporting a size of 0 (no partial frame),
+ * because correct peers finish their frames quickly. Thread-safe.
  */
 public final class PartialFrameBudget {
   private final long bytesMax;

@@ -37,9 +37,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One connection with a peer, from the exchange of Hellos until the socket closes. TLS provides
- * confidentiality and integrity. The Hello authenticates the peer, because its bridge key signs the
- * TLS key. Confined to the socket's event loop, except for the methods that allow any thread, such
- * as {@link #sendSoon} and {@link #closeSoon}.
+ * confidentiality and integrity, unless the protection level is {@code PLAIN}. The Hello
+ * authenticates the peer, because its bridge key signs the TLS key. Confined to the socket's event
+ * loop, except for the methods that allow any thread, such as {@link #sendSoon} and {@link
+ * #closeSoon}.
  */
 final class PeerConnection implements FrameReader.Sink {
   private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
@@ -167,8 +168,8 @@ final class PeerConnection implements FrameReader.Sink {
   }
 
   /**
-   * Returns whether the other side has not been identified as a known peer. Must be called on the
-   * event loop.
+   * Returns whether no Hello has identified the other side as a known peer. Always false if this
+   * node dialed a particular peer. Must be called on the event loop.
    */
   boolean isUnauthenticated() {
     return peer == null;
@@ -313,7 +314,7 @@ final class PeerConnection implements FrameReader.Sink {
       case PeerMessage.Hello hello when messages.size() == 1 -> onHello(hello);
       case PeerMessage.ForeignHello(int protocol) -> {
         if (!hasSentHello) {
-          // Tell the peer this node's version, in a message that every wire version can decode.
+          // Tell the peer this node's lowest version, in a message that all versions can decode.
           writer.sendDirectly(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
         }
         close(

@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Discovers peers through visits: short connections on which two nodes exchange the signed
- * validator addresses that they know ([EPOCH-6]). It visits a chain's bootstrap addresses until
- * that chain's validators are found. It also visits disconnected peers that are responsible for
- * dialing this node, because they may not know this node's current address. Confined to one event
- * loop.
+ * validator addresses that they know ([EPOCH-6]). It visits a chain's bootstrap addresses while
+ * none of that chain's peers is connected, or the address of one is unknown. It also visits
+ * disconnected peers that are responsible for dialing this node, because they may not know this
+ * node's current address. Confined to one event loop.
  */
 public final class PeerDiscovery {
   private static final int PAUSE_MILLIS_MIN = 500;

@@ -5,8 +5,8 @@ import dev.mallard.wire.PeerMessage;
 import java.util.List;
 
 /**
- * Receives messages and connection events from peers. Methods are called on the connection's event
- * loop and must not block.
+ * Receives messages and connection events from peers. Methods are called on an event loop and must
+ * not block.
  */
 public interface PeerListener {
   /**

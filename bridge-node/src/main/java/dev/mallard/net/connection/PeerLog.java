@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerLog {
   /**
-   * How long a peer must be disconnected before that is logged. It is longer than a restart takes.
+   * How long a peer must be disconnected before that is logged. It is meant to keep quick restarts
+   * out of the log.
    */
   static final long OUTAGE_MILLIS_MIN = 10_000;
 
