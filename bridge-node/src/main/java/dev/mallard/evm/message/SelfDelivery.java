@@ -67,8 +67,8 @@ public final class SelfDelivery {
    * Returns a plan whose single step delivers all missing entries up to the target, in as many
    * transactions as needed.
    *
-   * @throws IOException if the Inbox would refuse the delivery, or no node supplies one of the
-   *     bundles
+   * @throws IOException if the Inbox would refuse the first transaction, or no node supplies one of
+   *     the bundles
    */
   public TransactionPlan plan() throws IOException {
     Position start = position();

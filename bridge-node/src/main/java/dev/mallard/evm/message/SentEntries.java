@@ -75,8 +75,9 @@ public final class SentEntries {
   private final Set<Hash32> answers = new HashSet<>();
 
   /**
-   * The Outbox's accumulator after the first {@link #executed} entries, which are as many as the
-   * Inbox has executed; empty until it is known.
+   * The accumulator that the Inbox must have if all of its entries are genuine: the Outbox's
+   * accumulator after {@link #executed} entries. Empty until that entry has been read, or if the
+   * Outbox has sent fewer entries.
    */
   private Optional<Hash32> genuineAcc = Optional.empty();
 
@@ -127,8 +128,8 @@ public final class SentEntries {
   }
 
   /**
-   * Returns the token-moving entry with the given hash, or empty if the source never sent it. A
-   * hash that is not indexed yet causes the whole stream to be read.
+   * Returns the entry with the given hash, or empty if the source never sent it or it moves no
+   * tokens. A hash that is not indexed yet causes the whole stream to be read.
    */
   public Optional<Entry> withHash(Hash32 hash) throws IOException {
     if (!byHash.containsKey(hash)) {

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Computes a suitable {@code messageGas}, the fixed amount of gas that every message pays for. It
- * covers the certificates of the message and of its receipt, so it grows with the validator sets of
- * both chains.
+ * Computes a suitable {@code messageGas}, the fixed amount of gas that every message pays for. Part
+ * of it pays for verifying the certificates of the message and of its receipt, so it grows with the
+ * validator sets of both chains.
  */
 public final class MessageGas {
   private static final int UNUSUAL_FACTOR = 2;
@@ -44,7 +44,7 @@ public final class MessageGas {
   /**
    * Returns the {@code messageGas} that the Outbox recommends, given how many signatures the
    * certificates of both chains can need. Returns empty if the source has no validator set yet, or
-   * its Inbox knows none of the destination.
+   * if the source's Inbox has no validator set for the destination.
    */
   static Optional<Long> usual(DeployedChain source, BigInteger destination) throws IOException {
     Optional<NamedTable> own = RemoteSet.of(source, callView(source.registry().epoch()));

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads two kinds of governance warnings about one chain's message prices: the range of allowed
- * prices has moved, or {@code messageGas} is far from the recommended value. Results are cached,
- * and a repeated read only checks that the stream's {@link PriceBounds} are unchanged. Not
- * thread-safe.
+ * prices has moved, or {@code messageGas} is far from the recommended value. Results are cached for
+ * up to an hour, during which a read only checks that the stream's {@link PriceBounds} are
+ * unchanged. Not thread-safe.
  */
 public final class PriceNotices {
   /**

@@ -73,8 +73,8 @@ public record PriceRange(Price centre) {
 
   /**
    * Returns the price closest to the wanted price that one change can reach, or the current price
-   * if no change is allowed. Neither the wei per gas nor the message gas moves away from its
-   * target.
+   * if no change is allowed. Neither {@code weiPerGas} nor {@code messageGas} moves away from its
+   * wanted value.
    */
   Price step(Price present, Price wanted) {
     Interval perGas = weiPerGas().around(present.weiPerGas(), SMALL);

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   /**
    * An upper bound on the number of steps. Real schedules stay far below it: a step normally
-   * doubles or halves the wei per gas or the message gas, which have only 56 and 32 bits.
+   * doubles or halves {@code weiPerGas} or {@code messageGas}, which have only 56 and 32 bits.
    */
   private static final int STEPS_MAX = 400;
 
@@ -56,9 +56,9 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
   }
 
   /**
-   * Plans the price changes that lead to the wanted price. The times assume that no contract is
-   * paused and no payout is cancelled meanwhile, because either restarts the 30-day wait before the
-   * {@link PriceRange} can move.
+   * Plans the price changes that lead to the wanted price. The Outbox moves its {@link PriceRange}
+   * only after 30 undisturbed days. The times assume that no disturbance, such as a pause, a
+   * cancelled payout or a full stream, restarts that wait.
    */
   public static PriceSchedule plan(
       Price present, PriceBounds bounds, Stage stage, Price wanted, Instant now) {

@@ -22,9 +22,10 @@ import org.web3j.utils.Numeric;
 
 /**
  * Tracks the cost and fees of one stream's most recent successful deliveries. Only deliveries by
- * validators count, because any other account could distort the result by submitting needlessly
- * expensive deliveries. An update reads only the logs of new blocks, and the transaction and
- * receipt of each delivery that it keeps. Not thread-safe.
+ * the destination's validators and validator candidates count, because any other account could
+ * distort the result by submitting needlessly expensive deliveries. An update searches only the
+ * logs of new blocks, and fetches the transaction and receipt of each new delivery that it keeps.
+ * Not thread-safe.
  */
 public final class RecentDeliveries {
   private final BigInteger source;

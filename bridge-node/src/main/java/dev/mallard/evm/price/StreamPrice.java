@@ -21,13 +21,13 @@ import org.web3j.protocol.core.methods.response.EthGasPrice;
  *
  * @param now the time by the source chain's clock
  * @param usualMessageGas the {@code messageGas} that the Outbox recommends for the validator sets
- *     of the two chains
+ *     of the two chains; the current {@code messageGas} if either set is unknown
  * @param gasPrice the destination's current gas price, in its wei
  * @param measured the totals of the recent deliveries with messages
  * @param receipts the totals of the recent deliveries without messages
- * @param hasLowestPrice whether either chain has announced a validator set replacement, during
- *     which tokens that return to their origin chain may pay the stream's lowest past price; always
- *     false before contracts version 2.1
+ * @param hasLowestPrice whether tokens that return to their origin chain may pay the stream's
+ *     lowest past price. That is so while either chain has announced a validator set replacement,
+ *     if the source has contracts of version 2.1 or later
  */
 public record StreamPrice(
     PinnedChain source,

@@ -21,8 +21,10 @@ public final class ForgedPayouts {
   private ForgedPayouts() {}
 
   /**
-   * Returns a stream's pending forged payouts in order, including those whose entries a rewind has
-   * made void.
+   * Returns a stream's pending forged payouts, oldest first, including those whose entries a rewind
+   * has made void.
+   *
+   * @param forged the result of {@link Divergence#forged}
    */
   public static List<Payout> find(Divergence divergence, List<AcceptedEntry> forged)
       throws IOException {

@@ -33,7 +33,7 @@ import org.web3j.protocol.core.methods.response.Log;
  * source's administrator can cancel the refund.
  *
  * @param inFlight the number of failure responses to forged transfers that the source has not
- *     received yet
+ *     received yet, and would refund
  * @param waiting the refunds that are delayed payouts on the source; empty on version 1, which does
  *     not record a payout's cause
  */

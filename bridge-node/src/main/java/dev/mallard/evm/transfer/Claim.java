@@ -22,8 +22,8 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  */
 final class Claim {
   /**
-   * The gas estimate for settling a claim. The call must have {@code Inbox.RETRY_GAS} available,
-   * but spends about a tenth of it.
+   * The gas estimate for settling a claim. A call that refunds a transfer must have {@code
+   * Inbox.RETRY_GAS} available, although it normally spends far less.
    */
   private static final long GAS = 2_300_000;
 

@@ -20,9 +20,9 @@ public final class Claimables {
   private Claimables() {}
 
   /**
-   * Returns everything that can be collected on the given chains: all open claims, all cancelled
-   * payouts that are not yet reported to their source, and the delayed payouts whose recipient is
-   * the user's own account.
+   * Returns what the bridge may owe on the given chains, even if it cannot be collected now. That
+   * is all open claims, all cancelled payouts of genuine entries that are not yet reported to their
+   * source, and the delayed payouts whose recipient is the user's own account.
    */
   public static List<Claimable> all(List<WritableChain> chains) throws IOException {
     List<Claimable> found = new ArrayList<>();
@@ -38,8 +38,9 @@ public final class Claimables {
   }
 
   /**
-   * Returns everything that can be collected for one transfer, whichever account receives it: open
-   * claims, delayed payouts, and a cancelled payout that is not yet reported to the source.
+   * Returns what the bridge may owe to any account for one transfer, even if it cannot be collected
+   * now. That is open claims, delayed payouts, and a cancelled payout that is not yet reported to
+   * the source.
    */
   public static List<Claimable> of(MessageId id, WritableChain source, WritableChain destination)
       throws IOException {

@@ -58,7 +58,8 @@ public final class DelayedPayouts {
    * @param index the index of the transfer in the stream from that chain or, for a refund, in the
    *     stream to that chain
    * @param token the token's address; zero for the native token
-   * @param readyAt the time from which the rate limit allows the release, in seconds since 1970
+   * @param readyAt the time from which the rate limit allows the release, in seconds since 1970;
+   *     zero if no rate limit applied
    */
   public record Payout(
       BigInteger number,
@@ -68,7 +69,9 @@ public final class DelayedPayouts {
       BigInteger amount,
       String recipient,
       BigInteger readyAt) {
-    /** Returns when the rate limit's delay ends, or empty if no rate limit delayed the payout. */
+    /**
+     * Returns when the rate limit's delay ends, or empty if no rate limit applied to the payout.
+     */
     public Optional<Instant> limitEnd() {
       return readyAt.signum() == 0 ? Optional.empty() : Optional.of(ChainTime.instant(readyAt));
     }
@@ -177,6 +180,8 @@ public final class DelayedPayouts {
 
   /**
    * Returns why the payer cannot release the payout now with any amount of gas, or empty if it can.
+   * If the payout's delay has ended since the newest block, the release cannot be simulated, so an
+   * obstacle may go unnoticed.
    *
    * @param to if present, the account to which the recipient redirects the payout
    */

@@ -94,7 +94,8 @@ public final class Migration {
 
   /**
    * Returns the warnings for the migration's two transfers, over the old bridge and over its
-   * successor. The user's balance is not checked, because the transaction plan shows it.
+   * successor. The warning that the old bridge has outdated contracts is left out. The user's
+   * balance is not checked, because the transaction plan shows it.
    */
   public List<Quote.Warning> warnings() throws IOException {
     List<Quote.Warning> warnings = new ArrayList<>();
