@@ -28,7 +28,8 @@ import java.util.Optional;
  * The configuration of an EVM chain with the bridge's contracts.
  *
  * @param registry the StakeRegistry contract, which lists the local validators and their endpoints
- * @param bridge the TokenBridge contract, used only to display messages as token transfers
+ * @param bridge the TokenBridge contract, used to display messages as token transfers and in
+ *     configuration checks
  * @param deploymentBlock the block at which reading the Outbox starts
  * @param proofs the light client options that prove finality; empty if the chain's own node is
  *     trusted

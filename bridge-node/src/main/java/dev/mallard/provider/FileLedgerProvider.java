@@ -34,8 +34,8 @@ public final class FileLedgerProvider implements LedgerProvider {
   }
 
   /**
-   * Returns a warning if a file URL has a host, query or fragment. Only the path is used, so {@code
-   * file://srv/blocks.log} means {@code /blocks.log}.
+   * Returns a warning if a file URL has a query, a fragment, or a host other than {@code
+   * localhost}. Only the path is used, so {@code file://srv/blocks.log} means {@code /blocks.log}.
    */
   public static Optional<String> warning(URI url) {
     boolean isOnlyPath =
@@ -45,7 +45,8 @@ public final class FileLedgerProvider implements LedgerProvider {
     return isOnlyPath || !"file".equals(url.getScheme())
         ? Optional.empty()
         : Optional.of(
-            "the host, query and fragment of a file URL are ignored, so the ledger is the local file "
+            "the host, query and fragment of a file URL are ignored, so the ledger is the local"
+                + " file "
                 + url.getPath());
   }
 }

@@ -61,7 +61,7 @@ final class CheckpointTrust {
     Epoch epoch = offer.certificate().attestation().epoch();
     if (offer.header().sequence() > offer.header().firstIndex()) {
       // Every bundle has at least one entry, so its number cannot exceed its first entry's index.
-      // Signing a header that claims otherwise is slashable ([EPOCH-7]).
+      // Signing a number above even its last entry's index is slashable ([EPOCH-7]).
       return Optional.of("its sequence number exceeds its first entry's index");
     }
     if (epoch.compareTo(current) > 0) {
@@ -83,9 +83,10 @@ final class CheckpointTrust {
 
   /**
    * Returns whether the remote peers that sent this header hold enough stake to include a correct
-   * node. A checkpoint of a past epoch needs this confirmation: that epoch's validators may have
-   * withdrawn their bonds while still trusted, and could then certify real entries under a false
-   * bundle number without being slashed.
+   * node. Returns false if their own validator set is no longer trusted. A checkpoint of a past
+   * epoch needs this confirmation: that epoch's validators may have withdrawn their bonds while
+   * still trusted, and could then certify real entries under a false bundle number without being
+   * slashed.
    */
   private boolean isCorroborated(BundleHeader header, List<CheckpointExchange.Offer> offers) {
     StakeTable remote = topology.remoteTable();

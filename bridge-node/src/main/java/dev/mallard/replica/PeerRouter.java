@@ -63,8 +63,8 @@ public final class PeerRouter implements PeerListener {
   }
 
   /**
-   * Routes the messages of a replica's two streams to that replica from now on. Call before the
-   * replica is started.
+   * Routes the messages of a replica's two streams to that replica from now on. Messages that
+   * arrived earlier were dropped.
    */
   public void add(BridgeReplica replica) {
     replicas.put(replica.source().stream().destination(), replica);

@@ -60,8 +60,9 @@ public final class RemoteStatusQuery {
   private static final int COMPLETED_MAX = 1_024;
 
   /**
-   * How long an unanswered request for a message's status is retried after an API client last read
-   * that message. This is long enough for chains that take 15 minutes to finalize.
+   * How long an unanswered request for a message's status is retried, counted from the last call of
+   * {@link #request(MessageId)} for that message. This is long enough for chains that take 15
+   * minutes to finalize.
    */
   static final int EXPIRY_MILLIS = 30 * 60_000;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Starts Java processes with a node's small memory limits, to expose memory use that would go
+ * Starts Java processes with a heap even smaller than a node's, to expose memory use that would go
  * unnoticed in the test JVM.
  */
 public final class SmallHeap {

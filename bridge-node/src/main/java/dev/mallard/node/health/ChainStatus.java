@@ -52,8 +52,8 @@ public final class ChainStatus {
   static final Duration TRUST_LEFT_MIN = Duration.ofDays(7);
 
   /**
-   * The wall clock is suspected to be wrong if newly arriving blocks have timestamps this far
-   * behind it.
+   * How far the wall clock must be ahead of the chain's block timestamps before {@link
+   * #clockHealth} may report it as wrong.
    */
   private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
 
@@ -142,10 +142,10 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns an estimate of the longest time that a block normally takes to be finalized, capped at
-   * {@code waitSecondsMax}. The estimate is twice the median lag between the newest and the
-   * finalized block. The doubling allows for chains that finalize a whole consensus epoch at once:
-   * the lag is sampled just after finality advances, when it is smallest.
+   * Returns an estimate of the longest time that a block normally takes to be finalized. The
+   * estimate is twice the median time lag between the newest and the finalized block, and at most
+   * twice {@code waitSecondsMax}. The doubling allows for chains that finalize a whole consensus
+   * epoch at once: the lag is sampled just after finality advances, when it is smallest.
    */
   long finalityMillisMax() {
     return 2_000 * (long) Math.clamp(usualLagSeconds, 0, waitSecondsMax);
@@ -197,9 +197,9 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns a failing check if this machine's clock appears to be ahead: by that clock the remote
-   * validator set's trusting period ends soon or has ended, but by the local chain's block
-   * timestamps it does not.
+   * Returns a failing check if this machine's clock is at least {@link #CLOCK_SKEW_MAX} ahead of
+   * the local chain's time, and only that makes the remote validator set's trusting period appear
+   * to end soon or to have ended. Otherwise returns empty.
    */
   Optional<Health> clockHealth(RsmId remote, NodeClock clock) {
     ChainHeads now = heads;
@@ -317,8 +317,8 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns whether the chain is healthy and {@code readBlock}, the block up to which a stream has
-   * been read, is close to the finalized head.
+   * Returns whether a stream has been read almost up to the finalized head, and {@link #readFault}
+   * finds no fault. The stream has been read up to block {@code readBlock}.
    */
   boolean isCurrent(long readBlock, long nowMillis) {
     ChainHeads now = heads;

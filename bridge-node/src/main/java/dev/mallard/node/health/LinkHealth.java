@@ -12,15 +12,15 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
- * The health checks of the pair of streams with one remote chain. A stream is healthy as long as
- * none of its messages waits too long to be quacked, executed or reported in a receipt, so an idle
- * stream is healthy.
+ * The health checks of the pair of streams with one remote chain. A stream's check fails if the
+ * stream has halted, if this node cannot deliver its messages to the local Inbox, or if a message
+ * waits too long to be quacked, executed or reported in a receipt. Being idle does not fail it.
  */
 final class LinkHealth {
   /**
    * How long this node waits before it reports a forgery, when the destination has quacked a bundle
-   * that this node has not built from its own chain. An up-to-date node builds a bundle within
-   * seconds of its peers.
+   * that this node has not built from its own chain. A shorter {@code waitSecondsMax} setting takes
+   * precedence. An up-to-date node builds a bundle within seconds of its peers.
    */
   private static final long UNSENT_MILLIS_MAX = 60_000;
 

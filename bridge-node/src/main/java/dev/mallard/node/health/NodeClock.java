@@ -1,8 +1,8 @@
 package dev.mallard.node.health;
 
 /**
- * A node's monotonic clock and wall clock. Ages and deadlines use the monotonic clock, which an
- * operator cannot set.
+ * A node's monotonic clock and wall clock. Prefer the monotonic clock for ages and deadlines,
+ * because an operator cannot set it.
  */
 public interface NodeClock {
 

@@ -34,16 +34,17 @@ public final class PruningHealth {
   }
 
   /**
-   * Returns whether the last attempts to read the local chain's finalized state and the Outbox's
-   * logs found neither to be missing.
+   * Returns whether the node can read the local chain's history. False if the Inbox's finalized
+   * state was missing at the last attempt, or if {@link CheckpointSync} reports repeated failures
+   * to read the Outbox.
    */
   boolean isReading() {
     return missingState.last().isEmpty() && checkpoints.flatMap(CheckpointSync::problem).isEmpty();
   }
 
   /**
-   * Returns a failing check if the local chain's finalized state or the Outbox's logs have been
-   * unreadable for at least {@link LastingFault#MILLIS_MIN}, and otherwise empty.
+   * Returns a failing check if reads of the local chain's finalized state or of the Outbox's logs
+   * have failed repeatedly for at least {@link LastingFault#MILLIS_MIN}, and otherwise empty.
    */
   Optional<Health> check(long nowMillis) {
     String state = missingState.lasting(nowMillis).orElse("");

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The thread that drives the follower of the local chain. It polls when a new-head notification
- * arrives or the poll interval has passed.
+ * arrives, when {@link #wake} is called, or when the delay that the last poll returned has passed.
  */
 public final class FollowerThread implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FollowerThread.class);
