@@ -11,8 +11,9 @@ public interface ChainListener {
   default void onHeads(ChainHeads heads) {}
 
   /**
-   * Called after a poll has read the heads and the state of all streams successfully, whether or
-   * not there was a new block.
+   * Called after a poll has ended without an error, whether or not there was a new block. A poll
+   * can succeed although an Outbox's history or an Inbox's finalized state is unreadable, for
+   * example because the RPC has pruned it.
    */
   default void onPollSucceeded() {}
 

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the Inbox's events of one stream, and remembers the last block that was read. The events
- * are only for display, so blocks that the RPC has pruned are skipped.
+ * serve only for display and as a hint of which replica is submitting deliveries, so blocks that
+ * the RPC has pruned are skipped.
  */
 final class InboxEventCursor {
   private static final Logger LOG = LoggerFactory.getLogger(InboxEventCursor.class);

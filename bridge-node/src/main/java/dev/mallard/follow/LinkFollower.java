@@ -245,8 +245,8 @@ public final class LinkFollower {
   }
 
   /**
-   * Returns the Inbox's state at a finalized block. The state is nearly always cached, because the
-   * block was the latest block at an earlier poll.
+   * Returns the Inbox's state at a finalized block. The state comes from the cache if the block was
+   * the latest block at a recent poll.
    */
   private InboxState finalizedInbox(BlockRef finalized) throws ChainUnavailableException {
     InboxState known = inboxByBlock.get(finalized);
@@ -255,9 +255,10 @@ public final class LinkFollower {
 
   /**
    * Reads the Inbox at the latest and the finalized block, and returns whether the finalized state
-   * could be read. If it could not, the latest state is reported on its own, so that deliveries
-   * continue. The latest state is never reported as finalized, because a reorg could still undo it
-   * ([CATCH-3]).
+   * could be read. If it could not and the latest block is newer, the latest state is reported on
+   * its own, so that deliveries continue. The failure is then thrown, unless the finalized block is
+   * at least {@link #PRUNED_LAG_BLOCKS_MIN} blocks behind. The latest state is never reported as
+   * finalized, because a reorg could still undo it ([CATCH-3]).
    */
   private boolean readInbox(ChainHeads now) throws ChainUnavailableException {
     InboxState latest = chain.inbox(outgoing.reverse(), now.latest().ref());
@@ -314,10 +315,11 @@ public final class LinkFollower {
   }
 
   /**
-   * Reports the remote validator set that the Inbox trusts, whenever its epoch changes. A node that
-   * was offline has no other way to learn the current set. It does not fetch the bundles that
-   * announced the set, because its chain has already executed them ([GC-3]), and it cannot trust
-   * what former validators tell it.
+   * Reports the remote validator set that the Inbox trusts, whenever its epoch changes. The report
+   * is postponed while the chain's heads may be on a different fork than the finalized blocks seen
+   * earlier. A node that was offline has no other way to learn the current set. Such a node does
+   * not fetch the bundles that announced the set, because its chain has already executed them
+   * ([GC-3]), and it cannot trust what former validators tell it.
    */
   private void readEpoch(InboxState finalized) throws ChainUnavailableException {
     if (!finalized.epoch().equals(epoch) && !chain.continuity().isInDoubt()) {
@@ -327,9 +329,9 @@ public final class LinkFollower {
   }
 
   /**
-   * Reads the Inbox's events up to the finalized and the latest block, for display only. Finalized
-   * and latest events have separate cursors. If the two are at the same block, the finalized events
-   * are queried once and reported as both kinds.
+   * Reads the Inbox's events up to the finalized and the latest block. Finalized and latest events
+   * have separate cursors. If the two are at the same block, the finalized events are queried once
+   * and reported as both kinds.
    */
   private void readEvents(InboxState latest, InboxState finalized)
       throws ChainUnavailableException {

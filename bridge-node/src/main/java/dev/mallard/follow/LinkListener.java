@@ -14,14 +14,15 @@ import java.util.List;
  */
 public interface LinkListener {
   /**
-   * Returns whether the outgoing stream's send window has capacity for more Outbox entries
-   * ([SEND-2]).
+   * Returns whether the outgoing stream can take more Outbox entries. It cannot while it is halted
+   * or lacks capacity, for example in its send window ([SEND-2]).
    */
   boolean isReadWanted();
 
   /**
    * Called when the Outbox cursor has advanced. The entries are contiguous, and verified against
-   * the accumulator ([OUT-2]).
+   * the accumulator ([OUT-2]). A jump to a checkpoint is reported with the new cursor and no
+   * entries.
    */
   void onOutbox(OutboxRead.Progress progress);
 
@@ -58,7 +59,7 @@ public interface LinkListener {
    */
   default void onUnconfirmedInbox(InboxState latest) {}
 
-  // The remaining methods serve monitoring and display.
+  // The remaining methods mainly serve monitoring and display.
 
   /** Called after a consistent read of the Outbox, whether or not the cursor advanced. */
   default void onOutboxConsistent() {}
@@ -92,7 +93,7 @@ public interface LinkListener {
 
   /**
    * Called with the Inbox's events in new blocks, which may not be final yet, so that the node can
-   * show the status of messages.
+   * show the status of messages and learn which replica is submitting deliveries.
    */
   default void onInboxEvents(List<InboxEvent> events) {}
 

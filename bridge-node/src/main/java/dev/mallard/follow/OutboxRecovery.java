@@ -21,8 +21,8 @@ public interface OutboxRecovery {
   default void onRead() {}
 
   /**
-   * Called when an Outbox read has failed. {@code count} is the number of entries that were read
-   * before the failure.
+   * Called when an Outbox read has failed or was inconsistent. {@code count} is the number of the
+   * stream's entries up to the follower's cursor.
    *
    * @return the cursor from which reading continues, if the stream has adopted a checkpoint
    */

@@ -10,8 +10,8 @@ import java.util.Optional;
  * The contracts and tokens of a bridge. The components of the nested records are JSON fields of
  * {@code /v1/deployment}.
  *
- * @param isComplete false if a chain was unreachable or its logs are still being read, so that
- *     tokens may be missing
+ * @param isComplete false if a request to a chain failed or a chain's logs are still being read, so
+ *     that tokens may be missing
  * @param abis the contracts' ABIs as JSON, under the keys outbox, inbox and bridge
  */
 public record BridgeDirectory(

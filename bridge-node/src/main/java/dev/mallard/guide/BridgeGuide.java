@@ -10,8 +10,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Supplies dapps and users with information that must be read from a bridge's chains, such as
- * tokens, quotes and message details. Each chain family implements it. The methods may be called
- * from any thread. They block, for several seconds if a chain is unreachable.
+ * tokens, quotes and message details. The methods may be called from any thread. They block, for
+ * several seconds if a chain is unreachable.
  */
 public interface BridgeGuide extends AutoCloseable {
   /** Returns the chains that this guide can read, without blocking. */

@@ -47,8 +47,8 @@ public record EscrowCover(
     /** The remote Outbox does not know this chain's Inbox yet, so no forgery can be reported. */
     NOT_REPORTABLE,
     /**
-     * The validator set that the Inbox trusts is unknown to the remote chain's StakeRegistry, so
-     * that set's keys have no bonds to slash.
+     * The validator set that the Inbox trusts is not the one that the remote chain's StakeRegistry
+     * has for that epoch. The slashable stake is reported as zero.
      */
     FOREIGN_SET,
     /**

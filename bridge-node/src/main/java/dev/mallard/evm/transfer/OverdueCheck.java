@@ -19,8 +19,9 @@ import org.web3j.protocol.core.methods.response.Log;
  * Finds an overdue message by reading only its source and destination chains, without a bridge
  * node.
  *
- * <p>A message is overdue when it is older than a minute plus twice the source's finality lag. The
- * lag counts twice because finality can advance in steps, as it does on Ethereum.
+ * <p>A message is overdue when it is older than a minute plus twice the source's finality lag. That
+ * lag is the time between the source's finalized block and its newest block. It counts twice
+ * because finality can advance in steps, as it does on Ethereum.
  */
 public final class OverdueCheck {
   private static final long OVERDUE_SECONDS = 60;

@@ -130,7 +130,7 @@ public final class QuoteService implements BridgeGuide {
 
   /**
    * Returns a chain's description for dapps. The native token's name comes from the chain file or,
-   * failing that, from its wrapped token.
+   * failing that, from its wrapped token. If neither has one, a placeholder is used.
    */
   public static BridgeDirectory.Chain describe(ChainFile file, List<BridgeDirectory.Token> tokens) {
     BridgeDirectory.ChainAddress place =

@@ -55,8 +55,8 @@ public final class TokenCatalog implements AutoCloseable {
     }
 
     /**
-     * Returns one sentence for each problem that prevents transfers of the token, or could mislead
-     * its holders.
+     * Returns warnings about problems that prevent transfers of the token, or could mislead its
+     * holders. Only the first metadata problem of each wrapped token is reported.
      */
     public List<String> warnings() {
       List<String> warnings = new ArrayList<>();

@@ -39,7 +39,8 @@ public final class TokenList {
   /**
    * Returns the tokens of one origin chain: its native token, the tokens in its chain file, and the
    * tokens in {@code logged}, which were found in its TokenBridge's registration logs. A token is
-   * left out if its decimals are unknown, or if it has neither a symbol nor a wrapped token.
+   * left out if its decimals are unknown, or if it has neither a symbol nor a wrapped token. A
+   * token that is known only from the logs is also left out if a reorg has undone its registration.
    */
   List<Token> read(DeployedChain origin, List<BridgeAddress> logged) {
     Set<BridgeAddress> listed = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));

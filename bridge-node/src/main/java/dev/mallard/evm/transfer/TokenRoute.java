@@ -87,11 +87,11 @@ record TokenRoute(
   }
 
   /**
-   * Returns whether the token can be sent although the source's TokenBridge is paused. A pause that
-   * the administrator has prolonged does not stop wrapped tokens from returning to their origin
-   * chain, but no view function reports this exception. The method therefore simulates a transfer
-   * with an invalid gas limit. The contract checks the pause first, so a revert with {@code
-   * GasLimitOutside} shows that the pause does not apply.
+   * Returns whether the token can be sent although the source's TokenBridge is paused. Once the
+   * guardian's pause has run out and only the administrator's prolongation remains, wrapped tokens
+   * may return to their origin chain. The contract's {@code isPaused} does not tell the two phases
+   * apart. The method therefore simulates a transfer with an invalid gas limit. The contract checks
+   * the pause first, so a revert with {@code GasLimitOutside} shows that the pause does not apply.
    */
   private static boolean passesPause(
       DeployedChain source, DeployedChain destination, BridgeAddress token) throws IOException {

@@ -43,15 +43,16 @@ public sealed interface BondPlan {
   record TooLarge() implements BondPlan {}
 
   /**
-   * Computes how much can be bonded now, by the same rules as the registry's cap on new stake. Keys
-   * that rejoin with an existing bond use a separate allowance, whose state the registry does not
-   * report. The registry may therefore temporarily refuse a rejoining key that this plan accepts.
+   * Computes how much can be bonded now, by the same rules as the registry's cap on new stake. On
+   * contracts with {@code RETURNING_BONDS}, keys that rejoin with an existing bond use a separate
+   * allowance, whose state the registry does not report. The registry may therefore temporarily
+   * refuse a rejoining key that this plan accepts.
    *
    * @param wanted the wanted total bond
    * @param bondMin the registry's minimum bond
    * @param validatorsMax the maximum size of the validator set
-   * @param leftFrom the first epoch whose validator set no longer has the key; 0 if the key has
-   *     never left a validator set
+   * @param leftFrom the first epoch whose validator set no longer has the key; 0 if the registry
+   *     has no record that the key has left a validator set
    */
   static BondPlan of(
       EpochOutlook outlook,

@@ -35,8 +35,8 @@ import java.util.stream.Stream;
  * @param hasStakingModule whether the chain's staking module holds the stake, in which case there
  *     are no bonds
  * @param isConfirmedByAllChains whether all connected chains have adopted the current validator set
- * @param members the current validators, the candidates, and the keys whose bond is still held,
- *     sorted by key
+ * @param members the current validators, the candidates, and recent validators whose bond is still
+ *     held, sorted by key. The list also has the {@code own} key that was passed to {@link #read}
  * @param formerKeys replaced keys that no longer validate, but whose misbehaviour can still get the
  *     owner's bond slashed
  * @param evidence how long a key stays slashable once no connected chain trusts it
@@ -83,7 +83,8 @@ public record EpochOutlook(
    * @param isListed whether it is a candidate for future epochs
    * @param isSlashed whether it was slashed or tombstoned for attesting to something that the chain
    *     never sent
-   * @param isReplacement whether it replaces another key, whose stake it takes over without a wait
+   * @param isReplacement whether it has replaced another key in this epoch, whose stake it takes
+   *     over without a wait
    * @param countsFrom when its most recently bonded stake becomes eligible for a validator set; the
    *     delay gives other validators time to react to new stake
    * @param hasRecentHeartbeat whether its node has sent a heartbeat in the last day
@@ -251,8 +252,8 @@ public record EpochOutlook(
   }
 
   /**
-   * Returns the total bond of the staying members, in wei, which is the most stake that the next
-   * epoch can have.
+   * Returns the total bond of the staying members, in wei. This is the most stake that the next
+   * epoch could have if it began now.
    */
   public BigInteger stayingStake() {
     return sum(members.stream().filter(this::isStaying).map(Member::bonded));

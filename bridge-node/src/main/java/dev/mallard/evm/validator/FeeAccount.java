@@ -40,8 +40,8 @@ public final class FeeAccount {
   private final BridgeAddress key;
 
   /**
-   * The key's index in the validator set that was read last. The next search starts there, because
-   * the index rarely moves far between epochs.
+   * The key's index in the validator set that was searched last, or the index that it would have
+   * there. The next search starts there, because the index rarely moves far between epochs.
    */
   private volatile int lastIndex;
 
@@ -114,8 +114,8 @@ public final class FeeAccount {
   private Optional<EpochFees> read(long number) throws IOException {
     BigInteger epoch = BigInteger.valueOf(number);
     BigInteger shared = callView(outbox.feesEarned(localChain, epoch));
-    // Part of every fee is shared by stake. If that shared total is zero, no validator has earned
-    // anything in this epoch, not even for deliveries.
+    // Part of every fee is shared by stake. If that shared total is zero, the epoch is taken to
+    // have no fees, not even for deliveries.
     Optional<Row> validator = shared.signum() == 0 ? Optional.empty() : findKey(epoch);
     if (validator.isEmpty()) {
       return Optional.empty();

@@ -81,9 +81,10 @@ public final class KeyReuse {
   /**
    * Checks that the key can be registered safely.
    *
-   * @throws IOException if the key has served another deployment on this chain, so that an honest
-   *     attestation for one deployment could get it slashed in the other; or if this deployment
-   *     uses version 1 attestations and the search for such earlier use is incomplete
+   * @throws IOException if the key was registered in another deployment on this chain, and an
+   *     honest version 1 attestation for one deployment could get it slashed in the other. Also
+   *     thrown if this deployment uses version 1 attestations and the search for earlier
+   *     registrations is incomplete
    */
   public void requireSafe(BridgeAddress key) throws IOException {
     Digests ownDigests =

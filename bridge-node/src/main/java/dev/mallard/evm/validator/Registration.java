@@ -104,7 +104,8 @@ public final class Registration {
    * @param outlook the result of {@link EpochOutlook#read}, with this registration's key passed as
    *     {@code own}
    * @param bond the wanted total bond in wei, including any existing bond
-   * @throws IOException if the owner needs the administrator's admission
+   * @throws IOException if the owner needs the administrator's admission, or if another key has
+   *     replaced this key
    */
   public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
     EpochOutlook.Member own = outlook.member(key).orElseThrow();

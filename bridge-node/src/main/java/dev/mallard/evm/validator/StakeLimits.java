@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * The limits that a version 2 StakeRegistry places on stake.
  *
- * @param floor the minimum total stake of an epoch, in wei; 0 until the first epoch determines it
+ * @param floor the minimum total stake of an epoch, in wei; 0 before the first epoch, unless the
+ *     deployer has set it
  * @param cap the cap on new bonds; empty before the first epoch, with a staking module, and if it
  *     is disabled
  * @param needsAdmission whether owners need the administrator's admission once the first epoch has
@@ -25,14 +26,13 @@ public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmi
    * The allowance for new bonds, which all owners share.
    *
    * @param available the unused allowance: the wei that may be bonded now
-   * @param allowance the most wei that may be bonded at once; it recovers linearly within {@code
+   * @param allowance the full allowance, in wei; once used up, it recovers linearly within {@code
    *     period}
    */
   public record Cap(BigInteger available, BigInteger allowance, Duration period) {
     /**
-     * Returns the minimum wait until the given amount may be bonded. An amount above {@link
-     * #allowance} can never be bonded at once; the result is then the wait until the whole
-     * allowance is available again.
+     * Returns the minimum wait until the given amount may be bonded. For an amount above {@link
+     * #allowance}, the result is the wait until the whole allowance is available again.
      */
     public Duration timeUntil(BigInteger wei) {
       BigInteger missing = wei.min(allowance).subtract(available).max(BigInteger.ZERO);
