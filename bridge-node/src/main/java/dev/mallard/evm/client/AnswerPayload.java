@@ -39,7 +39,7 @@ public record AnswerPayload(Bytes payload) {
     return BridgeAddress.of(payload.toArrayUnsafe(), SENDER_AT);
   }
 
-  /** Returns the data that the message's recipient returned. */
+  /** Returns the data that the message's recipient returned, or the reason for a failure. */
   public Bytes result() {
     return payload.slice(HEAD_BYTES, payload.slice(LENGTH_AT, 2).toInt());
   }

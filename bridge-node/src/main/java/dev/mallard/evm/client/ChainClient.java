@@ -171,8 +171,8 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Sets the listener for progress lines: each transaction's hash before it is sent, and the reason
-   * for each wait.
+   * Sets the listener for progress lines. It receives the hash of each transaction that {@link
+   * #transact} is about to send, and the reasons for waits and retries.
    */
   public void reportTo(Consumer<String> lines) {
     progress = lines;
@@ -240,7 +240,7 @@ public final class ChainClient implements AutoCloseable {
 
   /**
    * Sends a transaction and waits for its receipt. If another program takes the nonce, retries with
-   * a later one, except for a deployment.
+   * a later one, trying at most {@link #NONCES_TRIED_MAX} nonces. A deployment is not retried.
    *
    * @throws UnconfirmedException if the wait ends while the transaction may still be mined
    */

@@ -220,9 +220,9 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
   }
 
   /**
-   * Returns the remote Outbox address that was recorded when the stream to that chain was opened,
-   * and that attestations include. It is zero if the stream is not open, or uses version 1
-   * attestations, which include no Outbox address.
+   * Returns the address of a remote chain's Outbox, as recorded when the stream to that chain was
+   * opened. Attestations from that chain include this address. It is zero if the stream is not
+   * open, or if it uses version 1 attestations, which include no Outbox address.
    */
   public BridgeAddress outboxAt(BigInteger remote) throws IOException {
     return version().has(OPENING) ? callAddressView(outbox.outboxAt(remote)) : BridgeAddress.ZERO;

@@ -67,9 +67,10 @@ public final class EntryProof {
   }
 
   /**
-   * Returns the entry count from which the proof works back to entry {@code index}: the lowest
-   * batch boundary whose accumulator the StakeRegistry already holds. If there is none, sends a
-   * transaction that records the Outbox's current accumulator, and returns the entry count of that.
+   * Returns the entry count from which the proof works back to entry {@code index}. This is the
+   * lowest batch boundary ({@code index} plus a multiple of {@link #STEP_ENTRIES}) whose
+   * accumulator the StakeRegistry already holds. If there is none, sends a transaction that records
+   * the Outbox's current accumulator, and returns the entry count at which it was recorded.
    */
   private long lowestRecordedCount(long index) throws IOException {
     long before = count();

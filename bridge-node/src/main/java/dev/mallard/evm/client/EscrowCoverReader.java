@@ -67,7 +67,9 @@ public final class EscrowCoverReader {
   }
 
   /**
-   * Reads both chains, and compares the escrow with the slashable stake.
+   * Reads the slashable stake, and compares the escrowed native tokens with it. Other tokens are
+   * not valued. The comparison is omitted unless the stake is bonded in the remote StakeRegistry
+   * and a rate is known.
    *
    * @param givenRate the value of one local native token in remote native tokens; if empty, it is
    *     derived from the message prices
@@ -112,8 +114,8 @@ public final class EscrowCoverReader {
   }
 
   /**
-   * Returns the stake that a forgery would put at risk. Forgers need a quorum of the validator set
-   * that the Inbox trusts, which may be of an earlier epoch.
+   * Returns the least stake that a forgery would put at risk. Forgers need a quorum of the
+   * validator set that the Inbox trusts, which may be of an earlier epoch.
    */
   private Slashable slashable() throws IOException {
     BigInteger epoch = callView(local.inbox().stream(remote.number())).component3();

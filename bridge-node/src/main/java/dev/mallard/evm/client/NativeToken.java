@@ -32,8 +32,9 @@ public final class NativeToken {
   }
 
   /**
-   * Returns the native token's metadata from the chain file, or else from the list of well-known
-   * chains. The name and symbol are empty if unknown.
+   * Returns the native token's metadata from the chain file. Missing values come from the list of
+   * well-known chains, unless the file names a different symbol. A name that is still missing
+   * defaults to the symbol. Unknown values are empty strings.
    */
   public static TokenMetadata declared(ChainFile file) {
     ChainListing listing = file.listing();

@@ -60,8 +60,8 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
   }
 
   /**
-   * Returns whether each Inbox trusts the other chain's genuine, unexpired set, so that tokens can
-   * be bridged in both directions.
+   * Returns whether each Inbox holds a genuine, unexpired validator set that can certify the other
+   * chain's next entries.
    */
   public static boolean areBothValid(DeployedChain one, DeployedChain other) throws IOException {
     return read(other, one).state() == State.RIGHT && read(one, other).state() == State.RIGHT;
@@ -127,10 +127,10 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
 
   /**
    * Returns whether the expiry that the Inbox holds for a validator set ({@code held}) is
-   * consistent with the source's ({@code genuine}). A later expiry is not, because the Inbox would
-   * trust keys whose stake has unbonded. An earlier one could let the administrator replace the
-   * expired set while holders cannot withdraw. It is therefore accepted only if it results from the
-   * Inbox's own cap on the trusting period.
+   * consistent with the source's ({@code genuine}). A later expiry is rejected, because the Inbox
+   * could then trust keys whose stake has unbonded. An earlier expiry could let the administrator
+   * replace the expired set while holders cannot withdraw. It is therefore accepted only if it
+   * results from the Inbox's own cap on the trusting period.
    */
   private static boolean isGenuineEnd(
       DeployedChain source, DeployedChain destination, BigInteger held, BigInteger genuine)

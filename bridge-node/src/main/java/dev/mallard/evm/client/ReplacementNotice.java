@@ -33,8 +33,9 @@ public record ReplacementNotice(
    */
   public static ReplacementNotice read(
       DeployedChain deployment, ContractsVersion version, BigInteger remote) throws IOException {
-    // isUnderNotice is true if either chain has announced a replacement. It is read before the
-    // local announcement, so that one made between the two reads is not taken for a remote one.
+    // isUnderNotice is true if either chain has announced a replacement, so it is read first. In
+    // the opposite order, a local announcement made between the two calls would look like one by
+    // the remote chain.
     boolean isUnderNotice =
         version.has(SHARED_NOTICE) && callView(deployment.outbox().isUnderNotice(remote));
     BigInteger ready =

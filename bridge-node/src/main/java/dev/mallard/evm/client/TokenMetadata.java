@@ -193,7 +193,7 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
 
   /**
    * Formats an amount, given in the smallest unit, in whole tokens without rounding, as in "1.5
-   * USDT".
+   * USDT". If the decimals are unknown, the amount stays in the smallest unit.
    */
   public String format(BigInteger units) {
     if (decimals.isEmpty()) {

@@ -34,7 +34,8 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
   }
 
   /**
-   * Estimates the cost of all steps in wei: their gas at the chain's current price, plus the value.
+   * Estimates the cost of all steps in wei: their gas at the maximum fee that a transaction would
+   * currently offer, plus {@link #value}.
    */
   public BigInteger cost() throws IOException {
     long gas = steps.stream().mapToLong(Step::gas).sum();
@@ -45,7 +46,9 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
    * Executes the steps in order.
    *
    * @param progress receives each step once it is complete
-   * @throws IOException naming the step that failed; the steps before it need not be repeated
+   * @throws UnconfirmedException if a step's transaction may still be mined
+   * @throws IOException if a step fails; the message names it, and the steps before it need not be
+   *     repeated
    */
   public void execute(Consumer<Step> progress) throws IOException {
     for (Step step : steps) {

@@ -66,7 +66,7 @@ public final class Wallet {
   /**
    * Opens one of the well-known test accounts.
    *
-   * @param index the account's index; 0 is the administrator of the contracts
+   * @param index the account's index; on test networks, 0 is the administrator of the contracts
    */
   public static Wallet open(ChainClient chain, int index) throws IOException {
     return open(chain, BridgeKey.of(SignatureSchemes.fastest(), testKey(index)));

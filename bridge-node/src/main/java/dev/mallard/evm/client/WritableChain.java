@@ -38,7 +38,7 @@ public final class WritableChain extends DeployedChain {
     }
     ContractsVersion read = super.version();
     if (!read.equals(ContractsVersion.UNVERSIONED)) {
-      // UNVERSIONED is never cached, because it is also read while the Outbox is not yet deployed.
+      // An Outbox that is not deployed yet also reads as UNVERSIONED, so that is never cached.
       version = Optional.of(read);
     }
     return read;

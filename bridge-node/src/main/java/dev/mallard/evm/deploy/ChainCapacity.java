@@ -35,8 +35,8 @@ public final class ChainCapacity {
   /**
    * The bundle limits of a stream that is not connected yet.
    *
-   * @param recorded the limits in the source's Outbox, which become permanent when the stream is
-   *     connected
+   * @param recorded the limits in the source's Outbox, which become permanent when the Outbox opens
+   *     the stream
    * @param fitting the recorded limits, lowered as far as the destination's transaction limits
    *     require
    */
@@ -66,12 +66,12 @@ public final class ChainCapacity {
   }
 
   /**
-   * Checks, in both directions, that the source can have bundle limits with which every bundle fits
-   * into a transaction on the destination. A stream that is already connected passes, because its
-   * limits can no longer change.
+   * Checks the streams in both directions. Each source must be able to set bundle limits under
+   * which every bundle fits into a transaction on its destination. A stream that is already
+   * connected passes, because its limits can no longer change.
    *
-   * @throws IOException with a remedy, if there are no such limits, so that an oversized bundle
-   *     could block a stream
+   * @throws IOException with a remedy, if there are no such limits; an oversized bundle would block
+   *     the stream
    */
   public static void requireConnectable(WritableChain left, WritableChain right)
       throws IOException {
@@ -82,8 +82,9 @@ public final class ChainCapacity {
   /**
    * Checks that every possible bundle from a ledger fits into a transaction on the given chain,
    * unless the stream is already connected. A ledger uses the fixed bundle limits of version 1
-   * contracts. Its validator set, and so its certificates, can grow without a cap, so the check
-   * assumes {@link #LEDGER_VALIDATORS} validators, or {@code validators} if that is higher.
+   * contracts. Its validator set, and with it the size of its certificates, may grow later. The
+   * check therefore assumes {@link #LEDGER_VALIDATORS} validators, or {@code validators} if that is
+   * higher.
    */
   public static void requireConnectable(WritableChain destination, RsmId ledger, int validators)
       throws IOException {
@@ -175,7 +176,7 @@ public final class ChainCapacity {
 
   /**
    * Returns whether the Inbox has registered the remote chain as a source. That registration also
-   * connects the local Outbox to the remote chain.
+   * opens the local Outbox's stream to the remote chain, if it is not open yet.
    */
   public static boolean isConnected(DeployedChain deployment, BigInteger remote)
       throws IOException {

@@ -186,8 +186,9 @@ public record ContractDeployment(
 
   /**
    * Returns the steps that set the notice period and the limits on stake, and register the
-   * TokenBridge with the Outbox. They must run before {@code Outbox.setWriters}, because that call
-   * completes the deployment and allows epochs to begin and chains to be connected.
+   * TokenBridge with the Outbox. They must run before {@code Outbox.setWriters}, which completes
+   * the deployment. After that call an epoch can begin and a chain can be connected, and those
+   * events freeze these settings.
    */
   private List<Step> settings() {
     Outbox outbox = deployment.outbox();
@@ -226,7 +227,7 @@ public record ContractDeployment(
   /**
    * Returns whether the registry's stake floor (the minimum total stake of an epoch) is the
    * configured one. Once the first epoch has begun, a higher value is also accepted, because the
-   * registry then raises the floor by itself.
+   * registry may then raise the floor by itself.
    */
   private boolean hasStakeFloor(StakeRegistry registry) throws IOException {
     int order = callView(registry.stakeFloor()).compareTo(safeguards.stakeFloor());

@@ -105,8 +105,9 @@ public final class DeploymentCheck {
   }
 
   /**
-   * Checks that each address holds the right kind of contract, and that the contracts point at each
-   * other. The kind is recognised by a view function that only that contract has.
+   * Checks that the addresses of the Outbox, the Inbox and the TokenBridge hold the right kind of
+   * contract, and that all four contracts point at each other. The kind is recognised by the view
+   * function that returns the chain ID, which has a different name in each of the three.
    */
   private void checkPointers() throws IOException {
     requireKind("outbox", file.outbox(), "Outbox", deployment.outbox().source());

@@ -16,8 +16,7 @@ import java.util.List;
  *     store a set in one transaction
  * @param epochMin the minimum length of an epoch
  * @param epochMax the age at which an epoch may end even if the validator set has not changed
- * @param trustingPeriod the trusting period: how long other chains trust an epoch's validator set
- *     ([EPOCH-5])
+ * @param trustingPeriod how long other chains trust an epoch's validator set ([EPOCH-5])
  * @param evidencePeriod how long a bond stays slashable once no other chain trusts its key
  */
 public record RegistryRules(
@@ -32,8 +31,8 @@ public record RegistryRules(
   public static final Duration UNBONDING_USUAL = Duration.ofDays(21);
 
   /**
-   * The shortest supported unbonding period. With a shorter period, a one-week pause could outlast
-   * a validator set's trusting period.
+   * The shortest supported unbonding period. It keeps a validator set's trusting period long enough
+   * to outlast a one-week pause.
    */
   public static final Duration UNBONDING_MIN = Duration.ofDays(14);
 

@@ -10,8 +10,9 @@ import java.util.List;
  * The deployment parameters that protect holders from administrators and from new stake.
  *
  * @param notice the delay between announcing and replacing a remote validator set, in whole seconds
- * @param stakeFloor the minimum total stake of an epoch, in wei; zero means half of the first
- *     epoch's stake
+ * @param stakeFloor the initial minimum for an epoch's total stake, in wei; zero means half of the
+ *     first epoch's stake. The StakeRegistry raises it to at least a quarter of the highest total
+ *     so far
  * @param growth the period in which new bonds may increase the stake by a tenth; zero means no cap
  * @param needsAdmission whether only admitted owners may join after the first epoch has begun
  */
@@ -24,8 +25,8 @@ public record Safeguards(
   static final String TESTS_ONLY = " (for test networks only)";
 
   /**
-   * Returns safeguards with no cap on new stake and a minimum total stake of 1 wei, so that tests
-   * can add and remove any amount of stake.
+   * Returns safeguards for tests, with no cap on new stake and an initial stake floor of 1 wei. The
+   * StakeRegistry still raises the floor to a quarter of the highest total stake of an epoch.
    */
   public static Safeguards forTestNetwork(Duration notice) {
     return new Safeguards(notice, BigInteger.ONE, Duration.ZERO, false);

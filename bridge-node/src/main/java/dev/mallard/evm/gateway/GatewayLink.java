@@ -177,7 +177,8 @@ public final class GatewayLink {
 
   /**
    * Returns whether both gateways are deployed and verified, but at least one is not yet linked
-   * with the other. The chains need not be connected yet.
+   * with the other. The chains need not be connected yet. Returns false if the state is {@code
+   * BROKEN}.
    */
   public boolean lacksOnlyLinks() {
     return !missing.isEmpty();

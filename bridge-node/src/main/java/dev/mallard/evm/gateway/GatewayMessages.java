@@ -168,7 +168,8 @@ public final class GatewayMessages {
   /**
    * Returns a plan that executes a failed message again.
    *
-   * @throws IOException if the gateway does not store the message, or the message would fail again
+   * @throws IOException if the gateway does not store the message, or the message is void or would
+   *     fail again
    */
   public TransactionPlan planRetry(Wallet payer, MessageId id) throws IOException {
     List<Gateway.MessageFailedEventResponse> stored =
@@ -194,7 +195,8 @@ public final class GatewayMessages {
   }
 
   /**
-   * Returns the reason why a message failed, or empty unless the gateway stores it for a retry.
+   * Returns why a message failed, if the gateway stores it for a retry and it is not void;
+   * otherwise empty.
    *
    * @param fromBlock the first block to search, which must not be later than the message's delivery
    */
@@ -254,8 +256,8 @@ public final class GatewayMessages {
 
   /**
    * Returns whether the gateway still stores a failed message. Returns false if the gateway has
-   * since been linked with a remote gateway other than the message's sender, because the message
-   * can then never be executed.
+   * since been linked with a remote gateway other than the one that sent the message, because the
+   * message can then never be executed.
    */
   private boolean isStored(Gateway.MessageFailedEventResponse failure) throws IOException {
     BridgeAddress sender = BridgeAddress.fromHex(failure.gateway);
