@@ -31,7 +31,7 @@ public final class TimedWait {
   /**
    * Starts the wait at the current time.
    *
-   * @param progress receives a status line every ten seconds
+   * @param progress receives a status line at most once every ten seconds
    */
   public TimedWait(Duration timeout, Consumer<String> progress, InstantSource clock) {
     this.timeout = timeout;

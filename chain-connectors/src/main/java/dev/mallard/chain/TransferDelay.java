@@ -14,8 +14,8 @@ public record TransferDelay(long id, State state, long untilMillis) {
     /** The payout exceeded the rate limit, and waits for its release time. */
     LIMIT(1),
     /**
-     * The payout is delayed because the contract is paused, or because the transfer to the
-     * recipient failed.
+     * The payout is delayed because the contract is paused, or because it is a refund that could
+     * not be paid to the refund address.
      */
     PAUSE(2),
     /** The tokens were paid out. */

@@ -20,7 +20,8 @@ public final class TypedData {
 
   private static final Hash32 SALTED_DOMAIN_TYPE =
       hash(
-          "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract,bytes32 salt)");
+          "EIP712Domain(string name,string version,uint256 chainId,address"
+              + " verifyingContract,bytes32 salt)");
 
   private TypedData() {}
 
@@ -51,8 +52,8 @@ public final class TypedData {
   }
 
   /**
-   * Returns the domain separator for messages that a chain's validators sign for each other and
-   * that no contract verifies.
+   * Returns the domain separator for messages between bridge nodes, such as acks, that no contract
+   * verifies.
    */
   public static Hash32 domain(RsmId chain) {
     return hash(

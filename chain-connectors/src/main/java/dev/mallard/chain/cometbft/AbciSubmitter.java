@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Broadcasts delivery transactions to every RPC endpoint. Their responses are untrusted: only the
+ * Broadcasts delivery transactions to the RPC endpoints. Their responses are untrusted: only the
  * proven state shows that a delivery has executed, or can no longer execute.
  */
 final class AbciSubmitter implements DeliverySubmitter {
@@ -89,7 +89,7 @@ final class AbciSubmitter implements DeliverySubmitter {
     }
     Attempt attempt = attempts.get(sent.nonce());
     if (attempt != null && acceptedCount(tip) >= attempt.lastIndex()) {
-      // Another node delivered first. A failed transaction leaves no record in the state, so the
+      // Another delivery came first. A failed transaction leaves no record in the state, so the
       // newest proven block is reported as its block.
       return new SubmissionStatus.Mined(sent.transaction(), tip.head().ref(), false, 0);
     }

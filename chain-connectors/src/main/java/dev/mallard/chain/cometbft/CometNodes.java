@@ -21,8 +21,9 @@ final class CometNodes {
   private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(1);
 
   /**
-   * After a slow response, an endpoint is skipped for this many times the duration of that request,
-   * unless no other endpoint responds.
+   * The length of an endpoint's backoff, as a multiple of the duration of its slow request. The
+   * backoff counts from the start of that request. During it, the endpoint is queried only if no
+   * other endpoint responds.
    */
   private static final int BACKOFF_FACTOR = 10;
 

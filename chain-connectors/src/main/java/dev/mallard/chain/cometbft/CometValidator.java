@@ -30,9 +30,9 @@ record CometValidator(Bytes publicKey, long power) {
 
   /**
    * Returns whether the signature is this validator's, according to RFC 8032. CometBFT is more
-   * permissive (ZIP-215): it accepts non-canonical encodings and ignores small-order components. So
-   * every signature that is valid here is valid for CometBFT, but not the reverse. A validator that
-   * deliberately creates such signatures only hides its own vote from this client.
+   * permissive (ZIP-215): for example, it accepts non-canonical encodings. So every signature that
+   * is valid here is valid for CometBFT, but not the reverse. A validator that deliberately creates
+   * signatures that only CometBFT accepts merely hides its own vote from this client.
    */
   boolean hasSigned(Bytes message, Bytes signature) {
     return signature.size() == Ed25519.SIGNATURE_SIZE

@@ -63,7 +63,8 @@ public final class LightClient implements FinalityProof {
   /**
    * Creates a light client without sending any request.
    *
-   * @param file the file to which a verified block is saved every hour, for the next start
+   * @param file the file to which a verified block is saved at most once an hour, for the next
+   *     start
    */
   public LightClient(LightClientOptions options, Path file, InstantSource clock) {
     this(sources(options), options, file, clock);

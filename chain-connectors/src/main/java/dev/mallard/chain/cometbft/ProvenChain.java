@@ -64,10 +64,11 @@ final class ProvenChain {
   }
 
   /**
-   * Proves an endpoint's newest block or, if that fails, the block before it. The newest block's
-   * commit holds barely enough votes, so the proof fails if one validator uses a signature encoding
-   * that CometBFT accepts and this client rejects. The previous block's commit has votes to spare,
-   * because it includes those that arrived late.
+   * Proves an endpoint's newest block or, if that fails, the block before it, but never a block
+   * below {@code heightMin}. The newest block's commit may hold barely enough votes. Its proof then
+   * fails if one validator uses a signature encoding that CometBFT accepts and this client rejects.
+   * The previous block's commit also includes votes that arrived late, so it usually has some to
+   * spare.
    */
   private VerifiedBlock proveNewest(CometRpc rpc, long heightMin) throws IOException {
     long height = Math.max(heightMin, rpc.height());

@@ -45,10 +45,10 @@ public final class EtcdClient implements AutoCloseable {
   public static final long NOW = 0;
 
   /**
-   * The maximum number of elements of a repeated field in a response. The response's size in bytes
-   * is limited too.
+   * A limit on the number of elements of a repeated field, for callers to pass to {@link
+   * ProtoMessage#messages}. This client does not enforce it.
    *
-   * @deprecated only {@link ProtoMessage} needs it
+   * @deprecated it is useful only with the deprecated {@link ProtoMessage}
    */
   @Deprecated public static final int REPEATED_MAX = 1 << 20;
 
@@ -335,7 +335,7 @@ public final class EtcdClient implements AutoCloseable {
     }
   }
 
-  /** Closes the connections, which ends all calls and watches. */
+  /** Closes the connections, which ends all calls and watches. A later call reconnects. */
   @Override
   public void close() {
     channel.close();

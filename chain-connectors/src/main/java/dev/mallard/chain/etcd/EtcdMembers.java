@@ -58,7 +58,7 @@ public final class EtcdMembers {
    * Returns whether any node is registered under the current id of this node's member. Restoring a
    * snapshot can change the id.
    *
-   * @param key this node's bridge key
+   * @param key this node's bridge key; a registration with another key is logged, but still counts
    */
   public boolean isRegistered(BridgeAddress key) throws IOException {
     Optional<KeyValue> node = member.get(ownKey());
@@ -86,9 +86,10 @@ public final class EtcdMembers {
   }
 
   /**
-   * Starts a new epoch if the members or their nodes have changed, and deletes the registrations of
-   * removed members. The first epoch needs a registered node for every voting member; later epochs
-   * need nodes for a majority of the voting members.
+   * Starts a new epoch if the voting members' nodes have changed, or if half of the validator set's
+   * trusting period has passed. Also deletes the registrations of removed members. The first epoch
+   * needs a registered node for every voting member; later epochs need nodes for a majority of the
+   * voting members.
    */
   public void follow() throws IOException {
     Map<Key, KeyValue> nodes = new HashMap<>(nodes().found());

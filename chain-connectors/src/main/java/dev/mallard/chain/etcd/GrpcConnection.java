@@ -32,8 +32,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP/2 connection to an etcd member. After a transport failure or an idle period it is
- * retired: it accepts no new calls, and closes when the last call finishes. Thread-safe.
+ * An HTTP/2 connection to an etcd member. After a transport failure it is retired: it accepts no
+ * new calls, and closes when the last call finishes. It closes at once if it has been idle, or if a
+ * ping goes unanswered. Thread-safe.
  */
 final class GrpcConnection {
   /** The maximum size of a unary response, and of one change in a watch ([G-4]). */

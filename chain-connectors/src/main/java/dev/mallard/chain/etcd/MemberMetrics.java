@@ -19,8 +19,8 @@ record MemberMetrics(String page) {
   private static final int PAGE_BYTES_MAX = 4 << 20;
 
   /**
-   * Fetches the page. The result is empty if the member serves its metrics on another port, or does
-   * not respond in time.
+   * Fetches the page. Returns an empty page if the request fails, for example because the member
+   * serves its metrics on another port or does not respond in time.
    */
   static MemberMetrics fetch(String origin, EtcdAccess access) throws IOException {
     HttpClient.Builder client = HttpEndpoint.client(TIMEOUT).proxy(HttpClient.Builder.NO_PROXY);

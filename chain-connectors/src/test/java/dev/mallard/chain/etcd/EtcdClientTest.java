@@ -87,7 +87,7 @@ final class EtcdClientTest {
   }
 
   /**
-   * etcd sends a watch's whole backlog in one response, so the client must parse the response
+   * etcd can send a watch's large backlog in one response, so the client must parse the response
    * without holding all of it in memory.
    */
   @Test

@@ -96,8 +96,9 @@ public final class Applier implements Recipient {
     }
 
     /**
-     * Applies the entries and returns their outcomes. Returns empty if an entry changed the rules,
-     * in which case the remaining entries need another attempt.
+     * Applies the entries and returns their outcomes. Returns empty if this cluster is a copy and
+     * an entry's payload was lost. {@link #resynchronize} has then replaced the rules, so the
+     * caller must make another attempt.
      */
     Optional<List<Outcome>> execute(List<OutboxEntry> entries) throws IOException {
       writer.begin(entries.getFirst().index());

@@ -16,7 +16,7 @@ import org.apache.tuweni.bytes.Bytes;
  *     all earlier entries
  * @param outcomes the outcomes of the completed entries
  * @param changes the number of changes already applied from the first entry that is not completed
- * @param total the number of changes ever received; a heartbeat adds none
+ * @param total the number of changes in all the batches that were ever applied or staged
  */
 record ApplyProgress(
     long first,

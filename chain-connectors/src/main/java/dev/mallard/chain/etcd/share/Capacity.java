@@ -38,8 +38,8 @@ public record Capacity(EtcdStatus status) {
   }
 
   /**
-   * Returns whether the member is so close to its quota that the bridge must not write payloads to
-   * it.
+   * Returns whether the member is so close to its quota that the bridge must not store further
+   * outgoing payloads in it.
    */
   boolean isNearlyFull() {
     return !isUseWithin(USE_PERCENT_MAX, 0) || !isFileWithin(FILE_PERCENT_MAX, 0);
