@@ -107,7 +107,8 @@ public final class StoreRewinder {
 
   /**
    * Marks the bundles after {@code sequence} as no longer quacked. They are resent from the store
-   * if it has all of them, and otherwise rebuilt from the Outbox's logs.
+   * if it still has all of them and the validator set that certified the first. Otherwise they are
+   * rebuilt from the Outbox's logs.
    */
   public void resendAfter(StreamId outgoing, long sequence) throws IOException {
     RecoveredSource source = store.loadSource(outgoing);

@@ -48,7 +48,8 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
   }
 
   /**
-   * Reads a ledger file, or returns empty if the file is absent or is not a ledger file.
+   * Reads a ledger file, or returns empty if the file is absent, is not valid TOML, or has no
+   * {@code validators} key.
    *
    * @throws IOException if the file is an invalid ledger file; the message lists all errors
    */

@@ -63,7 +63,7 @@ public final class NodeFolder {
   }
 
   /**
-   * Returns the text of a node configuration, with only the keys that differ from the defaults.
+   * Returns the text of a node configuration, which omits most optional keys.
    *
    * @param remotes the chains that are connected to the local chain
    * @param data the node's data folder; a relative path is resolved against the node's folder

@@ -11,8 +11,8 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.wire.PeerMessage.AckMessage;
 
 /**
- * Signs acks ([ACK-1]), and reuses one signature for all acks with the same number and epoch.
- * Thread-safe.
+ * Signs acks ([ACK-1]), and reuses the last signature while the bundle number and epoch stay the
+ * same. Thread-safe.
  */
 final class AckSigner {
   private final StreamId stream;

@@ -496,8 +496,8 @@ final class DeliveryRunner {
   }
 
   /**
-   * Returns why this replica's submissions keep failing, whether or not it is the current
-   * submitter; empty if they do not.
+   * Returns why no RPC has accepted this replica's last several submissions, even if it is now
+   * another replica's turn; empty if there is no such persistent failure.
    */
   String persistentError() {
     return submissionFailures.persistentReason();

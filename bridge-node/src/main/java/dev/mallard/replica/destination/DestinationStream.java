@@ -136,8 +136,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   }
 
   /**
-   * Returns the latest status snapshot, which is at most {@link StreamLoop#STATUS_MILLIS} plus one
-   * tick old.
+   * Returns the latest status snapshot. While the event loop runs, it is at most {@link
+   * StreamLoop#STATUS_MILLIS} plus one tick old.
    */
   public DestinationStatus status() {
     return status;
@@ -333,8 +333,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
 
   /**
    * Handles a bundle whose certifying validator set is no longer trusted, which is no peer's fault.
-   * Verifies it again if a renewed certificate is available; otherwise drops it, and it is resent
-   * ([LOSS-1]).
+   * If the Inbox still lacks the bundle, requests a renewed certificate, and verifies the bundle
+   * again if one is already available. In all other cases the bundle is dropped, and is resent if
+   * it is still needed ([LOSS-1]).
    */
   private void renew(Effect.VerifyBundle verify) {
     OfferedBundle old = verify.bundle();

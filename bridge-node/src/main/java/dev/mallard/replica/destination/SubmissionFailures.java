@@ -60,8 +60,8 @@ final class SubmissionFailures {
   }
 
   /**
-   * Returns why this replica cannot submit; empty if it can, or if the failures may still be
-   * transient.
+   * Returns the latest failure's reason once {@link #PERSISTENT_COUNT} consecutive submissions have
+   * failed; otherwise empty.
    */
   String persistentReason() {
     return count < PERSISTENT_COUNT ? "" : reason;

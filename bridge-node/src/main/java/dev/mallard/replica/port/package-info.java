@@ -1,6 +1,6 @@
 /**
- * The interfaces through which a replica reaches threads, disk and network. The node and the
- * simulator each implement them.
+ * The services and memory budgets that a replica is given. The node and the simulator each
+ * implement the event loop and worker interfaces.
  */
 @NullMarked
 package dev.mallard.replica.port;

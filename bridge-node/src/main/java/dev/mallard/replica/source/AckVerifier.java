@@ -25,7 +25,8 @@ final class AckVerifier {
   private final PeerTransport peers;
 
   /**
-   * The last verified ack of each replica. Only validators' acks are kept, which bounds the map.
+   * The last verified ack of each replica. Only peers that the transport knows get an entry.
+   * Entries are never removed.
    */
   private final Map<ReplicaId, SignedAck> verified = new ConcurrentHashMap<>();
 

@@ -193,8 +193,9 @@ public final class Certification {
   }
 
   /**
-   * Returns the replicas whose attestations the oldest uncertified bundle lacks; empty if all
-   * bundles are certified.
+   * Returns the replicas that the oldest uncertified bundle is waiting for: the collectors asked so
+   * far or, once attestations go to all peers, the validators that have not attested it. Empty if
+   * all bundles are certified.
    */
   List<ReplicaId> missing() {
     return certifier.missingForOldest();

@@ -20,7 +20,7 @@ final class SendWindow {
 
   /**
    * Returns whether the stream is below its memory limits and so may read the Outbox again. The
-   * size of that read is unknown in advance, so it may exceed the limits.
+   * size of that read is unknown in advance, so the read may take the stream beyond the limits.
    */
   boolean isOpen() {
     return unquacked.get() < bytesMax && shared.hasCapacity(1);

@@ -10,8 +10,10 @@ import dev.mallard.stake.StreamId;
  * @param built the number of bundles built, of which {@code certified} have a certificate
  * @param quacked the number up to which all bundles are quacked: the destination holds these
  *     bundles, but may not have executed them ([G-7])
- * @param inFlight the number of bundles between {@code quacked} and {@code certified}
- * @param intakeOpen false while reading is paused because too many bundles are unquacked ([SEND-2])
+ * @param inFlight the number of certified bundles after {@code quacked} that are being sent; those
+ *     that wait for room in the send window do not count
+ * @param intakeOpen false while certified, unquacked bundles fill the send window, by number or by
+ *     size ([SEND-2]). Reading of the Outbox may also pause for other reasons
  * @param crossings the number of first transmissions that this node has sent to the destination
  * @param resends the number of bundles that this node has retransmitted after a suspected loss
  *     ([LOSS-2])

@@ -149,8 +149,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   /**
-   * Returns the latest status snapshot, which is at most {@link StreamLoop#STATUS_MILLIS} plus one
-   * tick old.
+   * Returns the latest status snapshot. While the event loop runs, it is at most {@link
+   * StreamLoop#STATUS_MILLIS} plus one tick old.
    */
   public SourceStatus status() {
     return status;

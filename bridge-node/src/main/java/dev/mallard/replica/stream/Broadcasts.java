@@ -69,8 +69,8 @@ public final class Broadcasts {
   }
 
   /**
-   * Sends a locally durable bundle to the given peers, and adds it to the backlog of each connected
-   * peer that cannot accept it now.
+   * Sends a locally durable bundle to the given peers. For a connected peer that already has a
+   * backlog or whose send queue is full, adds it to the backlog instead.
    */
   public void send(CertifiedBundle bundle, List<ReplicaId> localPeers) {
     PeerMessage message = message(bundle);
@@ -99,8 +99,8 @@ public final class Broadcasts {
    * Tries again to send each local peer the bundles that did not fit into its send queue, if that
    * peer's back-off has expired.
    *
-   * @param executed the last bundle that the local chain has executed; bundles up to it are no
-   *     longer sent, which bounds each peer's backlog
+   * @param executed the last bundle that the local chain has finally executed; bundles up to it are
+   *     no longer sent, which bounds each peer's backlog
    */
   public void onTick(long executed) {
     backlogs.values().forEach(backlog -> backlog.sequences.headSet(executed, true).clear());

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Builds bundles from verified Outbox reads, together with the writes that must be durable before
- * the bundles are attested: each bundle, the record that prevents signing a conflicting one, and
- * the cursor ([CERT-1]). Confined to the stream's event loop, except for {@link #hasCapacity} and
- * {@link #onReadQueued}.
+ * Builds bundles from verified Outbox reads, together with the writes that store them and the
+ * cursor. Before a bundle is attested, both the bundle and the record that prevents signing a
+ * conflicting one must be durable ([CERT-1]). Confined to the stream's event loop, except for
+ * {@link #hasCapacity} and {@link #onReadQueued}.
  */
 public final class BundleIntake {
   /**

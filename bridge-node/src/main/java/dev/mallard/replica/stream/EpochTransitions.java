@@ -54,7 +54,10 @@ public final class EpochTransitions {
     }
   }
 
-  /** Prunes old validator sets that only bundles up to {@code bundle} needed. */
+  /**
+   * Prunes the validator sets that only bundles up to {@code bundle} needed, but always keeps the
+   * newest {@link EpochTables#KEPT_MAX} sets.
+   */
   public void onSettled(long bundle, StreamJournal disk) {
     tables
         .onSettled(bundle)

@@ -21,7 +21,8 @@ public final class PeerFailureDetector {
   /**
    * How long a peer must be disconnected before it is suspected. This is long enough for a broken
    * connection to be redialled, which starts after 0.1 s, so a flapping connection is not mistaken
-   * for a dead peer. It is shorter than any timeout after which a bundle counts as lost ([LOSS-1]).
+   * for a dead peer. With the default settings, it is shorter than the minimum timeout after which
+   * a bundle counts as lost ([LOSS-1]).
    */
   static final int SUSPECT_AFTER_MILLIS = 500;
 
@@ -83,7 +84,8 @@ public final class PeerFailureDetector {
 
   /**
    * Returns whether this replica is connected to at least Δ − u of the local chain's stake,
-   * counting its own. That is the amount that is guaranteed to be alive.
+   * counting its own but not that of misbehaving peers. The fault model guarantees that this much
+   * stake is alive.
    */
   private boolean isConnectedToLocalQuorum(StakeTable local) {
     if (disconnectedSince.isEmpty()) {

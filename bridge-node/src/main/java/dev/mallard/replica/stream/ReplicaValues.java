@@ -19,8 +19,8 @@ import java.util.Optional;
  *     ([OUT-3])
  * @param outboxes the Outboxes to which attestations are bound ([CERT-1]); empty if attestations
  *     use version 1 of the signing domain, which names no Outbox
- * @param allToAllMax the size of the largest validator set that attests without collectors
- *     ([CERT-4])
+ * @param allToAllMax the size of the largest source validator set that uses no collectors for
+ *     attestations ([CERT-4]) or acks ([ACK-3])
  */
 public record ReplicaValues(
     Topology topology,

@@ -48,7 +48,9 @@ public final class RollbackDetector {
 
   /**
    * Returns the bundle number to which the remote replicas have rolled back, once enough stake has
-   * reported numbers below {@code accepted} for {@link #TIMEOUT_MILLIS}; otherwise empty.
+   * reported numbers below {@code accepted} for {@link #TIMEOUT_MILLIS}; otherwise empty. A change
+   * of {@code accepted} restarts that wait. The reports are checked at most once per {@link
+   * #POLL_MILLIS}; calls in between return empty.
    *
    * @param table the validator set of the reporting replicas
    * @param accepted the bundle number that they acknowledged or announced earlier

@@ -10,8 +10,10 @@ import java.util.List;
  * The local and remote validator sets, as this node sees them. Replicas are identified by their
  * bridge keys; validator indices refer to the newest set.
  *
- * @param locals the local chain's validator sets, as the outgoing stream announces them
- * @param remotes the remote chain's validator sets, as the incoming stream announces them
+ * @param locals the local chain's validator sets, learned from the outgoing stream or the
+ *     StakeRegistry
+ * @param remotes the remote chain's validator sets, learned from the incoming stream or the local
+ *     Inbox
  * @param key this node's bridge key
  */
 public record Topology(EpochTables locals, EpochTables remotes, BridgeAddress key) {
