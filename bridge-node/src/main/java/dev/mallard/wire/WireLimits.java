@@ -8,7 +8,8 @@ import dev.mallard.stake.StakeTable;
 
 /**
  * The limits on a frame's contents; a frame that exceeds them is malformed. Both ends must agree on
- * them, so they are not configurable, but tests lower them.
+ * them, so they are not configurable. Only {@code signersMax} varies in a running node: it depends
+ * on the largest validator set that the node knows.
  *
  * @param frameBytesMax the maximum size of a frame, without its length prefix
  * @param helloFrameBytesMax the maximum size of a connection's first frame, which arrives before

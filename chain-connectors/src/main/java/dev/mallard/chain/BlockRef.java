@@ -3,8 +3,8 @@ package dev.mallard.chain;
 import dev.mallard.stake.Hash32;
 
 /**
- * Identifies a block by number and hash. The bridge never identifies a block by its number alone
- * ([OUT-2]).
+ * Identifies a block by number and hash. The number alone is ambiguous, because a reorg can replace
+ * the block at that height ([OUT-2]).
  */
 public record BlockRef(long number, Hash32 hash) {
   public BlockRef {

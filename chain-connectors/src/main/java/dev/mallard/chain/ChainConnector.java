@@ -24,9 +24,9 @@ public interface ChainConnector extends AutoCloseable {
   RsmId rsm();
 
   /**
-   * Returns the latest block and the latest finalized block. The finalized head never moves back:
-   * if an endpoint's response is stale, the connector uses a fresher endpoint, or reports the chain
-   * as unavailable.
+   * Returns the latest block and the latest finalized block. The finalized head does not move back,
+   * unless {@link #continuity} is in doubt. If an endpoint's response is stale, the connector uses
+   * a fresher endpoint, or reports the chain as unavailable.
    */
   ChainHeads heads() throws ChainUnavailableException;
 
@@ -51,9 +51,9 @@ public interface ChainConnector extends AutoCloseable {
   OutboxCursor start(StreamId stream) throws ChainUnavailableException;
 
   /**
-   * Reads a stream's entries from the cursor towards the finalized head. It reads block by block by
-   * hash, checks parent hashes and recomputes the accumulator ([OUT-2]). If the new blocks contain
-   * no entries, it may leave the cursor unchanged to save work; no entry is missed as a result.
+   * Reads a stream's entries from the cursor towards the finalized head. It verifies the entries by
+   * recomputing the accumulator ([OUT-2]). If the new blocks contain no entries, it may leave the
+   * cursor unchanged to save work; no entry is missed as a result.
    *
    * @param finalized a finalized head that {@link #heads} returned
    * @param blocksMax the maximum number of blocks with entries to return; the next call reads the
@@ -112,8 +112,8 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * Returns the Inbox's events for an incoming stream and its reverse stream, from {@code
-   * fromBlock} to {@code toBlock}, inclusive.
+   * Returns the Inbox's and the TokenBridge's events for an incoming stream and its reverse stream,
+   * from {@code fromBlock} to {@code toBlock}, inclusive.
    */
   List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException;
@@ -131,7 +131,7 @@ public interface ChainConnector extends AutoCloseable {
 
   /**
    * Returns the source's validator set of the given epoch, against which the Inbox verifies that
-   * source's certificates.
+   * source's certificates. A connector may throw for any epoch other than the Inbox's current one.
    */
   StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException;
 
@@ -232,7 +232,7 @@ public interface ChainConnector extends AutoCloseable {
 
   /**
    * Returns how many entries of an outgoing stream the receipts up to a block show as executed; 0
-   * if the chain does not count them.
+   * if the connector does not report this number.
    */
   default long receipted(StreamId outgoing, BlockRef at) throws ChainUnavailableException {
     return 0;
@@ -275,8 +275,9 @@ public interface ChainConnector extends AutoCloseable {
 
   /**
    * Returns whether payloads are confidential. If so, the node serves no bundles over REST, and
-   * erases bundle bodies from its disk: an inbound one once it is executed, and an outbound one
-   * once it is quacked and receipts cover all its entries. Never blocks.
+   * erases bundle bodies from its disk. An outbound body is erased once it is quacked and receipts
+   * cover all its entries. An inbound body is erased once it is executed, but if the source has
+   * contracts, the last executed bundle is kept as a checkpoint. Never blocks.
    */
   default boolean hasPrivatePayloads() {
     return false;

@@ -10,16 +10,16 @@ public final class ChainUnavailableException extends IOException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an exception whose message names the chain, the endpoint (without credentials) and what
-   * to check.
+   * Creates an exception. The message should name the chain, any endpoint at fault (without
+   * credentials) and what to check.
    */
   public ChainUnavailableException(String message) {
     super(message);
   }
 
   /**
-   * Creates an exception with a cause, and a message that names the chain, the endpoint (without
-   * credentials) and what to check.
+   * Creates an exception with a cause. The message should name the chain, any endpoint at fault
+   * (without credentials) and what to check.
    */
   public ChainUnavailableException(String message, Throwable cause) {
     super(message, cause);

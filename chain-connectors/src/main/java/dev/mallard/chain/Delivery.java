@@ -7,8 +7,9 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A contiguous run of entries, with the certificate that covers the last of them ([DLV-1]). An
- * Inbox accepts it only if the Inbox has executed exactly the entries before the run.
+ * A contiguous run of entries, with the certificate that covers the last of them ([DLV-1]). The
+ * destination accepts it only after all entries before the run. An Inbox contract skips the entries
+ * of the run that it has already accepted ([DLV-3]).
  *
  * @param previousSequence the last bundle before the run; 0 if there is none
  * @param previousAcc the accumulator before the first entry

@@ -66,8 +66,9 @@ public record DeliveryBudget(int validatorsMax) {
 
   /**
    * Fits bundle limits to a maximum transaction size by lowering the entry and payload limits if
-   * necessary. Returns empty if the largest possible entry would not fit in a transaction, which
-   * would block the stream.
+   * necessary. Returns them unchanged if that size is at least {@link #TRANSACTION_BYTES_USUAL}.
+   * Returns empty if the largest possible entry would not fit in a transaction, which would block
+   * the stream.
    */
   public Optional<BundleLimits> fitBytes(BundleLimits limits, long transactionBytesMax) {
     if (transactionBytesMax >= TRANSACTION_BYTES_USUAL) {

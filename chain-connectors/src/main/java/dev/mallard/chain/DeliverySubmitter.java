@@ -20,8 +20,8 @@ public interface DeliverySubmitter {
 
   /**
    * Returns the status of a sent transaction. Transactions are mined in the order in which they
-   * were sent, so the caller needs to check only the oldest pending one. This call also resends,
-   * with a higher fee, any transaction that has been pending for too long.
+   * were sent, so the caller needs to check only the oldest pending one. This call may also resend
+   * transactions that have been pending for too long, and raise their fees.
    *
    * @throws ChainUnavailableException if no RPC endpoint responded
    */

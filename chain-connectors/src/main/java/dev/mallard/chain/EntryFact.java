@@ -9,7 +9,8 @@ import org.apache.tuweni.bytes.Bytes;
  * destination accepted it, or its receipt reached the source. All correct replicas of the block's
  * chain report identical values.
  *
- * @param transaction the transaction that sent or delivered the entry, or delivered its receipt
+ * @param transaction the transaction that sent, delivered or successfully retried the entry, or
+ *     that delivered its receipt
  * @param seconds the block's timestamp, in seconds since 1970
  * @param outcome the entry's outcome; present only if the block is the destination's
  * @param reason the revert data of a failed entry, at most {@link #REASON_BYTES_MAX} bytes

@@ -16,7 +16,8 @@ public interface LieReport {
     NO_BOND("has no bond left to slash"),
     /**
      * The evidence shows no misbehaviour, because the chain sent all the entries that the validator
-     * attested to. Attesting to genuine entries under a wrong bundle number is not slashable.
+     * attested to. Attesting to genuine entries under a wrong bundle number is not slashable,
+     * unless that number exceeds the attested entry count.
      */
     NO_LIE("is not slashed: the chain sent the entries that it attested to"),
     /**
@@ -44,7 +45,7 @@ public interface LieReport {
    * stage. Blocks. Call it every few seconds until the stage is no longer {@code OPEN}.
    *
    * @param before the number of nodes ahead of this one in the order of reporters; this node waits
-   *     a few minutes for each, so that only one node pays for the report
+   *     a few minutes for each, so that normally only one node pays for the report
    * @throws ChainUnavailableException if no RPC endpoint responded, or the chain rejects a step
    *     that should be valid
    */

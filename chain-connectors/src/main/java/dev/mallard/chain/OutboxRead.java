@@ -10,7 +10,7 @@ public sealed interface OutboxRead {
    *
    * @param blocks the blocks that contain entries, in order
    * @param next the cursor after these entries. Its block is normally the last of {@code blocks} or
-   *     a later block. If the last of {@code blocks} was read only in part ({@link #isLastOpen}),
+   *     a later block. If the last of {@code blocks} may hold more entries ({@link #isLastOpen}),
    *     the cursor's block is that block's parent
    * @param passedBundles the number of the last bundle that this read skipped, or 0 if it skipped
    *     none. A read skips bundles that the destination has executed and the source has pruned;
@@ -39,6 +39,8 @@ public sealed interface OutboxRead {
    */
   record Suspect(String reason) implements OutboxRead {}
 
-  /** A finalized block is no longer on the chain. The stream halts, and nothing more is signed. */
+  /**
+   * A finalized block is no longer on the chain. The stream halts, and signs nothing while halted.
+   */
   record FinalityBroken(BlockRef expected, BlockRef found) implements OutboxRead {}
 }

@@ -26,8 +26,8 @@ public sealed interface Submission {
   record TooLarge(long gasNeeded, long gasMax) implements Submission {}
 
   /**
-   * The Inbox would reject the delivery. The reason is the name of the contract's error or, on a
-   * chain without contracts, the application's error message.
+   * The Inbox would reject the delivery. The reason begins with the name of the contract's error.
+   * On a chain without contracts, it is the application's error message.
    */
   record Refused(String reason) implements Submission {}
 

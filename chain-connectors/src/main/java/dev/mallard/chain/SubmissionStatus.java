@@ -15,7 +15,8 @@ public sealed interface SubmissionStatus {
       implements SubmissionStatus {}
 
   /**
-   * Another transaction has taken this transaction's place, so its delivery may be submitted again.
+   * The transaction is no longer expected to be mined, for example because it expired or another
+   * one used its nonce. Its delivery may be submitted again.
    */
   record Dropped() implements SubmissionStatus {}
 }

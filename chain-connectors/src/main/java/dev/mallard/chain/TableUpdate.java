@@ -44,8 +44,8 @@ public final class TableUpdate {
   private TableUpdate() {}
 
   /**
-   * Returns whether the entry is a validator set update, valid or not. An update is always the last
-   * entry of its bundle and of its delivery.
+   * Returns whether the entry is a validator set update, valid or not. An update always ends its
+   * bundle. One that starts a new epoch also ends its delivery.
    */
   public static boolean isIn(OutboxEntry entry) {
     return (entry.flags() & OutboxEntry.SYSTEM) != 0
@@ -73,7 +73,7 @@ public final class TableUpdate {
   /**
    * Encodes a validator set as the payload of an update.
    *
-   * @param end the last second of the set's trusting period ([EPOCH-5]); only contracts enforce it
+   * @param end the last second of the set's trusting period ([EPOCH-5])
    * @throws IllegalArgumentException if a stake needs more than 96 bits
    */
   public static Bytes write(StakeTable table, long end) {
