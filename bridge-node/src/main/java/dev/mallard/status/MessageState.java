@@ -39,13 +39,14 @@ public enum MessageState {
 
   /**
    * How long after a message's last recorded stage the node still expects status details from the
-   * remote chain's nodes. After that, {@link #isFinal} returns true without them.
+   * remote chain's nodes. After that, {@link #isFinal} no longer waits for them.
    */
   private static final long REMOTE_STATUS_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
   /**
    * How long after a message's receipt has arrived the node still expects to learn the hash of the
-   * delivery transaction. After that, {@link #isFinal} returns true without it.
+   * delivery transaction. After that, {@link #isFinal} no longer waits for it. A successful token
+   * transfer gets {@link #REMOTE_STATUS_MILLIS_MAX} instead, because its payout may be delayed.
    */
   private static final long DETAILS_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
 

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A read-only view of the running node. Its methods return published snapshots, except those that
- * read the store.
+ * A read-only view of the running node. Its methods return snapshots of in-memory state, except
+ * those that read the store.
  */
 public interface NodeView {
   /** Returns a snapshot of the node's overall status. */
@@ -46,8 +46,8 @@ public interface NodeView {
   }
 
   /**
-   * Returns the governance state, such as pending proposals, of each chain that the node can read,
-   * the local chain first.
+   * Returns the governance state, such as pending proposals, of each chain that the node polls, the
+   * local chain first.
    */
   List<GovernanceStatus> governance();
 
@@ -80,8 +80,9 @@ public interface NodeView {
   /**
    * The waiting times of one stream.
    *
-   * @param oldestMillis a lower bound on how long the oldest message has waited for its next stage;
-   *     0 if none is waiting
+   * @param oldestMillis a lower bound on how long the oldest message has waited: for its quack or
+   *     receipt in an outgoing stream, or for its execution in an incoming one; 0 if none is
+   *     waiting
    * @param quietMillis the time since this node saw the local Inbox accept an entry; empty for an
    *     outgoing stream, or if it has seen none
    */

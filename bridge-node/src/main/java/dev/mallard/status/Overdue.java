@@ -7,7 +7,7 @@ import dev.mallard.stake.StreamId;
  * A stream whose oldest message has waited at least a minute longer than its messages usually do.
  * This is a warning: it does not affect readiness.
  *
- * @param waitedMillis how long that message has waited, at least
+ * @param waitedMillis a lower bound on how long that message has waited
  * @param chain the chain that the message waits for
  * @param detail what this node observes; may quote RPC URLs and errors, so it is for operators only
  * @param remedy what an operator can do

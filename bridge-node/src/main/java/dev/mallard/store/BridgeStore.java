@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A replica's durable state ([G-3]): the journal and the message index in one RocksDB database.
  * Once the future of a {@link #commit} has completed successfully, its writes survive any crash. A
- * folder that is damaged or belongs to another replica is refused and left unchanged.
+ * folder that is damaged or belongs to another replica is refused and never repaired.
  */
 public final class BridgeStore extends StoredJournal implements AutoCloseable {
   /** All column families of the database. */
@@ -85,8 +85,8 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
    * Blocks.
    *
    * @throws StoreException if the folder belongs to another replica, chain or program, or is of a
-   *     newer version, damaged, in use by another process or not writable; the folder is then left
-   *     unchanged
+   *     newer version, damaged, in use by another process or not writable; the stored records are
+   *     then left unchanged
    */
   public static BridgeStore open(Path folder, StoreIdentity identity, StoreLimits limits)
       throws StoreException {
@@ -139,9 +139,9 @@ public final class BridgeStore extends StoredJournal implements AutoCloseable {
    *       {@link IllegalStateException}.
    * </ul>
    *
-   * <p>A write that would lower the stored quack, execution or pruning position, or store an
-   * already pruned bundle, succeeds and changes nothing. Callbacks on the future run on the
-   * journal's thread and must be short.
+   * <p>Only a rewind can lower the stored quack, execution or pruning position. Any other write
+   * that would lower one, or would store an already pruned bundle, succeeds and changes nothing.
+   * Callbacks on the future may run on the journal's thread and must be short.
    */
   @Override
   public CompletableFuture<Void> commit(List<StoreWrite> writes) {

@@ -45,9 +45,9 @@ import org.rocksdb.RocksDBException;
 final class StoreFolder {
   /**
    * The combined format version of keys, column families and records. Raise it with any change that
-   * an older program cannot read; it is checked before the store is opened for writing. The journal
-   * has a separate version: stores of journal versions 1 and 2 both have format 1, and are told
-   * apart by their column families and by the version of the record that names the store's owner.
+   * an older program cannot read, so that such a program refuses the store. The journal has a
+   * separate version. Stores of journal versions 1 and 2 both have format 1, and are told apart by
+   * their column families and by the version of the record that names the store's owner.
    */
   static final int FORMAT = 1;
 
@@ -239,8 +239,8 @@ final class StoreFolder {
   }
 
   /**
-   * Checks the store's owner in read-only mode. Opening for writing rewrites files, which must not
-   * happen to a store that is refused.
+   * Checks the store's version and owner in read-only mode, because opening for writing would
+   * rewrite the files of a store that is then refused. Checks nothing if the read-only open fails.
    */
   private void checkReadOnly() throws StoreException {
     StoreDatabase meta;

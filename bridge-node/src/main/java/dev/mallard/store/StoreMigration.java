@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  *       step.
  * </ol>
  *
- * <p>Between the renames there is no {@code db}. No release then creates an empty store, which
- * could lead to double-signing ([CERT-1]), because every release refuses a folder that has unknown
+ * <p>Between the renames there is no {@code db}. Creating an empty store at that point could lead
+ * to double-signing ([CERT-1]). No release does so, because each refuses a folder that has unknown
  * files and no {@code db}.
  */
 final class StoreMigration {

@@ -21,7 +21,7 @@ import org.apache.tuweni.bytes.Bytes;
 public final class IndexColumns {
   /**
    * The maximum number of bytes that the index stores of a message's sender or recipient address.
-   * Longer addresses can be truncated, because the index is only for display.
+   * Longer addresses are truncated, which is acceptable because the index is only for display.
    */
   static final int ACCOUNT_BYTES_MAX = 128;
 

@@ -119,7 +119,7 @@ public interface MessageIndex {
 
   /**
    * Replaces the complete set of messages sent in unfinalized blocks. These messages are kept only
-   * in memory, but look-ups and searches return them like any other.
+   * in memory, but {@link #find} returns them, and {@link #search} lists them on its first page.
    */
   default void onUnfinalized(List<UnfinalEntries> blocks) {}
 
@@ -150,7 +150,7 @@ public interface MessageIndex {
 
   /**
    * Returns the token payouts and refunds that are currently delayed on the local chain, by entry
-   * index.
+   * index. The scan is bounded, so the oldest ones may be missing.
    *
    * @param isFinal whether to consider only finalized blocks
    */
@@ -161,7 +161,7 @@ public interface MessageIndex {
   /**
    * Returns the messages whose sending application failed to handle the destination's response. The
    * result maps each message's index to the index of the reverse stream's entry that carried the
-   * response.
+   * response. The scan is bounded, so the oldest ones may be missing.
    */
   default Map<Long, Long> unhandledResponses(StreamId stream) throws StoreException {
     return Map.of();
@@ -181,7 +181,7 @@ public interface MessageIndex {
 
   /**
    * Sets the listener that is told which messages were added or changed, as soon as queries return
-   * the new data.
+   * the new data. Deletions by pruning or by a rewind are not reported.
    *
    * @param listener must not block; may be called on any thread
    */

@@ -10,7 +10,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The progress and result of a message. Details from the remote chain, such as its transaction
- * hash, are fetched on demand, so they are missing until a client has looked the message up.
+ * hash, are fetched on demand, so they may be missing until a client has looked the message up.
  *
  * @param deliveryTransaction the transaction that executed the message on the destination
  * @param receiptTransaction the transaction that brought the outcome to the source

@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The read side of the message index. A search scans the smallest set of messages that its query
- * allows: those of one transaction, of one sender or of one stream, or else all messages. It goes
- * from newest to oldest, and checks the query's other criteria on each record. It stops after
- * {@code scanMax} records ([G-4]), so a page may be short or empty and still have a continuation
- * token.
+ * The read side of the message index. A search scans the messages of the transaction, account or
+ * stream that its query names, in that order of preference. If the query has no indexed criterion,
+ * it scans all messages. It goes from newest to oldest, and checks the query's other criteria on
+ * each record. It stops after {@code scanMax} records ([G-4]), so a page may be short or empty and
+ * still have a continuation token.
  */
 final class MessageSearch {
   private final StoreDatabase database;
@@ -105,8 +105,8 @@ final class MessageSearch {
   /**
    * Returns one page of the messages that match a query.
    *
-   * @param unfinalized the matching messages of unfinalized blocks, newest first; they precede all
-   *     others on the first page
+   * @param unfinalized the matching messages of unfinalized blocks, newest first; those that are
+   *     not stored yet are listed at the start of the first page, as far as they fit
    */
   MessageIndex.Page search(MessageQuery query, List<MessageRecord> unfinalized)
       throws StoreException {
@@ -211,7 +211,7 @@ final class MessageSearch {
 
   /**
    * Scans the messages of a transaction, most recently indexed first. It loads up to {@code
-   * scanMax} of them into memory for sorting; the block gas limit also bounds their number.
+   * scanMax} of them into memory for sorting; any further ones are not found.
    */
   private void scanTransaction(Hash32 transaction, long before, PageCollector collector)
       throws StoreException {
@@ -273,8 +273,8 @@ final class MessageSearch {
             .flatMap(range -> range.outcome(index))
             .or(() -> receipt.flatMap(range -> range.outcome(index)))
             .or(() -> executed.flatMap(range -> range.outcome(index)));
-    // An executed transfer is paid out on the destination, so its execution record holds any delay.
-    // Any other transfer is refunded on the source, so its receipt record holds any delay.
+    // A delay that remote nodes reported is in the execution record if the transfer was executed
+    // (a payout on the destination), and otherwise in the receipt record (a refund on the source).
     Optional<StageRange> payer = outcome.equals(Optional.of(Outcome.EXECUTED)) ? executed : receipt;
     Optional<TransferDelay> delay =
         stored.transfer().isEmpty()

@@ -19,8 +19,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The write side of the message index. Each message is written once, and a stage is written as one
- * record for all messages of a bundle ({@link StageTable}). Prunes the oldest messages ([G-4]).
- * Used only on the index thread.
+ * record for a range of messages, such as a bundle ({@link StageTable}). Prunes the oldest messages
+ * ([G-4]). Used only on the index thread.
  */
 final class MessageTable implements AutoCloseable {
   /**

@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A cache that speeds up searches by recipient. The store has no index by recipient, because that
- * would cost a write for each message, so these searches scan all messages. For each message that a
- * search has read, the cache keeps 16-bit hashes (fingerprints) of its senders and recipients, so
- * that later searches can skip it if none matches. The cache takes 2 MiB, allocated on first use
- * ([G-4]). Thread-safe.
+ * A cache that speeds up searches by recipient. The store does not index every message by
+ * recipient, because that would cost a write for each message, so these searches scan all messages.
+ * For each message that a search has read, the cache keeps 16-bit hashes (fingerprints) of its
+ * senders and recipients, so that later searches can skip it if none matches. The cache takes 2
+ * MiB, allocated on first use ([G-4]). Thread-safe.
  */
 final class PartyFingerprints {
   /**
