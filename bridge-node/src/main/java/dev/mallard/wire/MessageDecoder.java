@@ -30,7 +30,8 @@ import java.util.function.IntFunction;
 
 /**
  * Decodes the messages that {@link MessageEncoder} writes. It accepts exactly one encoding of each
- * message, and rejects trailing bytes.
+ * message, and rejects trailing bytes. The exception is a Hello of an unknown wire version, whose
+ * bytes after the version number are skipped.
  */
 final class MessageDecoder {
   private final WireLimits limits;

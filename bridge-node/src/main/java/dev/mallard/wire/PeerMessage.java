@@ -147,11 +147,12 @@ public sealed interface PeerMessage {
 
   /**
    * Carries a bundle from the source to the destination ([SEND-1]), from one destination replica to
-   * the others ([RECV-2]), or in response to a fetch ([GC-2]).
+   * the others ([RECV-2]), or in response to a fetch ([GC-2]) or a checkpoint request ([CATCH-2]).
    *
    * @param top the highest bundle that the sender knows to be certified; 0 if the sender is a
    *     destination replica
-   * @param quacked the highest bundle that the sender knows to be quacked ([SEND-3])
+   * @param quacked the highest bundle that the sender knows to be quacked ([SEND-3]); 0 if the
+   *     sender is a destination replica
    */
   record BundleMessage(OfferedBundle bundle, long top, long quacked) implements PeerMessage {
     @Override
@@ -169,9 +170,9 @@ public sealed interface PeerMessage {
   /**
    * Carries an ack from the destination to the source ([ACK-1]).
    *
-   * @param crossing the number of the last bundle received directly from the source, and the
-   *     replica that sent it. It is unsigned, and lets the source detect slow connections between
-   *     particular replicas ([LOSS-1])
+   * @param crossing normally the last bundle received directly from the source, and the replica
+   *     that sent it; see {@link LastCrossing}. The ack's signature does not cover it. It lets the
+   *     source detect slow connections between particular replicas ([LOSS-1])
    */
   record AckMessage(SignedAck ack, PhiList phi, LastCrossing crossing) implements PeerMessage {
     @Override

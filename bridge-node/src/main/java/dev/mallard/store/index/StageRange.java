@@ -82,8 +82,8 @@ record StageRange(
   }
 
   /**
-   * Returns a record that holds only extra data about one message, such as its revert data, and no
-   * time, transaction or outcome.
+   * Returns a record that holds only extra data about one message, such as its revert data. The
+   * record has no time, transaction or outcome.
    */
   static StageRange note(long index, Bytes note) {
     return single(index, 0, Optional.empty(), Bytes.EMPTY, note);

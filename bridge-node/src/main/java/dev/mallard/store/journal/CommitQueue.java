@@ -38,8 +38,9 @@ public final class CommitQueue {
   }
 
   /**
-   * Returns whether the queue can take {@code bytes} more bytes of commits, so that the node may
-   * accept new bundles or read more of its Outbox. If not, increments the {@code OVERFLOWS} metric.
+   * Returns whether the queue has room for one more commit of size {@code bytes}. Only then may the
+   * node accept new bundles or read more of its Outbox. If there is no room, increments the {@code
+   * OVERFLOWS} metric.
    */
   public boolean hasCapacity(long bytes) {
     boolean hasCapacity =

@@ -3,7 +3,8 @@ package dev.mallard.store.journal;
 /**
  * Signals that a commit contradicts durable state, for example with a second, different attestation
  * for the same position in a stream ([CERT-1]). The whole commit is rejected, and the store remains
- * usable. The cause is a bug in the caller, or a reorg of a finalized block.
+ * usable. Possible causes are a bug in the caller, a reorg of a finalized block, and a store that
+ * two nodes share.
  */
 public final class ConflictingWriteException extends IllegalStateException {
   private static final long serialVersionUID = 1L;

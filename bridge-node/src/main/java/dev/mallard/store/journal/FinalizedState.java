@@ -120,8 +120,8 @@ public final class FinalizedState {
   }
 
   /**
-   * The latest replacement of a remote validator set by the Inbox's administrator that this node
-   * has processed, including any rewind of its stored bundles ([EPOCH-9]).
+   * The Inbox's administrator can replace a remote validator set and rewind the Inbox ([EPOCH-9]).
+   * This record describes the latest such replacement that the node has applied to its store.
    *
    * @param eventsFrom the first block whose Inbox events are reliable; earlier events may concern
    *     forged entries
@@ -129,8 +129,9 @@ public final class FinalizedState {
   public record Replaced(InboxRecovery recovery, long eventsFrom) {}
 
   /**
-   * Records that this node has processed the administrator's replacement of the validator set of
-   * {@code remote}, including any rewind of its stored bundles.
+   * Records that this node has applied the administrator's replacement of the validator set of
+   * {@code remote} to its store. If the Inbox was rewound, the stored inbound bundles must have
+   * been deleted first.
    */
   public void saveReplaced(RsmId remote, Replaced replaced) throws StoreException {
     InboxRecovery recovery = replaced.recovery();

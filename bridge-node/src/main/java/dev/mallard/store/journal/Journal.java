@@ -16,9 +16,9 @@ import java.util.concurrent.CompletableFuture;
 public interface Journal {
   /**
    * Makes the writes durable atomically. Concurrent commits share fsyncs ([RECV-3]), and become
-   * durable in call order. A commit is accepted even if {@link #hasCapacity} is false. To keep the
-   * queue bounded, callers must check that method before they accept new bundles or read more of
-   * the Outbox; flow control bounds all other commits.
+   * durable in call order. A commit is accepted even if the queue is over the limits that {@link
+   * #hasCapacity} checks. To keep the queue bounded, callers must call that method before they
+   * accept new bundles or read more of the Outbox; flow control bounds all other commits.
    *
    * @return a future that completes on the journal thread after the fsync. It fails with {@link
    *     StoreException} if the write fails; every later commit then fails too, because nothing may
@@ -28,9 +28,9 @@ public interface Journal {
   CompletableFuture<Void> commit(List<StoreWrite> writes);
 
   /**
-   * Returns whether the commit queue can take {@code bytes} more bytes. While it cannot, the node
-   * must not accept new bundles or read more of its Outbox ([G-4]). Always false once the store is
-   * closing.
+   * Returns whether the commit queue has room for one more commit of size {@code bytes}. While it
+   * has none, the node must not accept new bundles or read more of its Outbox ([G-4]). Always false
+   * once the store is closing.
    */
   boolean hasCapacity(long bytes);
 
@@ -51,7 +51,8 @@ public interface Journal {
 
   /**
    * Returns an outbound bundle with its certificate, if both are on disk. Recently quacked bundles
-   * are still retained ([EPOCH-4]). Blocks, so call it on a worker thread.
+   * are still available ([EPOCH-4]), unless {@link PayloadEraser} has deleted them. Blocks, so call
+   * it on a worker thread.
    */
   Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence) throws StoreException;
 

@@ -32,10 +32,10 @@ final class JournalBatch implements AutoCloseable {
   private static final long POINT_DELETES_MAX = 2_048;
 
   /**
-   * The number of bundles up to the quack frontier that stay stored, with their attestations. If a
+   * The number of most recently quacked bundles that pruning keeps, with their attestations. If a
    * block is read again after a crash, the stored attestations ensure that only identical ones are
-   * signed. The stored bundles can be resent to a destination that has lost them. It never needs
-   * older ones, because it holds at most this many unexecuted bundles.
+   * signed. The stored bundles can be resent to a destination that has lost them. The destination
+   * never needs older ones, because it holds at most this many unexecuted bundles.
    */
   private static final long RETAINED_BUNDLES_MAX = C3bParameters.HELD_AHEAD_MAX;
 
@@ -172,9 +172,9 @@ final class JournalBatch implements AutoCloseable {
 
   /**
    * Records an attestation before it is signed, as the last defence against double-signing
-   * ([CERT-1]). If it comes after the highest attestation so far (the high-water mark), it becomes
-   * the new high-water mark. Otherwise it must be identical to the attestation already recorded for
-   * its bundle, or the commit is rejected.
+   * ([CERT-1]). The commit is rejected if a different attestation is recorded for the same bundle.
+   * An attestation that comes after the highest one so far (the high-water mark) becomes the new
+   * high-water mark. Any other attestation is accepted only if it is already recorded.
    */
   private void addHighWater(Attestation requested) throws StoreException {
     StreamId stream = requested.stream();

@@ -38,7 +38,8 @@ import java.util.function.Function;
  */
 public final class JournalColumns {
   /**
-   * The format version of the journal, and of all its records except those of {@link #EVIDENCE}.
+   * The format version of the journal, and of all its records except those of {@link #EVIDENCE} and
+   * {@link FinalizedState}.
    */
   public static final int VERSION = 2;
 
@@ -100,7 +101,7 @@ public final class JournalColumns {
 
   /**
    * Each stream's quack frontier (the last bundle quacked without a gap), with the acks that prove
-   * it ([QUACK-2]).
+   * it ([QUACK-2]). A rewind stores a frontier without acks.
    */
   public static final Column<StoreWrite.QuackFrontier> FRONTIER =
       new Column<>(
@@ -171,8 +172,11 @@ public final class JournalColumns {
           });
 
   /**
-   * The last bundle and the entry count that the local Inbox has executed, and the last inbound
-   * bundle that was pruned.
+   * How far an incoming stream has been executed and pruned.
+   *
+   * @param sequence the last bundle that the local Inbox has executed
+   * @param count the number of entries up to and including that bundle
+   * @param dropped the last bundle that was pruned from the store
    */
   public record Executed(StreamId stream, long sequence, long count, long dropped) {}
 

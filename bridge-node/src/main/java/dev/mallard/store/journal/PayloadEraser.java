@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes confidential bundle bodies as soon as no replica can need them, and then purges them from
- * RocksDB's files, where a deleted value otherwise stays until some later compaction ([GC-1]).
- * Attestations and certificates are kept. Runs on a dedicated thread.
+ * RocksDB's files, where a deleted value otherwise stays until some later compaction ([GC-1]). The
+ * attestations and certificates of outbound bundles are kept. Runs on a dedicated thread.
  */
 public final class PayloadEraser implements AutoCloseable {
   /**
@@ -63,8 +63,12 @@ public final class PayloadEraser implements AutoCloseable {
   private boolean isFailing;
 
   /**
-   * The progress of deleting an outgoing stream's bundles: the number of entries with a receipt and
-   * the quack frontier at the last deletion pass, and the bundle at which the next pass starts.
+   * The state after the last sweep, which is a pass that deletes an outgoing stream's bundles once
+   * they are no longer needed.
+   *
+   * @param receipted the number of entries that had a receipt at that sweep
+   * @param quacked the quack frontier at that sweep
+   * @param next the bundle at which the next sweep starts
    */
   private record Sweep(long receipted, long quacked, long next) {}
 

@@ -18,8 +18,9 @@ import java.util.Optional;
 
 /**
  * Implements the journal's reads on any {@link RecordStore}, for both the node and the simulator.
- * Scans start after the last quacked or executed bundle, so their cost depends on the number of
- * pending bundles, which flow control limits, and not on the length of the stream ([CATCH-1]).
+ * The scans that load a stream's bundles start after the last quacked or executed bundle, so their
+ * cost depends on the number of pending bundles, which flow control limits, and not on the length
+ * of the stream ([CATCH-1]).
  */
 public abstract class StoredJournal implements Journal {
   /** Returns the store to read from. Other threads may write to it concurrently. */

@@ -31,8 +31,8 @@ public final class StoreMetrics {
     /** Batches that the message index has written. */
     INDEX_BATCHES,
     /**
-     * Messages whose index update was dropped because the queue was full, the record was too large
-     * or the disk had failed.
+     * Messages whose index update was dropped: the queue was full, the record was too large, the
+     * disk or the index had failed, or the store was closing.
      */
     INDEX_LOST_MESSAGES
   }

@@ -3,9 +3,9 @@
  * particular record type.
  *
  * <p>The journal writes through the {@code RecordStore} interface, so that the simulator can
- * replace RocksDB with an in-memory disk. Records carry a format version and are checked when read,
- * so damage is reported as an error. After one failed write, a store rejects all later writes
- * ([G-3]).
+ * replace RocksDB with an in-memory disk. The records of a typed column carry a format version and
+ * are checked when read, so damage is reported as an error. After one failed write, a store rejects
+ * all later writes ([G-3]).
  */
 @NullMarked
 package dev.mallard.store.kv;
