@@ -15,7 +15,7 @@ import java.util.function.Function;
 /**
  * The settings that differ between EVM chains. A probe detects them, and configuration files
  * override them. If a setting is absent, the connector uses a default or adapts to the chain at run
- * time. It never infers instant finality, which must be configured.
+ * time. Instant finality is never inferred at run time: the profile must declare it.
  *
  * @param settings values in the canonical form of {@link ProfileKey#parse}
  */
@@ -92,7 +92,7 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
   /**
    * Returns whether to send legacy transactions, which carry a single gas price. If the setting is
    * absent, the result is empty, and legacy transactions are sent only if the newest block has no
-   * base fee.
+   * base fee, or the chain node has refused a typed transaction.
    */
   public Optional<Boolean> isLegacy() {
     return text(ProfileKey.TRANSACTION_TYPE).map("legacy"::equals);

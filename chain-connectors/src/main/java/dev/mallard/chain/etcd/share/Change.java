@@ -16,7 +16,7 @@ import org.apache.tuweni.bytes.Bytes;
  *     outside the share. The range spans several keys only when a snapshot deletes a gap between
  *     keys
  * @param revision the sender's revision; changes with the same revision belong to one transaction
- * @param lease the id of the key's lease; 0 for none
+ * @param lease the id of the key's lease; 0 for none. Only a mirror replicates leases
  * @param leaseSeconds the TTL with which that lease was granted; 0 for none
  * @param createRevision the creation revision of a leased key, which orders the contenders for a
  *     lock; otherwise 0

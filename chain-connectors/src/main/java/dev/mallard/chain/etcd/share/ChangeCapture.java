@@ -30,9 +30,9 @@ final class ChangeCapture implements AutoCloseable {
   private static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * The interval between batches grows by one {@code BATCH_INTERVAL} for every this many messages
-   * that await a receipt. A slow receiver thus gets fewer, larger batches, and the limit on
-   * unconfirmed messages is reached later.
+   * The interval between batches to another cluster is one {@code BATCH_INTERVAL} for every this
+   * many messages that await a receipt, and at least one {@code BATCH_INTERVAL}. A slow receiver
+   * thus gets fewer, larger batches, and the limit on unconfirmed messages is reached later.
    */
   private static final int MESSAGES_PER_BATCH_INTERVAL = 64;
 
@@ -43,9 +43,9 @@ final class ChangeCapture implements AutoCloseable {
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
 
   /**
-   * The maximum delay between two snapshots in {@link Rules.Kind#RECONCILE} mode. A snapshot is
-   * sent whenever the other cluster declares its sharing rules again. To limit that load, the
-   * minimum delay doubles after each such snapshot, up to this value.
+   * The cap on the snapshot backoff in {@link Rules.Kind#RECONCILE} mode. Whenever the other
+   * cluster declares its sharing rules again, this cluster must send a snapshot. To limit that
+   * load, a minimum delay separates such snapshots, and it doubles after each one.
    */
   private static final Duration SNAPSHOT_BACKOFF_MAX = Duration.ofHours(1);
 

@@ -99,8 +99,9 @@ final class ChangeWriter {
   }
 
   /**
-   * Applies the batch in the delivery's next entry, or sets it aside ({@link Staging}) if applying
-   * it now would leave a mirror's copy in a state that the primary never had. Some writes may stay
+   * Applies the batch in the delivery's next entry, or sets it aside ({@link Staging}). A batch is
+   * set aside if earlier batches already are, or if {@code mayStage} is true and applying it would
+   * take a consistent copy through a state that the primary never had. Some writes may stay
    * buffered until the next commit.
    *
    * @param mayStage whether this cluster is a copy whose nodes all support {@link Staging}

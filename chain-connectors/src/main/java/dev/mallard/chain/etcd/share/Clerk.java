@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the bridge's background tasks for an etcd cluster, which has no contracts to perform them:
- * sending the changes of shared keys, starting epochs and pruning the ledger. Every node beside
- * etcd runs an instance. The instance that holds an etcd lease is the leader and does the work,
- * while the others wait for the lease to expire. The election only avoids duplicate work: two
+ * sending the changes of shared keys, starting epochs and pruning the ledger. Each of the cluster's
+ * bridge nodes runs an instance. The instance that holds an etcd lease is the leader and does the
+ * work, while the others wait for the lease to expire. The election only avoids duplicate work: two
  * simultaneous leaders are safe.
  */
 public final class Clerk implements AutoCloseable {
@@ -145,7 +145,7 @@ public final class Clerk implements AutoCloseable {
   }
 
   /**
-   * Renews this node's leadership lease, or tries to become the leader if there is none. Returns
+   * Renews this node's leadership lease, or tries to become the leader if no node is. Returns
    * whether this node is the leader.
    */
   private boolean holdLease() throws IOException {

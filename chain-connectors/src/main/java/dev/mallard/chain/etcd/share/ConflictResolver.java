@@ -110,8 +110,9 @@ final class ConflictResolver {
   }
 
   /**
-   * Assigns a version to each outgoing change of a key that both clusters may write, and drops such
-   * a change if a remote change has since overwritten it. Other changes are returned as they are.
+   * Assigns a version to each outgoing change of a key that both clusters may write. Drops such a
+   * change if its value came from the other cluster, or a remote change has since overwritten it.
+   * Other changes are returned as they are.
    */
   List<Change> stamp(Rules rules, List<Change> changes, boolean isSnapshot) throws IOException {
     List<Change> stamped = new ArrayList<>();

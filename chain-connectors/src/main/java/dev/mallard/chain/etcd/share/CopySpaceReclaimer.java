@@ -39,8 +39,8 @@ final class CopySpaceReclaimer {
   private long uncheckedBytes;
 
   /**
-   * An estimate of the database's size without old revisions: the lowest usage seen since the last
-   * compaction.
+   * An estimate of the database's size without old revisions: the lowest usage seen since this
+   * instance last tried to compact, or 0 before its first attempt.
    */
   private long liveBytes;
 

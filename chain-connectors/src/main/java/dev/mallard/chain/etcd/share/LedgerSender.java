@@ -57,7 +57,7 @@ final class LedgerSender {
 
   /**
    * Returns the state of the streams to and from the other chain. Right after this node has sent a
-   * payload's digest, returns the state cached from that write, which saves reading the ledger.
+   * payload's digest, returns a recent but possibly stale state, which is faster to obtain.
    */
   LinkState link() throws IOException {
     boolean isRecent = isLastSendDigest;
@@ -120,7 +120,7 @@ final class LedgerSender {
 
   /**
    * Returns whether more changes may be sent. The number of messages that await a receipt must be
-   * below its limit, and there must be space for more payloads: in the nodes' payload store if the
+   * below its limit, and there must be space for more payloads: in this node's payload store if the
    * ledger holds only digests, and otherwise within etcd's quota.
    */
   boolean hasCapacity(LinkState link) throws IOException {
@@ -147,9 +147,10 @@ final class LedgerSender {
   }
 
   /**
-   * Sends a batch and moves the {@link Bookmark}, or returns false if another node has moved it.
-   * The first empty batch after a batch with changes requests a receipt, so that the nodes can soon
-   * delete the payloads that they store.
+   * Sends a batch and moves the {@link Bookmark}, or returns false if another node has moved it. If
+   * the rules only receive changes, nothing is sent. Between two clusters, the first empty batch
+   * after a batch with changes requests a receipt, so that the nodes can soon delete the payloads
+   * that they store.
    */
   boolean send(Bookmark next, Rules rules, Batch batch) throws IOException {
     if (rules.kind() == Rules.Kind.CONTRACT) {

@@ -24,8 +24,9 @@ final class PageDiff {
   private PageDiff() {}
 
   /**
-   * Returns a predicate that selects the changes that would alter the copy. The page must be in
-   * ascending key order, and all its keys must lie under one shared prefix.
+   * Returns a predicate that selects the changes that may alter the copy. Writes of leased keys and
+   * refused changes are always selected. The page must be in ascending key order, and all its keys
+   * must lie under one shared prefix.
    */
   static Predicate<Change> of(Sharing sharing, Rules rules, List<Change> page) throws IOException {
     NavigableMap<Key, Change> byKey = new TreeMap<>();

@@ -9,12 +9,13 @@ import java.util.function.Predicate;
 
 /**
  * Checks before a promotion that the copy's nodes have applied all the bundles they hold, and that
- * no client is writing to the primary.
+ * no more changes arrive from the primary.
  */
 record QuietCheck(Sharing copy) {
   /**
    * How long the copy's nodes must write nothing before they are assumed to have applied all the
-   * bundles they hold. While deliveries are pending, they write ledger blocks more often than this.
+   * bundles they hold. While deliveries are pending, they are expected to write ledger blocks more
+   * often than this.
    */
   private static final Duration DRAINED_IDLE_TIME = Duration.ofMillis(1_200);
 

@@ -29,9 +29,9 @@ public record RevisionBump(long floor, long amount, boolean isKubernetes) {
   private static final long MARGIN = 1_000_000_000;
 
   /**
-   * A promoted cluster counts as bumped once its revision is this far above both clusters'
-   * revisions at the time of promotion. This is less than {@link #MARGIN}, because an operator may
-   * choose a smaller bump than recommended.
+   * A promoted cluster counts as bumped once its revision is this far above both its own revision
+   * at the promotion and the primary's last replicated revision. This is less than {@link #MARGIN},
+   * because an operator may choose a smaller bump than recommended.
    */
   private static final long MARGIN_MIN = 1_000_000;
 

@@ -14,8 +14,8 @@ import org.apache.tuweni.bytes.Bytes;
  * Declares which keys a cluster shares with one other chain. Two clusters send each other their
  * rules, and keys are replicated only while the rules match.
  *
- * @param term a random id that changes with each declaration. Changes sent for another term are not
- *     applied, and each new term starts with a snapshot
+ * @param term a random id that changes with each declaration, unless {@link #replacing} keeps it.
+ *     Changes sent for another term are not applied, and each new term starts with a snapshot
  * @param contract the contract with which keys are shared; zero in other modes
  * @param gas the gas limit of each message to that contract; zero in other modes
  */

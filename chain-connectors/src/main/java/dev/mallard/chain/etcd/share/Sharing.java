@@ -39,8 +39,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
       long helloRevision,
       long probeRevision) {
     /**
-     * Returns whether the replicated keys were received under the current sharing rules, and are
-     * exactly as the other cluster had them at one of its revisions.
+     * Returns whether the replicated keys were received under the current sharing rules, and no
+     * snapshot or transaction of the other cluster is only partly applied.
      */
     boolean isConsistent() {
       return applied.point().isWhole() && applied.point().term() == rules.term();
@@ -64,8 +64,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    * Declares new sharing rules. The nodes then send the rules to the other cluster, and start
    * replication with a snapshot. A cluster that stops being a copy accepts writes again.
    *
-   * @throws IOException if the rules do not suit the other chain's kind, or conflict with keys
-   *     shared with a third chain
+   * @throws IOException if the rules do not suit the other chain's kind, or {@link #checkPrefixes}
+   *     rejects them
    */
   public void declare(Rules rules) throws IOException {
     if (!rules.shares().isEmpty()

@@ -17,9 +17,12 @@ import org.apache.tuweni.bytes.Bytes;
 /**
  * Reads a snapshot of the keys that this cluster replicates to a remote chain, at one etcd revision
  * and page by page. A snapshot is sent after new {@link Rules} are declared, and when etcd has
- * compacted changes that were not sent yet. It omits keys that have not changed since the last
- * revision that was sent. To convey deletions, it tells the receiver to delete the key ranges
- * between the existing keys. Not thread-safe.
+ * compacted changes that were not sent yet. In the second case it omits keys that have not changed
+ * since the last revision that was sent.
+ *
+ * <p>For a prefix that only this cluster writes, the snapshot tells the receiver to delete the key
+ * ranges between the existing keys. For a prefix that both clusters write, it lists the deleted
+ * keys. A contract receives no deletions from a snapshot. Not thread-safe.
  */
 final class Snapshot {
   private static final int PAGE_KEYS_MIN = 4;
@@ -37,7 +40,7 @@ final class Snapshot {
   private int pageKeys = PAGE_KEYS_MIN;
 
   /**
-   * A part of a snapshot that fits into one message, and the position at which sending continues
+   * A part of a snapshot that fits into one batch, and the position at which sending continues
    * after it.
    */
   record Page(List<Change> changes, Bookmark next) {}

@@ -11,7 +11,7 @@ public final class StreamHistory {
 
   /**
    * Returns a problem that names the ledger that has lost blocks, such as by a restore from backup,
-   * or empty if neither has.
+   * or empty if no loss is detected.
    */
   public static Optional<SharingStatus.Trouble> rollback(LedgerDesk one, LedgerDesk other)
       throws IOException {
@@ -23,7 +23,8 @@ public final class StreamHistory {
    * Returns a problem if either ledger has lost messages of the stream from {@code source} to
    * {@code destination}. The source cannot have receipts for more messages than the destination
    * accepted, nor can the destination have accepted more than the source sent. Each comparison
-   * reads the smaller count first, so that progress between the two reads causes no false alarm.
+   * first reads the count that must not be the larger one, so that messages relayed during the
+   * check cause no false alarm.
    */
   private static Optional<SharingStatus.Trouble> checkStream(
       LedgerDesk source, LedgerDesk destination) throws IOException {

@@ -125,7 +125,7 @@ final class WriteFence {
     }
     for (Grant grant : currentGrants()) {
       if (writeGrants.contains(grant)) {
-        // Granting read access does not always replace the old permission.
+        // The permission is write-only, or granting read access did not replace it.
         revoke(grant);
         downgradeToRead(grant);
       }

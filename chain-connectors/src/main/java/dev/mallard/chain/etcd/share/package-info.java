@@ -8,8 +8,8 @@
  * the batch. {@code Applier} passes it to a {@code ChangeWriter}, which either stores it until the
  * rest of its snapshot or transaction arrives, or writes it in one or more transactions ({@code
  * PendingWrites}). {@code ConflictResolver} resolves conflicts between two writers, and {@code
- * Findings} records problems for the operator. All state is stored in etcd, so any node can resume
- * after another has crashed.
+ * Findings} records problems for the operator. The progress of sending and applying is stored in
+ * etcd, so any node can resume after another has crashed.
  */
 @NullMarked
 package dev.mallard.chain.etcd.share;
