@@ -14,8 +14,8 @@ public enum EvmVersion {
   /** Shanghai, which added {@code PUSH0}. */
   SHANGHAI,
   /**
-   * Cancun, which added {@code MCOPY} and transient storage. It also covers Prague, which added no
-   * opcode.
+   * Cancun, which added {@code MCOPY} and transient storage. It also stands for all later hard
+   * forks, such as Prague and Osaka.
    */
   CANCUN;
 

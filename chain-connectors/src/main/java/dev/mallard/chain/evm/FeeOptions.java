@@ -23,8 +23,9 @@ public record FeeOptions(
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
 
   /**
-   * The defaults: a tip of 1 to 20 gwei, a total fee of at most 500 gwei, a fee bump after 3 blocks
-   * without inclusion, and at most 12 million gas per transaction.
+   * Fixed bounds: a tip of 1 to 20 gwei, a total fee of at most 500 gwei, a fee bump after 3 blocks
+   * without inclusion, and at most 12 million gas per transaction. A bridge node does not use these
+   * options directly: it gets its own from {@link ChainProfile#fees}.
    */
   public static final FeeOptions DEFAULT =
       new FeeOptions(

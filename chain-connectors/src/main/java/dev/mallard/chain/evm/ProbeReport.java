@@ -29,9 +29,9 @@ public record ProbeReport(
   }
 
   /**
-   * Returns the settings that must be written to a configuration file because a running bridge node
-   * does not detect them: instant finality, a transaction size limit below geth's, and the absence
-   * of empty blocks, as far as they apply.
+   * Returns the settings to write to the chain file, where they apply: instant finality, a
+   * transaction size limit below geth's, and the absence of empty blocks. A running bridge node
+   * does not detect the first two, and detects the third only on Avalanche.
    */
   public ChainProfile toRecord() {
     ChainProfile recorded = profile.isFinalityInstant() ? ChainProfile.INSTANT : ChainProfile.NONE;

@@ -70,7 +70,10 @@ public interface RpcEnvironment extends AutoCloseable {
   /** Returns the timer for timeouts and pauses. */
   Timer timer();
 
-  /** Returns the wall clock, which is only ever compared with the timestamps of blocks. */
+  /**
+   * Returns the wall clock. The connector uses it only to judge the age of blocks, and to estimate
+   * the chain's time between blocks.
+   */
   InstantSource wallClock();
 
   /**

@@ -3,15 +3,16 @@ package dev.mallard.chain.evm;
 import java.time.Duration;
 
 /**
- * The limits on one RPC endpoint. However the endpoint behaves, a request cannot take more time or
- * memory than they allow ([G-4]).
+ * The limits on one RPC endpoint. However the endpoint behaves, a single HTTP request cannot take
+ * more time or memory than they allow ([G-4]).
  *
  * @param connectTimeout the time allowed for establishing a connection
  * @param requestTimeout the time allowed from sending a request to the last byte of its response
  * @param responseBytesMax the size of the largest response that is read
- * @param backoffMin the first pause after a failure, which doubles up to {@code backoffMax}
- * @param logRangeBlocksMax the maximum number of blocks in one log query; halved if the endpoint
- *     refuses it
+ * @param backoffMin the first pause before a failed endpoint is checked again or a WebSocket is
+ *     reconnected; it doubles with each further failure, up to {@code backoffMax}
+ * @param logRangeBlocksMax the maximum number of blocks in one log query, unless the chain's
+ *     profile sets one; a range that the endpoint refuses is halved
  */
 public record RpcLimits(
     Duration connectTimeout,

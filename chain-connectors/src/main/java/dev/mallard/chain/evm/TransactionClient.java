@@ -63,8 +63,8 @@ public final class TransactionClient {
    * Broadcasts a transaction and returns its hash, without waiting for inclusion. This is meant for
    * load generators; other callers use {@link #transact}.
    *
-   * @throws UnconfirmedException if the endpoint refused the transaction but it may still be mined,
-   *     because some chain nodes retry refused transactions
+   * @throws UnconfirmedException if the endpoint refused the transaction but it may still be mined:
+   *     the chain node may retry it, or an earlier version with other fees was broadcast
    */
   public Hash32 send(TransactionSigner signer, long nonce, TransactionTemplate template)
       throws IOException {

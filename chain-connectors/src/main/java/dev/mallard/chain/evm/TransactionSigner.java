@@ -5,8 +5,8 @@ import dev.mallard.stake.BridgeAddress;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Signs with the key of the account that pays for deliveries. The key may be local or in a remote
- * signer. Thread-safe.
+ * Signs the transactions of one account: that of a bridge node, or the wallet of a CLI command. The
+ * key may be local or in a remote signer. Thread-safe.
  */
 public interface TransactionSigner {
   /** Returns the address of the key's account on this chain. */

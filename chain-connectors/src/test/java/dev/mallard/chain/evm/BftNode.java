@@ -26,8 +26,8 @@ import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The single validator of a CometBFT chain with an EVM. It runs real consensus and produces a block
- * every 0.7 s.
+ * The single validator of a CometBFT chain with an EVM. It runs real consensus and produces blocks
+ * continuously, with a commit timeout of 0.5 s.
  */
 final class BftNode implements TestNode, AutoCloseable {
   private static final long CHAIN = 71001;

@@ -98,8 +98,9 @@ public final class BridgeAbi {
 
   /**
    * Returns whether deployed code, given in hex, appears to implement the called function. It
-   * searches for a {@code PUSH4} of the function's selector, which Solidity's dispatcher contains
-   * for each function.
+   * searches for a {@code PUSH4} of the function's selector, which Solidity's dispatcher normally
+   * contains. A selector that starts with a zero byte may be pushed with a shorter opcode, and is
+   * then missed.
    */
   public static boolean hasFunction(String code, RemoteFunctionCall<?> call) {
     String push4 = "63";

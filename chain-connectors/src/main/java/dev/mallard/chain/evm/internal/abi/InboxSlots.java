@@ -18,9 +18,9 @@ import org.web3j.crypto.Hash;
  * one.
  *
  * @param at the index of the first of the two slots; the second holds the accumulator
- * @param head the value of the first slot; from high to low bits: a flag that marks a pause or a
- *     recovery, 40 bits of bundle number, 48 bits of entry count, and the address of the validator
- *     set
+ * @param head the value of the first slot. Its lowest 160 bits are the address at which the
+ *     source's validator set is stored. The next 48 bits are the entry count, and the next 40 the
+ *     bundle number. The flag above them marks a pause or a recovery
  */
 public record InboxSlots(BigInteger at, BigInteger head) {
   /** The storage slot of the Inbox's mapping {@code sources}. */

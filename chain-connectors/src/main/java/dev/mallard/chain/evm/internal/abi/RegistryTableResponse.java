@@ -17,7 +17,7 @@ import java.util.List;
  * The decoded result of {@code StakeRegistry.table(uint64)}: {@code (Validator[] validators,
  * uint256 u, uint256 r)} with {@code Validator(address bridgeKey, uint96 stake, string endpoint)}.
  *
- * @param entries the validators in the contract's order, which is the order of registration
+ * @param entries the validators in the contract's order, which is ascending by bridge key
  */
 public record RegistryTableResponse(List<RegistryEntry> entries, FaultModel faultModel) {
 

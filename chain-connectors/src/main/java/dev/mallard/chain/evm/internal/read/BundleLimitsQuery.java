@@ -23,10 +23,11 @@ public final class BundleLimitsQuery {
   private BundleLimitsQuery() {}
 
   /**
-   * Returns a stream's bundle limits at a finalized block.
+   * Returns a stream's bundle limits at a finalized block. For a version 1 Outbox they are always
+   * {@link BundleLimits#V1}.
    *
-   * @throws ChainUnavailableException if the read fails, or if the stream is not yet connected at
-   *     that block; its limits can change until it is
+   * @throws ChainUnavailableException if the read fails, or if an Outbox of a later version has not
+   *     yet connected the stream at that block, so that the limits can still change
    */
   public static BundleLimits read(
       RpcPool pool, BridgeAddress outbox, StreamId stream, BlockRef finalized)

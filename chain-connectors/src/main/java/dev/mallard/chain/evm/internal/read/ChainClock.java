@@ -4,9 +4,10 @@ import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
 
 /**
- * Estimates a chain's time while it produces no block ([EPOCH-2]): the newest timestamp plus the
- * local time since that block. An offset between the chain's clock and the local clock therefore
- * distorts the estimate only until the next block arrives. Not thread-safe.
+ * Estimates a chain's time while it produces no block ([EPOCH-2]): the newest block's timestamp
+ * plus the local time since that block. If the chain produces empty blocks, up to {@link
+ * #GRACE_SECONDS} of that local time are not counted. An offset between the chain's clock and the
+ * local clock distorts the estimate only until the next block arrives. Not thread-safe.
  */
 public final class ChainClock {
   /**

@@ -39,10 +39,11 @@ public final class ConnectionReader {
   }
 
   /**
-   * Returns the addresses of the local and the remote Outbox, which the signed attestations of the
-   * two directions include, as of a finalized block ([CERT-1]). Returns empty if the connection
-   * uses the version 1 signing domain, which names no Outbox. With contracts of version 2 or later,
-   * the read fails until the stream is connected, because the result can change until then.
+   * Returns the addresses of the local and the remote Outbox, as of a finalized block. Each is part
+   * of the signing domain of the attestations for the stream that it sends ([CERT-1]). Returns
+   * empty if the connection uses the version 1 signing domain, which names no Outbox. With
+   * contracts of version 2 or later, the read fails until the stream is connected, because the
+   * result can change until then.
    */
   public Optional<NamedOutboxes> namedOutboxes(StreamId outgoing, BlockRef finalized)
       throws ChainUnavailableException {
