@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Subscribes to new-head notifications over a WebSocket. A notification is untrusted: it only
  * triggers a poll and suggests a block hash to query. A lost connection is reopened indefinitely,
- * with back-off. A silent connection is pinged, and closed if it does not respond. Runs on one
- * virtual thread.
+ * with back-off, and so is one whose subscription the server refuses. A silent connection is
+ * pinged, and closed if it does not respond. Runs on one virtual thread.
  */
 final class NewHeadSubscription implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NewHeadSubscription.class);
@@ -126,7 +126,7 @@ final class NewHeadSubscription implements AutoCloseable {
   }
 
   /**
-   * Subscribes and listens until the connection ends. Returns whether the server responded to the
+   * Subscribes and listens until the connection ends. Returns whether the server accepted the
    * subscription request.
    */
   private boolean listen(WebSocket socket, Session session) throws InterruptedException {
@@ -160,6 +160,15 @@ final class NewHeadSubscription implements AutoCloseable {
       return Optional.of(notification.field("params").field("result").hash("hash"));
     } catch (JacksonException | EndpointFaultException noHead) {
       return Optional.empty();
+    }
+  }
+
+  /** Returns whether the response to the subscription request is an error or is not JSON. */
+  private static boolean isRefusal(String response) {
+    try {
+      return JsonMapper.shared().readTree(response).hasNonNull("error");
+    } catch (JacksonException notJson) {
+      return true;
     }
   }
 
@@ -210,10 +219,14 @@ final class NewHeadSubscription implements AutoCloseable {
         String text = message.toString();
         message.setLength(0);
         signalActivity();
-        boolean isNotification = subscribed;
-        subscribed = true;
-        if (isNotification) {
+        if (subscribed) {
           onNewHead.accept(parseBlockHash(text));
+        } else if (isRefusal(text)) {
+          LOG.debug("{} refused the new-head subscription", HttpEndpoint.name(url));
+          end(socket);
+          return CompletableFuture.completedStage(null);
+        } else {
+          subscribed = true;
         }
       }
       socket.request(1);

@@ -11,19 +11,25 @@ import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TcpRelay;
 import dev.mallard.chain.evm.TestBridge;
+import dev.mallard.stake.Hash32;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests new-head notifications over a WebSocket connection that fails and recovers. */
 @Tag("G-2")
 public final class NewHeadSubscriptionTest {
+  private static final int SOCKET_TIMEOUT_MILLIS = 20_000;
+
+  /** The first byte of an unfragmented WebSocket text frame. */
+  private static final int TEXT_FRAME = 0x81;
+
   public static EvmOptions withWebSocket(EvmOptions options, int port) {
     return new EvmOptions(
         options.chain(),
@@ -155,5 +166,64 @@ public final class NewHeadSubscriptionTest {
         notifications.close();
       }
     }
+  }
+
+  @Test
+  void refusedSubscriptionIsRetriedOnANewConnection() throws Exception {
+    List<Optional<Hash32>> heads = new CopyOnWriteArrayList<>();
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        HttpClient http = HttpClient.newHttpClient();
+        NewHeadSubscription subscription =
+            new NewHeadSubscription(
+                URI.create("ws://127.0.0.1:" + server.getLocalPort()),
+                http,
+                RpcLimits.DEFAULT,
+                heads::add)) {
+      server.setSoTimeout(SOCKET_TIMEOUT_MILLIS);
+      subscription.start();
+      try (Socket refused = server.accept()) {
+        awaitRequest(refused);
+        sendText(refused, "{\"id\":1,\"error\":{\"code\":-32005,\"message\":\"rate limit\"}}");
+        try (Socket accepted = server.accept()) {
+          awaitRequest(accepted);
+          sendText(accepted, "{\"id\":1,\"result\":\"0x1\"}");
+          sendText(
+              accepted, "{\"params\":{\"result\":{\"hash\":\"" + Hash32.ZERO.toHex() + "\"}}}");
+          waitFor("a new-head notification", () -> !heads.isEmpty());
+          assertEquals(List.of(Optional.of(Hash32.ZERO)), heads);
+        }
+      }
+    }
+  }
+
+  /** Completes the WebSocket handshake (RFC 6455), and waits for the client's first frame. */
+  private static void awaitRequest(Socket connection) throws Exception {
+    connection.setSoTimeout(SOCKET_TIMEOUT_MILLIS);
+    BufferedReader request =
+        new BufferedReader(new InputStreamReader(connection.getInputStream(), US_ASCII));
+    String key = "";
+    for (String line = request.readLine(); !line.isEmpty(); line = request.readLine()) {
+      if (line.toLowerCase(Locale.ROOT).startsWith("sec-websocket-key:")) {
+        key = line.substring(line.indexOf(':') + 1).strip();
+      }
+    }
+    byte[] digest =
+        MessageDigest.getInstance("SHA-1")
+            .digest((key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11").getBytes(US_ASCII));
+    String response =
+        "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+            + "Sec-WebSocket-Accept: "
+            + Base64.getEncoder().encodeToString(digest)
+            + "\r\n\r\n";
+    connection.getOutputStream().write(response.getBytes(US_ASCII));
+    assertEquals(TEXT_FRAME, connection.getInputStream().read());
+  }
+
+  /** Sends a text frame of at most 125 ASCII characters. */
+  private static void sendText(Socket connection, String text) throws IOException {
+    OutputStream out = connection.getOutputStream();
+    out.write(TEXT_FRAME);
+    out.write(text.length());
+    out.write(text.getBytes(US_ASCII));
   }
 }
