@@ -9,8 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -24,8 +30,8 @@ import org.apache.tuweni.bytes.Bytes;
 final class PayloadFolder {
   /**
    * The maximum number of payload files kept for one entry index of a stream. Failed or concurrent
-   * attempts to send an entry can each leave a file. Beyond this limit, the files that this process
-   * saw first are deleted ([G-4]).
+   * attempts to send an entry can each leave a file. Beyond this limit, the least recently written
+   * files are deleted ([G-4]).
    */
   private static final int CANDIDATES_MAX = 8;
 
@@ -36,7 +42,10 @@ final class PayloadFolder {
 
   private final Path folder;
 
-  /** The size in bytes of each payload file, by destination, entry index and payload id. */
+  /**
+   * The size in bytes of each payload file, by destination, entry index and payload id. The
+   * payloads of one index are ordered from the least to the most recently written.
+   */
   private final Map<RsmId, NavigableMap<Long, Map<PayloadId, Long>>> files = new HashMap<>();
 
   private final Map<RsmId, Long> bytes = new HashMap<>();
@@ -46,20 +55,26 @@ final class PayloadFolder {
     this.folder = folder;
   }
 
+  private record StoredFile(PayloadId id, BasicFileAttributes attributes) {}
+
   private void open() throws IOException {
     if (isOpen) {
       return;
     }
     Files.createDirectories(folder);
     force(folder.resolve(".."));
+    List<StoredFile> stored = new ArrayList<>();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
       for (Path file : all) {
         Optional<PayloadId> id = PayloadId.parse(String.valueOf(file.getFileName()));
         if (id.isPresent()) {
-          track(id.get(), Files.size(file));
+          stored.add(
+              new StoredFile(id.get(), Files.readAttributes(file, BasicFileAttributes.class)));
         }
       }
     }
+    stored.sort(Comparator.comparing(file -> file.attributes().lastModifiedTime()));
+    stored.forEach(file -> track(file.id(), file.attributes().size()));
     isOpen = true;
   }
 
@@ -68,6 +83,10 @@ final class PayloadFolder {
     open();
     boolean isIntact = candidates(id).containsKey(id) && read(id).isPresent();
     track(id, payload.size());
+    if (isIntact) {
+      // The modification time preserves the order of writes across a restart.
+      Files.setLastModifiedTime(path(id), FileTime.from(Instant.now()));
+    }
     try (FileChannel file =
         FileChannel.open(path(id), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       byte[] all = payload.toArrayUnsafe();
@@ -110,8 +129,10 @@ final class PayloadFolder {
     return bytes.getOrDefault(destination, 0L);
   }
 
+  /** Records a payload as the most recently written one of its entry index. */
   private void track(PayloadId id, long size) {
-    Long before = candidates(id).put(id, size);
+    Long before = candidates(id).remove(id);
+    candidates(id).put(id, size);
     bytes.merge(id.destination(), size - (before == null ? 0 : before), Long::sum);
   }
 
