@@ -176,12 +176,20 @@ public final class HttpEndpoint {
     return addresses.call(route -> exchange(route, request)).body();
   }
 
+  /**
+   * Appends a path, which may have its own query, to the path of the endpoint's URL. The URL's
+   * query is kept, because it may hold an access key.
+   */
   private URI resolve(String path) {
-    String base = template.uri().toString();
+    URI url = template.uri();
+    if (path.isEmpty()) {
+      return url;
+    }
+    String base = url.getScheme() + "://" + url.getRawAuthority() + url.getRawPath();
     boolean isDouble = base.endsWith("/") && path.startsWith("/");
-    return path.isEmpty()
-        ? template.uri()
-        : URI.create((isDouble ? base.substring(0, base.length() - 1) : base) + path);
+    String separator = path.contains("?") ? "&" : "?";
+    String query = url.getRawQuery() == null ? "" : separator + url.getRawQuery();
+    return URI.create(base + (isDouble ? path.substring(1) : path) + query);
   }
 
   /**

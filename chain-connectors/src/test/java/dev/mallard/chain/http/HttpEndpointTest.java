@@ -39,4 +39,32 @@ final class HttpEndpointTest {
       server.close();
     }
   }
+
+  @Test
+  void aPathIsInsertedBeforeTheQueryOfTheUrl() throws Exception {
+    List<String> seen = new CopyOnWriteArrayList<>();
+    StubHttpServer server =
+        StubHttpServer.start(
+            "/",
+            exchange -> {
+              seen.add(exchange.getRequestURI().toString());
+              exchange.sendResponseHeaders(200, -1);
+              exchange.close();
+            });
+    try {
+      HttpEndpoint node =
+          new HttpEndpoint(
+              URI.create("http://127.0.0.1:" + server.port() + "/rpc/?key=a%26b"),
+              Duration.ofSeconds(5),
+              1 << 16);
+      node.post(new byte[] {'{', '}'});
+      node.post("/range", new byte[] {'{', '}'});
+      node.get("/commit?height=1");
+      assertEquals(
+          List.of("/rpc/?key=a%26b", "/rpc/range?key=a%26b", "/rpc/commit?height=1&key=a%26b"),
+          seen);
+    } finally {
+      server.close();
+    }
+  }
 }
