@@ -25,7 +25,7 @@ final class CatchUpMutants {
 
   /** Returns a mutant that serves every fetch of a local peer, ignoring the rate limit. */
   static Mutant servingUnlimited() {
-    return serving(requested -> requested);
+    return Replacing.perRun(() -> serving(requested -> requested));
   }
 
   /**
@@ -33,7 +33,7 @@ final class CatchUpMutants {
    * at the first requested one, however few were requested.
    */
   static Mutant servingEverything() {
-    return serving(requested -> ALL_BUNDLES);
+    return Replacing.perRun(() -> serving(requested -> ALL_BUNDLES));
   }
 
   private static Mutant serving(IntUnaryOperator countToServe) {

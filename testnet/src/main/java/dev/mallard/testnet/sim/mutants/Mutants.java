@@ -168,7 +168,7 @@ public final class Mutants {
         new NamedMutant(
             "broadcast-passed-on",
             "local copies are broadcast once more",
-            MessageMutants.rebroadcasting()),
+            Replacing.perRun(MessageMutants::rebroadcasting)),
         new NamedMutant(
             "acks-to-one",
             "acks go only to the first source replica",
@@ -184,7 +184,7 @@ public final class Mutants {
         new NamedMutant(
             "other-epoch-taken",
             "replicas accept certificates of another epoch's validators",
-            EpochMutants.acceptingOtherEpoch()),
+            Replacing.perRun(EpochMutants::acceptingOtherEpoch)),
         new NamedMutant(
             "signatures-unbound",
             "signatures are not verified against the signed digest",

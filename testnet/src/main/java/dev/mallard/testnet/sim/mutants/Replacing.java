@@ -20,6 +20,7 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,16 @@ final class Replacing {
    */
   interface Arrival {
     @Nullable PeerMessage intercept(SimReplica to, int from, PeerMessage message);
+  }
+
+  /** Returns a mutant that {@code factory} creates for each run, so that runs share no state. */
+  static Mutant perRun(Supplier<Mutant> factory) {
+    return new Mutant() {
+      @Override
+      public Mutant forRun() {
+        return factory.get();
+      }
+    };
   }
 
   static Mutant arrival(Arrival replacement) {

@@ -18,6 +18,14 @@ public interface Mutant {
   /** The unmutated code. */
   Mutant NONE = new Mutant() {};
 
+  /**
+   * Returns the instance that one run uses. A mutant with mutable state must return a new instance,
+   * so that no run depends on an earlier one.
+   */
+  default Mutant forRun() {
+    return this;
+  }
+
   /** Returns the configuration values that a replica gets instead of {@code original}. */
   default ReplicaValues values(SimReplica replica, ReplicaValues original) {
     return original;

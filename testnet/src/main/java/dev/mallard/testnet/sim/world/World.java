@@ -58,7 +58,7 @@ public final class World {
   public World(
       SimPlan plan, Mutant mutant, boolean isTraced, Function<ChainPair, List<Checker>> checkers) {
     this.plan = plan;
-    this.mutant = mutant;
+    this.mutant = mutant.forRun();
     this.random = new Random(plan.seed() ^ 0x5DEECE66DL);
     this.network = new VirtualNetwork(this);
     int sides = plan.sides().size();
