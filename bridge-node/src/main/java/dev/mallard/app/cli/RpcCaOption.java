@@ -21,12 +21,23 @@ public final class RpcCaOption {
   private static final String NAME = "--rpc-ca-file";
   private static final String VARIABLE = "MALLARD_RPC_CA_FILE";
 
-  /**
-   * The names of the commands that do not get {@code --rpc-ca-file}, nor do their subcommands.
-   * Apart from {@code ledger connect}, they call no chain's RPC endpoint.
-   */
+  /** The commands that call no chain's RPC endpoint, and whose subcommands call none either. */
   private static final Set<String> WITHOUT_RPC =
-      Set.of("new", "import", "doctor", "ledger", "mirror", "reconcile", "help", "completion");
+      Set.of(
+          "key new",
+          "key import",
+          "doctor",
+          "ledger init",
+          "ledger status",
+          "ledger describe",
+          "ledger members",
+          "ledger publish",
+          "ledger send",
+          "ledger unshare",
+          "mirror",
+          "reconcile",
+          "help",
+          "completion");
 
   private RpcCaOption() {}
 
@@ -36,7 +47,8 @@ public final class RpcCaOption {
    */
   public static void addTo(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
-    if (WITHOUT_RPC.contains(spec.name()) || spec.findOption(NAME) != null) {
+    String nameBelowRoot = spec.qualifiedName().substring(spec.root().name().length()).strip();
+    if (WITHOUT_RPC.contains(nameBelowRoot) || spec.findOption(NAME) != null) {
       return;
     }
     command.getSubcommands().values().forEach(RpcCaOption::addTo);

@@ -69,6 +69,13 @@ final class CommandTreeTest {
   }
 
   @Test
+  void connectingALedgerToAChainAcceptsAPrivateCa() {
+    String output =
+        TestCli.output("ledger", "connect", "file:/none", "none.toml", "--rpc-ca-file=none.pem");
+    TestCli.assertContains(output, "--rpc-ca-file: ", "none.pem does not exist");
+  }
+
+  @Test
   void helpCommandWorksForNestedSubcommands() {
     assertEquals(TestCli.run("--help"), TestCli.run("help"));
     assertEquals(
