@@ -21,10 +21,10 @@ final class Blocking {
           ? io
           : new IOException(String.valueOf(e.getCause()), e.getCause());
     } catch (TimeoutException e) {
-      throw new IOException("not started within " + SECONDS_MAX + " s", e);
+      throw new IOException("not finished within " + SECONDS_MAX + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while starting", e);
+      throw new IOException("interrupted while waiting", e);
     }
   }
 }

@@ -538,7 +538,7 @@ components:
             outbox: { type: array, items: { type: object } }
             inbox: { type: array, items: { type: object } }
             bridge: { type: array, items: { type: object } }
-        isComplete: { type: boolean, description: "False if tokens may be missing, for example while a chain is unreachable or its logs are still being read. Nodes before 0.3.0 omit it." }
+        isComplete: { type: boolean, description: "False if tokens may be missing, for example while a chain is unreachable or its logs are still being read. A node finds at most 256 tokens per chain in the logs, and that limit does not make it false. Nodes before 0.3.0 omit it." }
     Escrow:
       type: object
       required: [connections, isComplete]

@@ -54,7 +54,8 @@ public record ChainListing(
    */
   public static String parseSymbol(String text) {
     if (!text.strip().matches("[A-Za-z0-9.+_-]{1,11}")) {
-      throw new IllegalArgumentException("it must have 1 to 11 letters or digits");
+      throw new IllegalArgumentException(
+          "it must have 1 to 11 letters, digits or characters of .+_-");
     }
     return text.strip();
   }
