@@ -25,8 +25,8 @@ import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
  * Runs attacks against one network while honest transfers continue. If an attack needs a Byzantine
- * validator, the run takes over one validator of each chain, whose node stays stopped until {@link
- * #restore}.
+ * validator, the run takes over one validator of each chain that tolerates a failure. That
+ * validator's node stays stopped until {@link #restore}.
  */
 public final class AttackRun implements AutoCloseable {
   private static final Duration BASELINE_TIME = Duration.ofSeconds(20);
@@ -51,7 +51,8 @@ public final class AttackRun implements AutoCloseable {
   /**
    * Creates a run and starts sending honest transfers.
    *
-   * @param timeout the time that the network has to recover after an attack ends
+   * @param timeout the time that the network has to recover after an attack ends; an attack from a
+   *     funded account gets {@link #BACKLOG_TIMEOUT} instead
    */
   public AttackRun(LocalNetwork network, Progress progress, Duration timeout) throws IOException {
     this.network = network;
@@ -221,7 +222,8 @@ public final class AttackRun implements AutoCloseable {
 
   /**
    * Restarts the nodes of the Byzantine validators while unauthenticated clients flood the peer
-   * ports. A restarted validator must reach its peers despite the flood.
+   * ports. A restarted validator must reach its peers despite the flood. If no validator has been
+   * taken over yet, this method first stops the nodes that an attack would have taken over.
    *
    * @return whether all nodes except slashed ones are ready afterwards and transfers arrive
    */

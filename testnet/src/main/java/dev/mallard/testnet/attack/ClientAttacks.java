@@ -14,8 +14,8 @@ final class ClientAttacks {
   private static final int REQUESTS_PER_WRITE = 256;
 
   /**
-   * The number of pipelined requests that the attack sends on each connection. Buffering this many
-   * for all connections would take ten times a node's heap.
+   * The number of pipelined requests that the attack sends on each connection. It is large so that
+   * a node that buffered all requests would run out of heap.
    */
   private static final int REQUESTS_MAX = 20_000;
 

@@ -46,8 +46,8 @@ final class UnauthenticatedAttacks {
   }
 
   /**
-   * Opens enough idle connections to each node's peer port to reach the node's limit on
-   * unauthenticated connections.
+   * Opens {@link #CONNECTIONS} idle connections to each node's peer port, and reopens those that
+   * the node closes, until the context is closed.
    */
   static void flood(AttackContext context, List<NetworkState.Node> nodes) {
     holdOpen(context, nodes, new byte[0]);

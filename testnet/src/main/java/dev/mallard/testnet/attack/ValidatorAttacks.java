@@ -32,8 +32,9 @@ final class ValidatorAttacks {
   private static final int SIGNERS_MAX = 4096;
 
   /**
-   * The number of signers that a forged certificate names. It meets the stake threshold of a small
-   * test network, so the victim must verify the signatures to reject the certificate.
+   * The number of signers that a forged certificate names. It meets the stake threshold of four
+   * validators with equal stakes, so on such a chain the victim must verify the signatures to
+   * reject the certificate.
    */
   private static final int SIGNERS_FEW = 3;
 

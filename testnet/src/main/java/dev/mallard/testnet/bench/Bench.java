@@ -93,8 +93,9 @@ public final class Bench {
   }
 
   /**
-   * Runs all experiments of Picsou's evaluation, and then measures throughput over time while
-   * replicas crash and while the validator set changes.
+   * Runs the experiments that are modelled on Picsou's evaluation, skipping those whose network
+   * this machine cannot provide. Then measures throughput over time while replicas crash and while
+   * the validator set changes.
    */
   public BenchReport full() throws IOException {
     return run(Experiment.full(), true);

@@ -27,7 +27,9 @@ import java.util.function.ObjIntConsumer;
 /**
  * Measures one protocol (the contender) on a newly started pair of clusters.
  *
- * @param millis the measurement time, which is extended if no message arrives within it
+ * @param millis the measurement time, which is extended if no message arrives within it. If the
+ *     contender {@link Contender#isSlowToSettle is slow to settle}, {@link #run()} also includes
+ *     the wait for the last message
  */
 record Measurement(Contender contender, BenchScenario scenario, int millis) {
 

@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param stakes the stake of each replica, the same in both clusters
  * @param messageBytes the size of each message
  * @param network the network between the replicas
- * @param faulty the number of faulty replicas, which are the last ones of each cluster; they crash
- *     before the start, or are Byzantine
+ * @param faulty the number of faulty replicas in a cluster, which are its last ones. Crashes happen
+ *     in both clusters before the start; Byzantine replicas exist only in the destination
  * @param falseAck how the faulty destination replicas falsify their acks; empty if the faulty
  *     replicas crash
  * @param phiBits the number of bundles that a phi-list covers ([ACK-1])

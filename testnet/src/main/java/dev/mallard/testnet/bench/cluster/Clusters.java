@@ -144,8 +144,8 @@ public final class Clusters implements AutoCloseable {
                   protection),
               replica,
               socket -> {
-                // The source opens every connection between the clusters, so counting on its
-                // sockets covers all cross-cluster traffic.
+                // The source dials every lasting connection between the clusters, so it
+                // suffices to count the bytes on its sockets.
                 if (table.equals(source)) {
                   traffic.watch(socket);
                 }

@@ -79,8 +79,8 @@ public interface Contender {
     void check();
 
     /**
-     * Stops a replica abruptly, as a power loss would. The caller must not crash more replicas than
-     * the protocol tolerates. Unsupported by default.
+     * Simulates a crash: closes a replica's connections and stops it for the rest of the run. The
+     * caller must not crash more replicas than the protocol tolerates. Unsupported by default.
      */
     default void crash(Replica replica) {
       throw new UnsupportedOperationException(

@@ -45,7 +45,7 @@ public final class KafkaContender implements Contender {
 
   /**
    * The Kafka producer's timeout for a send. It is long because, on the simulated WAN, transmitting
-   * a full producer buffer takes a minute.
+   * a full producer buffer can take tens of seconds.
    */
   private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(3);
 
@@ -110,9 +110,9 @@ public final class KafkaContender implements Contender {
     private final int writers;
 
     /**
-     * The number of partitions of the topic: one for each pair of a writing replica and a broker,
-     * so that each writer uses every broker. A partition has a single writer, so its number and an
-     * offset identify a batch.
+     * The number of partitions of the topic: each writing replica has as many as there are brokers.
+     * A partition has a single writer, so a record's partition and offset determine its batch
+     * number.
      */
     private final int partitions;
 

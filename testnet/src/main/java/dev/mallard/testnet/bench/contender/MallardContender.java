@@ -87,7 +87,7 @@ public enum MallardContender implements Contender {
 
   /**
    * The number of executed batches that a replica retains. Few are needed, because a batch counts
-   * as executed only once all replicas have it.
+   * as executed only once all live destination replicas have it.
    */
   private static final int RETENTION_BATCHES = 8;
 

@@ -28,7 +28,10 @@ final class NamespaceHosts implements Hosts {
   private static final int SECONDS_MAX = 20;
   private static final int OPEN_READ_ONLY = 0;
 
-  /** The original network namespace: that of the process's main thread, which never leaves it. */
+  /**
+   * The original network namespace: that of the process's initial thread, which runs no Java code
+   * and so never leaves it.
+   */
   private static final String OWN_NAMESPACE = "/proc/self/ns/net";
 
   private static final MethodHandle OPEN =

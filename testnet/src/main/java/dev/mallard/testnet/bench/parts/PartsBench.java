@@ -165,8 +165,8 @@ public class PartsBench {
   }
 
   /**
-   * Computes keccak256 of the longest payload that an Outbox accepts, which takes 61 runs of the
-   * Keccak permutation.
+   * Computes keccak256 of the longest payload that an Outbox accepts from an application, which
+   * takes 61 runs of the Keccak permutation.
    */
   @Benchmark
   public Hash32 keccak() {

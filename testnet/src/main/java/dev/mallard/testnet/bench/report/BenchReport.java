@@ -59,8 +59,8 @@ public record BenchReport(
    * @param gas the destination's gas for each transfer
    * @param promptMillis the longest time from finality to execution, among several dozen transfers
    *     that are sent one at a time
-   * @param harmedMillis the same measurement as {@code promptMillis}, while as much stake is
-   *     offline as the chains tolerate
+   * @param harmedMillis the same measurement as {@code promptMillis}, while one node is down on
+   *     each chain that tolerates a failure
    */
   public record RealPath(
       double transfersASecond,
@@ -172,7 +172,8 @@ public record BenchReport(
    * @param messagesASecond the median throughput of the repeated measurements; {@code slowest} and
    *     {@code fastest} are their minimum and maximum
    * @param megabytesASecond the payload throughput
-   * @param cpuMicros the CPU time of all replicas together for each message
+   * @param cpuMicros the CPU time for each message, summed over all replicas, any Kafka brokers and
+   *     the benchmark itself
    * @param wireBytes the bytes sent between the clusters for each byte of payload
    */
   public record Row(

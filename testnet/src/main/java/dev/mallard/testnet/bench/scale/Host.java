@@ -177,7 +177,7 @@ final class Host {
       HostedNode node = hosted.environment();
       if (!node.isMute() && layout.chainOf(node.number()).equals(stream.destination())) {
         MessageIndex messages = hosted.node().view().messages();
-        // Disable the read listener, which would query the remote chain's nodes on every lookup.
+        // Disable the read listener, through which a lookup may query the remote chain's nodes.
         messages.setReadListener(message -> {});
         Optional<Long> millis =
             messages

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param isSilence whether the nodes chosen to fail ({@link Layout#isSilent}) stop sending from now
  *     on
- * @param executed for each stream, the number of bundles that its Inbox has executed
+ * @param executed for each stream, the number of bundles that its Inbox has executed; ignored if
+ *     {@code blocks} is empty
  * @param blocks the new blocks, which are appended to every chain
  * @param reply the reply that the host must send
  */

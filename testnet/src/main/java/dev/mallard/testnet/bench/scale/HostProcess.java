@@ -20,10 +20,10 @@ final class HostProcess implements AutoCloseable {
   private static final int LOG_LINES = 3;
 
   /**
-   * The tool that starts a process in its own Unix session. Linux divides CPU time equally among
-   * sessions. If all host processes shared a session, each one's garbage collector thread would
-   * compete with hundreds of other threads, and its pauses would last so long that peers
-   * disconnect.
+   * The tool that starts a process in its own Unix session. With autogroup scheduling, Linux
+   * divides CPU time equally among sessions. If all host processes shared a session, each one's
+   * garbage collector thread would compete with hundreds of other threads, and its pauses would
+   * last so long that peers disconnect.
    */
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 

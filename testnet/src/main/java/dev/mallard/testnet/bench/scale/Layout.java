@@ -132,8 +132,8 @@ final class Layout {
   }
 
   /**
-   * Returns the node's configuration, with the defaults of an operator's file. {@link HostedNode}
-   * supplies the key and the chain.
+   * Returns the node's configuration. Its keystore and chain URL are placeholders, because {@link
+   * HostedNode} supplies the key and the chain.
    */
   NodeConfig config(int node, Path folder) {
     RsmId own = chainOf(node);
