@@ -68,9 +68,11 @@ public final class AddressFailover {
   }
 
   /**
-   * Runs the attempt on one address after another, and returns the first successful result.
+   * Runs the attempt on one address after another, and returns the first successful result. Stops
+   * early if the time budget is used up, or if another address would not help. Makes only one
+   * attempt if the request goes through a proxy.
    *
-   * @throws IOException if all attempts fail; an error from a server that accepted the connection
+   * @throws IOException if no attempt succeeds; an error from a server that accepted the connection
    *     takes precedence
    */
   public <T> T call(Attempt<T> attempt) throws IOException {

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * One block of a ledger. It contains the full state of all streams, so that a reader needs no
- * earlier block.
+ * earlier block to learn that state.
  *
  * @param writer an id unique to this block, by which its writer can recognize it
  * @param links the state of the streams with each connected RSM, after this block

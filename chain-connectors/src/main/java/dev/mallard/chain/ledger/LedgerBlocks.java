@@ -24,8 +24,8 @@ final class LedgerBlocks {
   private static final int CACHE_BYTES_MAX = 6 << 20;
 
   /**
-   * The most attempts to append a block. An attempt fails only because another writer's block
-   * succeeded, so reaching this limit points to a fault such as a broken clock.
+   * The most attempts to append a block. An attempt is repeated when another writer's block was
+   * appended first, so this limit is reached only under extreme contention or after a fault.
    */
   private static final int ATTEMPTS_MAX = 1_000;
 
@@ -110,7 +110,7 @@ final class LedgerBlocks {
 
   /**
    * Returns the first blocks of the range {@code from..to}, at least one. If blocks were released,
-   * later ones are returned in their place.
+   * later ones are returned in their place, which may lie beyond {@code to}.
    */
   List<LedgerBlock> blocks(long from, long to) throws ChainUnavailableException {
     List<LedgerBlock> blocks = cachedRun(from, to);

@@ -127,8 +127,9 @@ public final class LedgerConnector implements ChainConnector {
   }
 
   /**
-   * Appends an empty block after the given one, and returns it. Returns the given block if the
-   * append fails, so that reading continues even if the ledger is full.
+   * Appends an empty block after the given one, and returns it. Returns the given block if another
+   * writer has appended first, or if the append fails. A failure is not thrown, so that reading
+   * continues even if the ledger is full.
    */
   private LedgerBlock appendHeartbeat(LedgerBlock head) {
     isDeliveryDue = false;
@@ -283,7 +284,7 @@ public final class LedgerConnector implements ChainConnector {
 
   /**
    * Returns the source's currently trusted validator set, and throws if {@code epoch} is not that
-   * set's epoch. Earlier sets are unavailable, because their blocks are pruned.
+   * set's epoch. Earlier sets are unavailable, because their blocks may have been pruned.
    */
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {

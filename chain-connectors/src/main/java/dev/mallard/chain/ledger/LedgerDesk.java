@@ -257,8 +257,8 @@ public final class LedgerDesk implements AutoCloseable {
    * Sends a message as {@link #sendFrom} does, but writes only the payload's digest into the block.
    * The payload is first stored on a majority of the ledger's nodes ([OUT-4]).
    *
-   * @throws IllegalArgumentException unless the stream has {@link #switchToDigests switched} to
-   *     digests
+   * @throws IllegalArgumentException if the stream has not {@link #switchToDigests switched} to
+   *     digests, or this client has no payload store
    */
   public boolean sendDigest(RsmId destination, Bytes from, Bytes to, LedgerMessage message)
       throws IOException {
@@ -340,10 +340,10 @@ public final class LedgerDesk implements AutoCloseable {
   }
 
   /**
-   * Returns whether the outgoing stream to the given chain had the accumulator of {@code position}
-   * at that position's entry count, or true if the blocks needed to check this have been pruned. If
-   * the destination has accepted the position, a result of false means that this ledger has lost
-   * blocks.
+   * Returns whether {@code position} is part of the history of the outgoing stream to the given
+   * chain: after that many entries, the stream had that accumulator. Also returns true if the
+   * blocks needed to check this have been pruned. If the destination has accepted the position, a
+   * result of false means that this ledger has lost blocks.
    */
   public boolean hasSent(RsmId destination, LinkState.Position position)
       throws ChainUnavailableException {

@@ -12,7 +12,8 @@ import org.apache.tuweni.bytes.Bytes;
  *     limit, and the ledger reports a message's outcome to the sending contract on request
  * @param firstEpoch the ledger's own epoch whose validators certify the first outgoing entries
  * @param sent the position of the outgoing stream ([OUT-1])
- * @param confirmed the number of sent entries that receipts show as executed
+ * @param confirmed the index of the last sent entry whose outcome a receipt has reported, or 0 if
+ *     there is none
  * @param bookmark how far the sending application has read its own data source; see {@link
  *     LedgerDesk#sendFrom}
  * @param accepted the position of the incoming stream ([DLV-1])

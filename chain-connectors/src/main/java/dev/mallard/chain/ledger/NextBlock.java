@@ -26,8 +26,8 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Builds the next block of a ledger, and enforces the rules that the Outbox and the Inbox enforce
- * on other chains.
+ * Builds the next block of a ledger, and enforces the ordering and limits that the Outbox and the
+ * Inbox enforce on other chains. Unlike an Inbox, it does not verify certificates.
  */
 final class NextBlock {
   /**
@@ -189,8 +189,8 @@ final class NextBlock {
   }
 
   /**
-   * Records that, from this block on, blocks may hold digests in place of the payloads sent to
-   * {@code destination} ([OUT-4]). Returns false if this switch is already recorded.
+   * Records that the blocks after this one may hold digests in place of the payloads sent to {@code
+   * destination} ([OUT-4]). Returns false if this switch is already recorded.
    */
   boolean switchToDigests(RsmId destination) {
     if (link(destination).hasContracts()) {
@@ -300,7 +300,8 @@ final class NextBlock {
 
   /**
    * Accepts a delivery that has passed {@link #rejection}, and sends back the receipts and outcome
-   * notifications that its entries request ([DLV-4]).
+   * notifications that its entries request ([DLV-4]). If the last entry announces a newer validator
+   * set, that set becomes the trusted one.
    *
    * @param acc the accumulator after the delivery's entries
    */

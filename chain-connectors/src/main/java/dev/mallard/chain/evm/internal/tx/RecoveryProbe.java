@@ -59,8 +59,9 @@ final class RecoveryProbe {
 
   /**
    * Tests whether deliveries can be submitted again: repeats the last simulation, and rebroadcasts
-   * the last refused delivery, if any. If another validator has made that delivery meanwhile, the
-   * rebroadcast transaction reverts, so a recovery wastes at most one transaction's fee.
+   * the last refused delivery, if there is one and its nonce is still free. If another validator
+   * has made that delivery meanwhile, the rebroadcast transaction reverts, so a recovery wastes at
+   * most one transaction's fee.
    *
    * @throws ChainUnavailableException with the current reason, if a step still fails
    */

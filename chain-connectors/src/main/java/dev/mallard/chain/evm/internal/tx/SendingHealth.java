@@ -43,7 +43,7 @@ public final class SendingHealth {
   /**
    * Records whether the latest base fee exceeds the configured maximum fee.
    *
-   * @param boundProblem the resulting problem, or empty if the price is within the maximum
+   * @param boundProblem the resulting problem, or empty if the base fee is within the maximum
    */
   synchronized void onPrice(Optional<SendingProblem> boundProblem) {
     feeBoundProblem = boundProblem;
@@ -51,7 +51,7 @@ public final class SendingHealth {
 
   /**
    * Records the response to the broadcast of a new transaction, and reports a problem after {@link
-   * #REFUSALS_MIN} consecutive rejections.
+   * #REFUSALS_MIN} consecutive rejections. Nonce conflicts and a lack of funds are not counted.
    */
   synchronized void onBroadcast(TransactionSender.Broadcast broadcast) {
     switch (broadcast.verdict()) {

@@ -37,8 +37,9 @@ final class StreamBudgets {
   }
 
   /**
-   * Returns whether the stream may send a new transaction without exceeding its share of the
-   * account's balance.
+   * Returns whether the stream may send a new transaction. It may if {@code remainingBalance} still
+   * covers the reserve for all streams, or if the stream stays within its share of the balance.
+   * Resets the recorded spending of all streams if {@code balance} covers that reserve.
    *
    * @param pendingCost the maximum cost of the stream's pending transactions, including the new one
    * @param remainingBalance the balance that remains after paying for all pending transactions,

@@ -105,8 +105,9 @@ public final class TransactionSender {
 
   /**
    * Returns bumped fees as {@link #raise} does, or empty if they would exceed twice the fee of a
-   * new transaction. This is for a transaction that is pending while no blocks appear: the chain
-   * may have halted, and then a higher fee does not help.
+   * new transaction. This is for cases in which a higher fee may not help, such as a failed
+   * broadcast, or a transaction that is pending while no blocks appear because the chain may have
+   * halted.
    */
   Optional<Fees> raiseAfterTimeout(Fees before, GasPrice price) {
     BigInteger max = suggest(price).feePerGas().shiftLeft(1);
@@ -132,8 +133,8 @@ public final class TransactionSender {
   }
 
   /**
-   * Signs and broadcasts a transaction. After a rejection it retries with another fee or
-   * transaction type, until an endpoint accepts it or no alternative remains.
+   * Signs and broadcasts a transaction. If another fee or transaction type may overcome a
+   * rejection, it retries with that, for at most {@link #ATTEMPTS_MAX} attempts in total.
    *
    * @param beforeSending receives each version before it is broadcast; that version may be mined
    *     even if this method throws
