@@ -19,10 +19,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Writes snapshots of the interfaces that Java code defines (commands, exit codes, configuration
- * keys, metrics and the Java API); the text files have one fact per line. The arguments are a built
- * checkout, whose classes must be on the class path, and the output folder. It uses reflection so
- * that it also works on builds of earlier releases.
+ * Writes snapshots of the interfaces that Java code defines: commands, exit codes, configuration keys, metrics, JSON documents and the Java API. The Java API snapshot is a jar, and the others are text files with one fact per line. The arguments are a built
+ * checkout, whose classes must be on the class path, and the output folder. This tool uses reflection so that it also works on builds of earlier releases.
  */
 final class JavaSnapshot {
   public static void main(String[] args) throws IOException, ReflectiveOperationException {

@@ -33,7 +33,9 @@ final class JsonDocuments {
     this.program = program;
   }
 
-  /** Returns one line for each field of each JSON document. Fails unless every command in {@code commandFacts} (the lines of {@code cli.txt}) that has {@code --json} has a document. */
+  /** Returns one line for each field of each JSON document that is not marked as internal. Fails if a document matches no line of {@code json-documents.txt}, if a line matches several documents, or if a command with {@code --json} has no document.
+  *
+  * @param commandFacts the lines of {@code cli.txt}, which list the commands and their options */
   static Set<String> facts(Program program, List<String> commandFacts) throws IOException {
     JsonDocuments found = new JsonDocuments(program);
     for (Value.Member member : program.usedMembers()) {

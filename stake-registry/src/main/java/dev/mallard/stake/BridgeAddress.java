@@ -3,9 +3,9 @@ package dev.mallard.stake;
 import java.util.HexFormat;
 
 /**
- * The 20-byte Ethereum address of a bridge key, to which a replica's secp256k1 signatures recover
- * both on and off chain. Addresses compare as unsigned big-endian numbers, which is the order in
- * which the contracts sort signers.
+ * A 20-byte Ethereum address of a bridge key, another account or a contract. A replica's secp256k1
+ * signatures recover to the address of its bridge key. Addresses compare as unsigned big-endian
+ * numbers, as they do in the contracts.
  */
 public final class BridgeAddress implements Comparable<BridgeAddress> {
 

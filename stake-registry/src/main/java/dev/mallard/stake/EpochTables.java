@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The validator sets of a stream's source, as the stream itself announces them ([EPOCH-1],
- * [EPOCH-6]). A set certifies bundles only until the next set starts, because the keys of former
- * validators may be compromised. Thread-safe.
+ * The known validator sets of a stream's source ([EPOCH-1], [EPOCH-6]). They come from the stream's
+ * own updates, from the local Inbox or from the source's StakeRegistry. A set certifies bundles
+ * only until the next set starts, because the keys of former validators may be compromised.
+ * Thread-safe.
  */
 public final class EpochTables implements StakeTables {
   /**

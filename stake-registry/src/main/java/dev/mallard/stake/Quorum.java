@@ -98,10 +98,11 @@ public final class Quorum {
 
   /**
    * Returns the stake threshold that determines how many sender-receiver pairs are scheduled to
-   * transmit a bundle ([SCHED-3]). Pairs are added until their combined stake exceeds it, so that
-   * at least one pair consists of two correct replicas. The threshold is the senders' u plus the
-   * receivers' u, in the common units of {@link StakeScale}. It is below the scaled total stake, so
-   * enough pairs always exist.
+   * transmit a bundle ([SCHED-3]). Each pair consumes the smaller of its sender's and its
+   * receiver's remaining stake. Pairs are added until the consumed stake exceeds the threshold, so
+   * that at least one pair consists of two correct replicas. The threshold is the senders' u plus
+   * the receivers' u, in the common units of {@link StakeScale}. It is below the scaled total
+   * stake, so enough pairs always exist.
    */
   public static BigInteger resendCarried(StakeTable senders, StakeTable receivers) {
     StakeScale scale = StakeScale.between(senders, receivers);
@@ -111,9 +112,9 @@ public final class Quorum {
   }
 
   /**
-   * Returns whether enough sender-receiver pairs are scheduled to transmit a bundle: their combined
-   * stake, {@code carried}, must exceed the {@code threshold} from {@link #resendCarried}
-   * ([SCHED-3]).
+   * Returns whether enough sender-receiver pairs are scheduled to transmit a bundle: the stake that
+   * they have consumed, {@code carried}, must exceed the {@code threshold} from {@link
+   * #resendCarried} ([SCHED-3]).
    */
   public static boolean isResendCarried(BigInteger carried, BigInteger threshold) {
     return carried.compareTo(threshold) > 0;

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 
 /**
  * A replica's weight, or a sum of weights: an exact unsigned 256-bit integer, as a chain's
- * contracts hold it. In crash-fault clusters every replica has a stake of 1.
+ * contracts hold it. In a ledger, every replica has a stake of 1.
  *
  * @param units 0 to 2^256 − 1; the unit is the chain's own (wei, a staking module's token, one
  *     vote)

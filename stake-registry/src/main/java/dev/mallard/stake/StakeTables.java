@@ -16,7 +16,8 @@ public interface StakeTables {
 
   /**
    * Returns the validator set of {@code epoch}, provided that it certifies {@code bundle}. The
-   * result is empty if the epoch is unknown, ended before that bundle, or starts after it.
+   * result is empty if the epoch is unknown, ended before that bundle, or starts after it. The
+   * default implementation ignores {@code bundle}.
    */
   default Optional<StakeTable> of(Epoch epoch, long bundle) {
     return of(epoch);

@@ -8,8 +8,8 @@ import java.util.BitSet;
  * Sums the stake that supports one statement, counting each replica once. Mutable and not
  * thread-safe: a tally belongs to one state machine.
  *
- * <p>If the validator set's total is below 2^63, as it nearly always is, stake is summed in a
- * {@code long}. Larger totals use exact but slower arithmetic.
+ * <p>If the validator set's total is below 2^63, stake is summed in a {@code long}. Larger totals
+ * use exact but slower arithmetic.
  */
 public final class StakeTally {
 

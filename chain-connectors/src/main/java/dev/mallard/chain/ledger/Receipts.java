@@ -100,8 +100,8 @@ public final class Receipts {
 
   /**
    * Returns the payload that tells a remote chain that this ledger has adopted its validator set of
-   * {@code epoch}. The remote chain waits for this before its departed validators can unbond
-   * ([EPOCH-5]).
+   * {@code epoch}. Without this confirmation, the remote chain's departed validators cannot unbond
+   * until the last set that includes them has expired ([EPOCH-5]).
    */
   static Bytes confirmation(Epoch epoch) {
     return Bytes.concatenate(Bytes.of(CONFIRMATION), Bytes.ofUnsignedLong(epoch.number()));

@@ -5,10 +5,10 @@
  * stream. A new kind of ledger needs only an implementation of {@link
  * dev.mallard.chain.ledger.Ledger}; see {@code docs/CONNECTORS.md}.
  *
- * <p>The only write operation is to append the block with the next number. That compare-and-set
- * orders concurrent writers, and the loser rebuilds its block on the new head. Each block repeats
- * the state of all streams, so that old blocks can be pruned. Nothing verifies a block, so every
- * writer of a ledger is trusted.
+ * <p>A writer changes the ledger's state by appending the block with the next number, which fails
+ * if that block already exists. That compare-and-set orders concurrent writers, and the loser
+ * rebuilds its block on the new head. Each block repeats the state of all streams, so that old
+ * blocks can be pruned. Nothing verifies a block, so every writer of a ledger is trusted.
  */
 @NullMarked
 package dev.mallard.chain.ledger;

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Writes a protocol buffers message. Zero and empty fields are omitted, as the format specifies.
- * Callers must write fields in ascending order.
+ * Writes a protocol buffers message. Zero and empty fields are omitted, except for embedded
+ * messages. Callers must write fields in ascending order.
  *
  * @deprecated use the classes that protoc generates
  */

@@ -52,8 +52,8 @@ public interface ChainSettings {
   Optional<URI> url(String key, Set<String> schemes);
 
   /**
-   * Reads a required list of URLs with the given schemes. In an environment variable or a flag,
-   * commas separate them.
+   * Reads a required list of 1 to 8 distinct URLs, each with one of the given schemes. In an
+   * environment variable or a flag, commas separate them.
    */
   Optional<List<URI>> urls(String key, Set<String> schemes);
 

@@ -49,7 +49,8 @@ public interface ConfiguredChain {
 
   /**
    * Returns whether the chain is a crash-fault-tolerant ledger, such as etcd. If so, the node
-   * watches for signs that the ledger was restored from a backup.
+   * watches for signs that the ledger was restored from a backup. It also refuses to start if
+   * signatures were turned on or off since its data folder was last used.
    */
   default boolean isLedger() {
     return false;

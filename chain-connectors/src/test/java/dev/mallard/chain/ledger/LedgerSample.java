@@ -31,8 +31,8 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Writes a small sample ledger. Run with the classes of a release, it produces the fixture files
- * with which tests check that the current code can read that release's ledgers.
+ * Writes a small sample ledger. Running it with the classes of a release produces that release's
+ * fixture files. Tests use them to check that the current code can read the release's ledgers.
  */
 final class LedgerSample {
   static final RsmId OWN = new RsmId(1_001);
@@ -57,7 +57,7 @@ final class LedgerSample {
     export(URI.create(args[1]), Path.of(args[0]));
   }
 
-  /** Exports all keys of an etcd cluster into the fixture folder. */
+  /** Exports up to 100 keys of an etcd cluster to {@code etcd-ledger.txt} in {@code folder}. */
   static void export(URI ledger, Path folder) throws IOException {
     try (EtcdClient etcd = new EtcdClient(ledger)) {
       Files.write(

@@ -2,7 +2,8 @@ package dev.mallard.stake.internal;
 
 /**
  * Computes exponential back-off delays. The caller keeps the state: the last delay, or the number
- * of failures. Delays are not negative, may have any unit, and never overflow.
+ * of failures. Delays may have any unit, but must not be negative. Results are capped instead of
+ * overflowing.
  */
 public final class Backoff {
   private Backoff() {}
