@@ -135,8 +135,9 @@ public final class FinalizedAnchor {
   }
 
   /**
-   * Returns whether the node may act on the heads that it reads. It may not while the endpoints'
-   * chain is known to lack a block that the node has seen finalized.
+   * Returns whether the node may act on the heads that it reads. It may not after a quorum of
+   * endpoints has reported a reorg of a finalized block, or while the endpoints have not reached
+   * the finalized block from the node's database.
    */
   public synchronized boolean isAttached() {
     return !isDetached;

@@ -17,8 +17,8 @@ import java.util.Optional;
 /**
  * Chooses which endpoint's heads to use when the RPC quorum is one. Another endpoint's claim to be
  * ahead is no reason to leave the preferred endpoint, because the claim may be forged. The others
- * are consulted only when the preferred endpoint's own responses suggest that it has stalled.
- * Thread-safe.
+ * are consulted only when the preferred endpoint fails, or its own responses suggest that it has
+ * stalled. Thread-safe.
  */
 public final class HeadFailover {
 
@@ -94,8 +94,9 @@ public final class HeadFailover {
         endpoint, new HeadProgress(latest.ref(), movedAt, Math.min(lag, before.usualLagSeconds())));
     long age = wallClock.instant().getEpochSecond() - latest.timestampSeconds();
     boolean isHeadOld = age > ageMax.toSeconds() || movedAt.plus(ageMax).isBefore(now);
-    // Allow twice the smallest lag seen between the newest and the finalized block: on chains
-    // that finalize a whole consensus epoch at once, the lag normally varies within that factor.
+    // The lag is the time from the finalized block to the newest. Allow twice the smallest lag
+    // seen, plus ageMax: on chains that finalize a whole consensus epoch at once, the lag normally
+    // varies by up to a factor of two.
     boolean isFinalityOld = lag > 2 * before.usualLagSeconds() + ageMax.toSeconds();
     return new Candidate(endpoint, view, isHeadOld, isFinalityOld);
   }

@@ -27,8 +27,9 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
   /**
    * Creates a collector for one poll.
    *
-   * @param previous the newest block that the previous poll chose. It is chosen again if no quorum
-   *     agrees on an unfinalized block and some endpoint still has it
+   * @param previous the newest block that the previous poll chose. If no quorum agrees on an
+   *     unfinalized block, it is chosen again, provided that it is above the finalized head and
+   *     some endpoint still has it
    */
   HeadQuorum(int quorum, Optional<BlockHead> previous) {
     this.previous = previous;

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 /**
  * Reads the newest and the finalized block. The finalized head never moves backwards, because an
  * endpoint is skipped if its chain lacks the newest finalized block seen so far ({@link
- * FinalizedAnchor}). The exception is when all endpoints lack that block: their heads may then be
- * returned, for display only. Thread-safe.
+ * FinalizedAnchor}). If the endpoints have replaced that block, or have not reached the one in the
+ * node's database, their heads are still returned, but for display only. Thread-safe.
  */
 public final class HeadReader {
 

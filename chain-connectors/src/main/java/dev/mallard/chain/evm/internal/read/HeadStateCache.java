@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the stream state of the Inbox and the Outbox at recent blocks, always requested by block
- * hash. When a new-head notification names the newest block, that block's state is fetched in the
- * same request as the heads. A block that becomes final was nearly always the newest block shortly
- * before, so its state is then already cached.
+ * hash. With an RPC quorum of one, the state at the block of the latest new-head notification is
+ * prefetched in the same request as the heads. A block that becomes final was nearly always the
+ * newest block shortly before, so its state is then already cached.
  *
  * <p>A notification only selects the block to query, so a wrong one merely wastes two calls per
- * remote chain. If notifications keep naming unknown blocks, as those of cosmos/evm 0.7 do, they
- * are soon ignored. Thread-safe.
+ * remote chain. Those of cosmos/evm 0.7, for example, name unknown blocks. Prefetching pauses after
+ * several failed queries in a row. Thread-safe.
  */
 public final class HeadStateCache {
   /** The maximum number of blocks whose state is cached ([G-4]). */
@@ -37,8 +37,8 @@ public final class HeadStateCache {
 
   /**
    * After this many state queries in a row have failed, usually because the endpoint does not know
-   * the block hash, state is no longer prefetched for the blocks in new-head notifications. A
-   * successful query resets the count.
+   * the block hash, state is no longer prefetched for the blocks in new-head notifications. Any
+   * successful query, prefetched or not, resets the count.
    */
   private static final int UNKNOWN_MAX = 3;
 
@@ -113,7 +113,7 @@ public final class HeadStateCache {
 
   /**
    * Caches the responses to a query, provided that the query was for the given block and all its
-   * calls succeeded.
+   * calls succeeded. Also counts the failed queries in a row, for {@link #prefetchQuery}.
    */
   synchronized void put(Query query, BlockRef block, List<RpcResponse> responses) {
     boolean known = responses.stream().allMatch(RpcResponse.Result.class::isInstance);

@@ -40,14 +40,14 @@ record HeadView(
    *
    * @param anchor the newest known finalized block, which the endpoint's chain must contain
    * @param latest the newest block of the previous poll
-   * @param isForkSuspected whether a reorg of a finalized block is suspected; an endpoint is then
-   *     rejected unless it serves the header of {@code anchor}, even if it may have pruned it
+   * @param isForkSuspected whether a reorg of a finalized block is suspected; if an endpoint then
+   *     fails to serve the header of {@code anchor}, pruning does not excuse it
    */
   record Known(Optional<Block> anchor, Optional<BlockRef> latest, boolean isForkSuspected) {}
 
   /**
-   * Reads and checks an endpoint's heads. This takes one request if each head has advanced by at
-   * most one block, and otherwise two.
+   * Reads and checks an endpoint's heads. This takes one request if each head is the corresponding
+   * block in {@code known} or its child, and otherwise normally two.
    */
   static HeadView read(RpcEndpoint endpoint, Known known, FinalityProof proof, List<RpcCall> extras)
       throws EndpointFaultException {

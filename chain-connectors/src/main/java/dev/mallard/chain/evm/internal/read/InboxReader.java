@@ -152,7 +152,7 @@ public final class InboxReader {
 
   /**
    * Returns the source's validator set of an epoch, as the Inbox stores it. It is read at the
-   * finalized block, where an epoch's set never changes.
+   * finalized block, so that no reorg can change it.
    */
   public StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
     RpcCall call =
@@ -202,7 +202,8 @@ public final class InboxReader {
 
   /**
    * Returns the events about an incoming stream and its reverse in blocks {@code from..to}, both
-   * included.
+   * included. If the TokenBridge is known, the result also has the releases and cancellations of
+   * delayed payouts of all streams, because those events name no chain.
    */
   public List<InboxEvent> events(StreamId incoming, long from, long to)
       throws ChainUnavailableException {

@@ -73,7 +73,8 @@ public final class InboxStateVerifier {
 
   /**
    * Verifies a finalized Inbox state against an endpoint's delivery logs. Returns {@code claimed}
-   * if it passes, or else the endpoint's own state at the same block if that passes.
+   * if it passes, or else the endpoint's own state at the same block if that passes. A state with
+   * the same {@link Position} as the last verified one passes without a request.
    *
    * @param readState reads an endpoint's own state at that block. It is called if the logs
    *     contradict {@code claimed}, or if no recent delivery log exists to compare with

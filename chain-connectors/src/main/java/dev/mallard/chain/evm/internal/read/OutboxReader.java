@@ -22,8 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Reads the Outbox's streams ([OUT-2]). An inconsistent read is repeated at another endpoint, and
- * is reported to the caller only if too few endpoints give a consistent result. An idle stream
- * costs no request while {@link HeadStateCache} has the contract's state. Thread-safe.
+ * is reported to the caller only if too few endpoints give a consistent result. While {@link
+ * HeadStateCache} has the contract's state, an idle stream costs only an occasional request, to
+ * advance its cursor. Thread-safe.
  */
 public final class OutboxReader {
 
@@ -203,10 +204,7 @@ public final class OutboxReader {
             .equals(Optional.of(new OutboxLogs.StreamState(cursor.count(), cursor.acc())));
   }
 
-  /**
-   * Returns a stream's cached state at a block that was recently the newest, or empty if none is
-   * cached.
-   */
+  /** Returns a stream's cached state at a block, or empty if the cache has no usable response. */
   public Optional<OutboxLogs.StreamState> cached(StreamId stream, BlockRef at) {
     try {
       Optional<RpcResponse> response = stateCache.outbox(stream.destination(), at);

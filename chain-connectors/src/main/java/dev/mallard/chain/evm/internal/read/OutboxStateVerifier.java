@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class OutboxStateVerifier implements EndpointCheck.Part {
 
   /**
-   * How many of an endpoint's newest blocks are searched for the log of an entry beyond the Outbox
-   * entry count that the endpoint reports. Such a log shows that the count is stale.
+   * How many of an endpoint's newest blocks are searched to detect a stale Outbox state. If the
+   * endpoint reports n entries but has the log of entry n + 1, its state is stale.
    */
   private static final int SEARCHED_BLOCKS = 256;
 

@@ -32,9 +32,9 @@ final class AccumulatorRecorder {
   private final int stepEntries;
 
   /**
-   * The stream's entry counts for which the registry may hold an accumulator, in ascending order:
-   * the count that the last call tried to prove, and the already recorded count from which it
-   * started. Empty before the first such call.
+   * The entry counts for which the registry may hold an accumulator after the last {@code
+   * noteFormerAcc} call: the count that it tried to prove, then the higher, already recorded count
+   * from which it started. Empty at first, and after a {@code noteAcc} call.
    */
   private List<Long> candidateCounts = List.of();
 

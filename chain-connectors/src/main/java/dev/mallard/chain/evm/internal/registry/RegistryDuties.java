@@ -190,9 +190,9 @@ public final class RegistryDuties implements ValidatorDuties {
   /**
    * Asks the registry to record the validators whose stake in the chain's staking module has
    * decreased, and returns whether a transaction was sent. The node checks one slice of the
-   * validator list per minute, and so covers the list within an hour; different nodes start at
-   * different slices. Nothing is sent if no validator in the slice has lost stake, or if the chain
-   * has no staking module.
+   * validator list per minute, and so covers the list within an hour; {@code turnsAhead} shifts the
+   * slice, to spread the nodes over the list. A transaction is sent only if the chain has a staking
+   * module and a validator in the slice has lost over 5% of its recorded stake.
    */
   private boolean recordLosses(long minute, int turnsAhead) throws ChainUnavailableException {
     if (minute == lastCheckedMinute) {

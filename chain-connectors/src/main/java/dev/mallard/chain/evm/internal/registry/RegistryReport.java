@@ -58,8 +58,8 @@ public final class RegistryReport implements LieReport {
 
   /**
    * Nodes try to report misbehaviour one after another, so that only one of them pays. Each waits
-   * this long per node that precedes it, which is enough for a predecessor to send all transactions
-   * of a report.
+   * this long per node that precedes it, to give a predecessor time to send all transactions of a
+   * report.
    */
   static final long TURN_SECONDS = 300;
 

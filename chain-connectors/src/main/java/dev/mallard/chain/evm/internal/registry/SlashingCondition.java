@@ -38,7 +38,7 @@ enum SlashingCondition {
    * Checks one statement against the slashing conditions.
    *
    * @param sent the number of entries that the stream has in finalized blocks
-   * @param isOld whether the newest finalized block was produced after the statement was signed
+   * @param isOld whether the newest finalized block is known to be newer than the statement
    */
   static SlashingCondition evaluate(
       SignedStatement statement, long sent, boolean isOld, AccumulatorLookup history)

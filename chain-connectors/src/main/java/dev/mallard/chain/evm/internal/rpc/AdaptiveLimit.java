@@ -1,9 +1,9 @@
 package dev.mallard.chain.evm.internal.rpc;
 
 /**
- * An adaptive limit on the size of requests to one endpoint. It halves after a rejection, and
- * doubles after a run of successes, because the rejection may have had a temporary cause.
- * Thread-safe.
+ * An adaptive limit on the size of requests to one endpoint. After a rejection, it drops to half
+ * the rejected size. After a run of successful full-size requests it doubles, up to its initial
+ * value, because the rejection may have had a temporary cause. Thread-safe.
  */
 final class AdaptiveLimit {
   private static final int SUCCESSES_TO_GROW = 32;

@@ -118,8 +118,8 @@ final class RegistryDutiesTest {
   }
 
   /**
-   * With hundreds of bonds, ending an epoch needs more gas than any delivery. Under the gas limit
-   * for deliveries it would fail for every node.
+   * With hundreds of bonds, ending an epoch may need more gas than the limit for deliveries. If
+   * that limit applied, the call would fail for every node.
    */
   @Test
   void endingAnEpochIsNotBoundByTheDeliveryGasLimit() throws Exception {

@@ -38,8 +38,9 @@ final class SlashingConditionTest {
   }
 
   /**
-   * A statement that matches entries which the chain sent is not slashable, whatever its bundle
-   * number, epoch and header, because an honest node may sign it.
+   * A statement that matches entries which the chain sent is not slashable, because an honest node
+   * may sign it. That holds for any epoch and header, and for any bundle number up to the entry
+   * count.
    */
   @Test
   void attestingToSentEntriesIsNotSlashable() throws Exception {
