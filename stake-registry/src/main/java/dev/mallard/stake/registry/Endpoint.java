@@ -34,7 +34,7 @@ public record Endpoint(String host, int port) {
 
   /**
    * Parses {@code host:port} or {@code [ipv6]:port}, without a DNS lookup. Returns empty if {@code
-   * text} has neither form.
+   * text} has neither form, is too long, or has a port outside 1 to 65535.
    */
   public static Optional<Endpoint> parse(String text) {
     Matcher matcher = TEXT.matcher(text);

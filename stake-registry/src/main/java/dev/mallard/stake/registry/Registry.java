@@ -26,7 +26,7 @@ public record Registry(StakeTable table, List<RegistryEntry> entries) {
 
   /**
    * Builds a registry from entries in any order. The validators are sorted by bridge key and
-   * re-indexed, which is the order of a validator set on every chain and in every node.
+   * re-indexed, so that nodes that read the same entries assign the same indexes.
    */
   public static Registry of(
       RsmId rsm, Epoch epoch, List<RegistryEntry> entries, FaultModel faultModel) {

@@ -29,7 +29,10 @@ import picocli.CommandLine.Parameters;
 final class AttackCommand extends DevCommand {
   private static final int SECONDS_MAX = 3600;
 
-  /** The time after an attack ends within which the network must have fully recovered. */
+  /**
+   * The time that the network has to recover after an attack ends. {@link AttackRun} allows more
+   * time after an attack by a funded account.
+   */
   private static final Duration RECOVERY = Duration.ofSeconds(10);
 
   @Mixin private FolderOption folder = new FolderOption();

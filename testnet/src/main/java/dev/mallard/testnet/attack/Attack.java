@@ -17,8 +17,8 @@ public record Attack(String name, Attacker attacker, String description, Action 
     /** A client that can reach the REST port but has no API access token. */
     CLIENT("a REST client"),
     /**
-     * A Byzantine validator on each chain. The attacker uses the real keys of a validator whose
-     * node is stopped during the attack.
+     * A Byzantine validator on each chain that can tolerate one. The attacker uses the real keys of
+     * a validator whose node is stopped during the attack.
      */
     VALIDATOR("a validator"),
     /** The holder of a funded account on a chain. */

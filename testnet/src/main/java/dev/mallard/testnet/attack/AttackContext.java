@@ -80,8 +80,8 @@ final class AttackContext implements AutoCloseable {
   }
 
   /**
-   * Returns the first honest node of each chain. The named attacks by REST clients and
-   * unauthenticated third parties concentrate on these nodes.
+   * Returns the first honest node of each chain. Attacks by REST clients and unauthenticated third
+   * parties concentrate on these nodes.
    */
   List<NetworkState.Node> targets() {
     List<NetworkState.Node> targets = new ArrayList<>();

@@ -292,8 +292,8 @@ final class AuditCommandTest {
   }
 
   /**
-   * Reads a chain's governance state (pauses, proposals and announced replacements) as a node does.
-   * The reader is given only the Inbox's address, and the first of its two RPC URLs is unreachable.
+   * Reads a chain's governance state, such as pauses and proposals, as a node does. The reader is
+   * given only the Inbox's address, and the first of its two RPC URLs is unreachable.
    */
   private Governance governance(SetupChain on) throws IOException {
     URI down = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());

@@ -51,9 +51,9 @@ import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * A fake node that runs the real REST server without a store. On each request it groups the source
- * chain's entries into bundles, and certifies them with the key of the only validator of a {@link
- * HolderBridge}.
+ * A fake node that runs the real REST server without a store. On each request for bundles it groups
+ * the source chain's entries into bundles, and certifies them with the key of the only validator of
+ * a {@link HolderBridge}.
  */
 final class CertifyingNode implements NodeView, AutoCloseable {
   private final Map<StreamId, List<Side>> streams = new LinkedHashMap<>();
@@ -81,7 +81,7 @@ final class CertifyingNode implements NodeView, AutoCloseable {
 
   /**
    * Returns the node's status, and clears the cached bundles. The REST server calls this method
-   * first for every request, so each request sees the chain's current entries.
+   * before it serves a page of bundles, so each page has the chain's current entries.
    */
   @Override
   public NodeStatus status() {

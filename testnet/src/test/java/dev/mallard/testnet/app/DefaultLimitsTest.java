@@ -38,7 +38,8 @@ import org.web3j.abi.datatypes.Utf8String;
 /**
  * Tests the rate limits that {@code connect} and {@code token add} propose. The fixture has two
  * chains with different administrators. Chain 71 has version 1 contracts, and its chain file lists
- * an ERC-20 token named LISTED. Chain 72 has version 2 contracts and two validators.
+ * an ERC-20 token named LISTED. Chain 72 has version 2 contracts. A council there needs the
+ * approval of both {@code VALIDATORS}.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

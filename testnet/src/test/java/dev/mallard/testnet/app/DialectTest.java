@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Tests the bridge against emulations of various execution clients and hosted RPC providers
  * (dialects). For each, the operator's commands must set up the bridge, and a transfer must
- * complete in each direction. The emulated error messages are those of the real clients.
+ * complete in each direction.
  */
 @Tag("system")
 final class DialectTest {

@@ -32,9 +32,9 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests how {@code mallard audit} and the nodes compare the value of escrowed tokens with the
- * remote stake that a forgery would get slashed. Each chain has a total stake of one native token,
- * and one native token of chain A is worth four of chain B.
+ * Tests how {@code mallard audit} and the nodes compare the value of escrowed tokens with the stake
+ * that the remote validators would lose for a forgery. Each chain has a total stake of one native
+ * token, and one native token of chain A is worth four of chain B.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -15,8 +15,8 @@ final class JsonReport {
   private JsonReport() {}
 
   /**
-   * Runs a command and returns its report. Asserts the exit code, and that standard output is
-   * exactly one JSON object.
+   * Runs a command with {@code --json} and returns its report. Asserts the exit code, and that
+   * standard output is exactly one JSON object.
    */
   static JsonNode of(int exitCode, String... arguments) {
     String[] all = Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new);

@@ -28,8 +28,7 @@ import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Utf8String;
 
 /**
- * Tests {@code mallard migrate} from the version 1 contracts (release 1b2c32ae) to the current
- * ones.
+ * Tests {@code mallard migrate} from the version 1 contracts (commit 1b2c32ae) to the current ones.
  */
 final class MigrateCommandTest extends HolderTestBase {
   private static final String MIGRATOR = "deploy a Migrator at (\\S+)";

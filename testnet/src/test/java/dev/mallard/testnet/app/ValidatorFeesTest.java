@@ -73,7 +73,8 @@ final class ValidatorFeesTest {
 
   /**
    * Deploys the remote chain's contracts, and connects them to the node's chain, in which the node
-   * has 1/4 of the stake in epoch 1. The node's own chain is never queried.
+   * has 1/4 of the stake in epoch 1. Then sends a message whose fee of 100 native tokens funds the
+   * remote Outbox. The node's own chain is never queried.
    */
   private void connect(int contractsVersion) throws IOException {
     version = contractsVersion;
@@ -135,8 +136,9 @@ final class ValidatorFeesTest {
   }
 
   /**
-   * Credits fees in the remote Outbox to the validators of the given epoch. It makes the call that
-   * the Inbox makes on the receipt for a delivery that a non-validator submitted.
+   * Credits fees in the remote Outbox to the validators of the given epoch. It impersonates the
+   * Inbox, which makes this call when a receipt does not name the account that submitted the
+   * delivery.
    */
   private void credit(long epoch, BigInteger wei) throws IOException {
     remote.sendAs(
