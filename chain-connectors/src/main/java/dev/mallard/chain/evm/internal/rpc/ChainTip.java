@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The height of the newest block that this node has seen. Reads of the newest state compare their
- * own block with it, so that a lagging endpoint, or one lagging backend of a load balancer, cannot
- * give the node older state than it has already seen. Thread-safe.
+ * own block with it, to detect older state from a lagging endpoint, or from one lagging backend of
+ * a load balancer. Thread-safe.
  */
 public final class ChainTip {
 

@@ -43,8 +43,8 @@ public sealed class EndpointFaultException extends IOException {
   }
 
   /**
-   * The endpoint's responses are well-formed but inconsistent, for example through missing logs or
-   * a head that is stale or from another chain.
+   * The endpoint's responses are well-formed but inconsistent, for example because logs are missing
+   * or a block does not link to its parent.
    */
   public static final class Suspect extends EndpointFaultException {
     public Suspect(String message) {

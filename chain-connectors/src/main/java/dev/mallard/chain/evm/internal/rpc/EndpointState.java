@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A read that proves a fault sets the state immediately. Any other failed read only schedules an
  * {@link EndpointCheck}, whose result decides. Only a passed check makes a faulty endpoint healthy
- * again, and checks never stop, so no state outlasts its cause. Thread-safe.
+ * again. Checks continue in every state, so an endpoint can recover from any fault. Thread-safe.
  */
 public final class EndpointState {
 
@@ -195,7 +195,7 @@ public final class EndpointState {
 
   /**
    * Marks the endpoint as inconsistent, because its response differs from that of a quorum of
-   * endpoints.
+   * endpoints. Does nothing if it is already marked as being on a fork or on another chain.
    */
   synchronized void onOutvoted(String description) {
     if (!isForeign()) {

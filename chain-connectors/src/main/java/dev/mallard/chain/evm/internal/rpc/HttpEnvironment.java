@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 public final class HttpEnvironment implements RpcEnvironment {
 
   /**
-   * The maximum number of HTTP client threads ([G-4]). Callers wait for their responses, which
-   * keeps the number of tasks far below it.
+   * The maximum number of HTTP client threads ([G-4]). If all are busy, a task runs on the thread
+   * that submits it.
    */
   private static final int THREADS_MAX = 64;
 

@@ -32,9 +32,8 @@ public final class JsonRpcWire {
   private static final int ERROR_CHARS_MAX = 300;
 
   /**
-   * The maximum number of JSON tokens in a response ([G-4]), because a parsed token takes more
-   * memory than its text, so a limit on bytes is not enough. Honest responses stay at about a tenth
-   * of this limit.
+   * The maximum number of JSON tokens in a response ([G-4]). A limit on bytes is not enough,
+   * because a parsed token takes more memory than its text.
    */
   private static final int TOKENS_MAX = 1 << 18;
 

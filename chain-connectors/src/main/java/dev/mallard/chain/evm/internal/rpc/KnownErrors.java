@@ -350,10 +350,7 @@ public final class KnownErrors {
     add(SharedKeys.NOTHINGUNDERWAY_ERROR, "the contract has no pending message {1} to chain {0}");
   }
 
-  /**
-   * Registers an error that only bridge nodes encounter, never users. Its name is shown in place of
-   * an explanation.
-   */
+  /** Registers an error that has no explanatory sentence. Its name is shown instead. */
   private static void add(CustomError error) {
     add(error, error.getName());
   }
@@ -363,8 +360,8 @@ public final class KnownErrors {
   }
 
   /**
-   * Returns the name of the error in revert data for use in a message, or its selector if no bridge
-   * contract declares it.
+   * Returns the name of the error in revert data for use in a message. An unknown error is
+   * described by its selector, and data without a selector as "no reason given".
    *
    * @param data revert data in hex; may be empty or malformed
    */

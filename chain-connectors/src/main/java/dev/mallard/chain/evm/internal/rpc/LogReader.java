@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * Reads logs from one endpoint, splitting block ranges to the width that the endpoint serves. Both
- * nodes and commands use it. It does not depend on the wording of a refusal: if a range fails while
- * a single block succeeds, the range was too wide. Thread-safe.
+ * nodes and commands use it. It does not need to recognize an endpoint's wording for a range limit:
+ * if a range fails while a single block succeeds, it halves the range. Thread-safe.
  */
 public final class LogReader {
   /**

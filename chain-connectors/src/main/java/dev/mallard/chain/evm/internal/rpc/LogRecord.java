@@ -71,8 +71,8 @@ public record LogRecord(
   }
 
   /**
-   * Returns the index of the entry that the event is about. It is the second indexed argument in
-   * the Outbox, the Inbox and the TokenBridge.
+   * Returns the index of the entry that the event is about. The event must have that index as its
+   * second indexed argument.
    */
   public long entryIndex() throws EndpointFaultException {
     return topic(2).number(0);

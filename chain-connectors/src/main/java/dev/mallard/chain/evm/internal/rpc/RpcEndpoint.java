@@ -127,8 +127,9 @@ public final class RpcEndpoint {
   }
 
   /**
-   * Sends a batch of calls, and verifies the chain id in the same request. Behind a load balancer,
-   * a separate request could reach another backend.
+   * Sends the calls with a chain id query appended to the batch, because behind a load balancer a
+   * separate request could reach another backend. The chain id is verified only if this endpoint
+   * was created with one.
    */
   public List<RpcResponse> sendCheckingChainId(List<RpcCall> calls) throws EndpointFaultException {
     List<RpcResponse> responses =
@@ -199,8 +200,9 @@ public final class RpcEndpoint {
 
   /**
    * Returns whether the endpoint truncated a batch. Some endpoints return an error for each call
-   * beyond their batch size limit. To detect that, a failed last call is sent again alone: a
-   * different response means that the batch was truncated.
+   * beyond their batch size limit. So if the last call's error has no recognized cause or mentions
+   * a batch, that call is sent again alone. A different response means that the batch was
+   * truncated.
    */
   private boolean isTruncated(List<RpcCall> calls, List<RpcResponse> responses)
       throws EndpointFaultException {

@@ -82,7 +82,8 @@ public final class RpcExchange {
 
   /**
    * Sends the calls and returns one response for each. If retries are enabled and some calls fail,
-   * a batch of more than {@link #WHOLE_CALLS_MAX} calls repeats only those.
+   * a batch of more than {@link #WHOLE_CALLS_MAX} calls repeats only the failed ones. A smaller
+   * batch is at first repeated whole.
    */
   List<RpcResponse> send(List<RpcCall> calls) throws EndpointFaultException {
     long lastAttemptAt = timer.nanoTime() + throttledMax.toNanos() / 4;

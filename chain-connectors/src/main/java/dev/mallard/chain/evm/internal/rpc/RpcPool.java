@@ -137,8 +137,8 @@ public final class RpcPool {
 
   /**
    * Runs a read at one endpoint after another, and returns the first result that {@code reading}
-   * does not reject. The result rests on a single endpoint, so nothing that the node signs or
-   * prunes may depend on it: use {@link #confirmed} for that.
+   * does not reject. The result rests on a single endpoint: use {@link #confirmed} for a value that
+   * decides what the node attests or prunes.
    *
    * @param description completes the error message "could not read …"
    * @throws ChainUnavailableException if no endpoint gives a result; its cause is the most severe
@@ -333,7 +333,8 @@ public final class RpcPool {
 
     /**
      * Returns the most severe fault: an inconsistent response first, then a fork that a quorum
-     * reports, then a stale or failing endpoint.
+     * reports, then a stale or failing endpoint. A fork that fewer endpoints report normally counts
+     * as an inconsistent response.
      */
     private EndpointFaultException mostSevereFault() {
       List<EndpointFaultException> all = List.copyOf(faults.values());

@@ -79,8 +79,8 @@ public sealed interface RpcResponse {
     }
 
     /**
-     * Returns whether the error is none of a revert, an unknown method, an unknown block and a
-     * pruned block. Such an error may be an endpoint's own way of reporting a size limit.
+     * Returns true unless the error reports a revert, an unknown method, an unknown block or a
+     * pruned block. Any other error may be an endpoint's own way of reporting a size limit.
      */
     public boolean isUnexplained() {
       return !isRevert()

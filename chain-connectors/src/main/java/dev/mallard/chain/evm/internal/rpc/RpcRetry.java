@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Retries a command's requests with back-off if the failure may be transient, such as a gateway
- * error or an error message with no recognized cause. A running node does not need this, because
- * its own loops retry.
+ * Retries requests with back-off if the failure may be transient, such as a gateway error or an
+ * error message with no recognized cause. It mainly serves commands, whose endpoints make only one
+ * attempt per request.
  */
 public final class RpcRetry {
   private static final Duration BACKOFF_MIN = Duration.ofMillis(100);

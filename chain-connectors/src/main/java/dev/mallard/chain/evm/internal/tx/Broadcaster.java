@@ -188,8 +188,9 @@ final class Broadcaster {
   }
 
   /**
-   * Sends a raw transaction. A gateway may forward it and still report an error, so after such an
-   * error the transaction is looked up by hash.
+   * Sends a raw transaction. If the request is refused as a whole, for example with HTTP status
+   * 502, the transaction is looked up by hash, because a gateway may have forwarded it
+   * nevertheless.
    */
   private static RpcResponse send(RpcEndpoint endpoint, SenderAccount.Signed signed)
       throws EndpointFaultException {

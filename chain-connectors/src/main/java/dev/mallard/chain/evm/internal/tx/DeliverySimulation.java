@@ -51,7 +51,8 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
    * The result of a simulation.
    *
    * @param refusal why the delivery must not be sent; empty if it may be sent
-   * @param gas a gas limit that is sufficient, or a value above the allowed maximum if none is
+   * @param gas a gas limit that is sufficient, or a value above the allowed maximum if none is; 0
+   *     if there is a refusal
    */
   record Verdict(Optional<Submission> refusal, long gas) {
     private static Verdict refused(Submission refusal) {

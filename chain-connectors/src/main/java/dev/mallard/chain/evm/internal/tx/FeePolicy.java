@@ -22,9 +22,9 @@ public record FeePolicy(FeeOptions options) {
   private static final BigInteger TIP_STEP_MIN = BigInteger.TEN.pow(6);
 
   /**
-   * A fee bump raises the tip by at least 1/32 of the suggested fee per gas, computed as a right
-   * shift by this many bits. A purely proportional increase would be negligible for a tip of a few
-   * wei.
+   * As far as the fee cap allows, a fee bump raises the tip by at least 1/32 of the suggested fee
+   * per gas. That fraction is computed as a right shift by this many bits. A purely proportional
+   * increase would be negligible for a tip of a few wei.
    */
   private static final int TIP_STEP_SHIFT = 5;
 

@@ -9,10 +9,10 @@ import dev.mallard.chain.OutboxEntry;
  * transaction's gas limit, not by the gas it uses.
  *
  * <p>The margin covers state changes before the transaction is mined. A token transfer uses 14,000
- * to 35,000 gas, and 17,100 more if its recipient's balance has dropped to zero meanwhile; the
- * margin is enough if that happens to one transfer in five. There is usually more to spare, because
- * the simulated gas includes the full gas limit of the last recipient, and few recipients use all
- * of theirs.
+ * to 35,000 gas, and 17,100 more if its recipient's balance has dropped to zero meanwhile. The
+ * margin is enough if that happens to one in ten of the cheapest transfers, or to one in four of
+ * the most expensive ones. There is usually more to spare, because the simulated gas includes the
+ * full gas limit of the last recipient, and few recipients use all of theirs.
  *
  * <p>A recipient contract can detect that it is being simulated, and deliberately use more gas when
  * it is mined. So if a delivery passes simulation and still fails, the next 16 deliveries, starting
@@ -41,8 +41,9 @@ final class GasLimitPolicy {
   private int worstCaseRunLength;
   private int sentSinceWorstCase;
 
-  // The basis for extrapolating gas limits: the last gas estimate minus the largest gas limit among
-  // that delivery's entries, that delivery's worst-case gas, and the number of guesses since then.
+  // Gas limits are extrapolated from the last delivery whose gas was estimated. lastEstimatedGas
+  // is its estimate minus the largest gas limit among its entries, and lastWorstCaseGas is its
+  // worst-case gas. guesses counts the calls of guess() since that estimate.
   private long lastEstimatedGas;
   private long lastWorstCaseGas = 1;
   private int guesses = GUESSES_MAX;
@@ -76,8 +77,8 @@ final class GasLimitPolicy {
 
   /**
    * Returns a gas limit extrapolated from the last estimate, or 0 if a new estimate is due.
-   * Checking a guess with {@code eth_call} costs the chain node about a tenth as much as {@code
-   * eth_estimateGas}, which searches for the lowest sufficient limit.
+   * Checking a guess with {@code eth_call} costs the chain node less than {@code eth_estimateGas},
+   * which searches for the lowest sufficient limit.
    */
   synchronized long guess(Delivery delivery, long worstCaseGas) {
     guesses++;

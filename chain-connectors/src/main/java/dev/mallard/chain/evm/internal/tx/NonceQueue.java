@@ -38,7 +38,7 @@ import org.slf4j.event.Level;
  * unused, because some chains do not expose their pool.
  *
  * <p>If the queue stalls, its transactions are sent again with bumped fees, starting at the first
- * unused nonce. This single remedy covers every cause: a fee that is too low, a transaction that a
+ * unused nonce. This one remedy covers several causes: a fee that is too low, a transaction that a
  * pool has dropped, a gap in the nonces, or a transaction left by an earlier run.
  */
 public final class NonceQueue {
@@ -236,8 +236,8 @@ public final class NonceQueue {
   }
 
   /**
-   * Returns the call that a transaction carries, or empty if it was abandoned or sent by an earlier
-   * run.
+   * Returns the call that a transaction carries, or empty if the queue does not track the
+   * transaction.
    */
   synchronized Optional<DeliveryCall> callOf(Submission.Sent sent) {
     return findDelivery(sent).map(PendingDelivery::call);
@@ -356,10 +356,11 @@ public final class NonceQueue {
   }
 
   /**
-   * Chooses the nonce for a call: the lowest free one that is above the nonces of the same stream's
-   * pending deliveries. Taking the lowest fills the gaps that abandoned deliveries leave. If a pool
-   * may still hold an abandoned transaction, its nonce is reused only if the fee limit allows
-   * outbidding it.
+   * Chooses the nonce for a call, above those of the same stream's tracked deliveries. To fill
+   * gaps, it prefers the lowest nonce that an abandoned or refused transaction has left free. If a
+   * pool may still hold that transaction, its nonce is reused only if the fee limit allows
+   * outbidding it. If no nonce can be reused, the call follows all transactions that were broadcast
+   * or that the pool reports.
    */
   private long nonceFor(DeliveryCall call, AccountState state) {
     OptionalLong last = call.stream().map(this::lastNonce).orElse(OptionalLong.empty());
@@ -392,8 +393,8 @@ public final class NonceQueue {
             && !last.isTooLow()
             && last.call().gas() <= gasMax
             && last.fees().feePerGas().compareTo(price.total()) >= 0;
-    // Repeated send failures must not drive the fee up. So the bump is capped at twice the current
-    // suggestion, unless a pool is known to require a higher fee for this nonce.
+    // Repeated send failures must not drive the fee up. So a bump that would exceed twice the
+    // suggested fee is skipped, unless a pool is known to require a higher fee for this nonce.
     Optional<Fees> raised =
         last.isTooLow()
             ? sender.raise(last.fees(), price)
@@ -494,8 +495,8 @@ public final class NonceQueue {
   }
 
   /**
-   * Looks up the status of a transaction that the queue does not track, because it was abandoned or
-   * sent by an earlier run.
+   * Looks up the status of a transaction that the queue does not track, for example because it was
+   * abandoned or sent by an earlier run.
    */
   private SubmissionStatus checkUntracked(Submission.Sent sent) throws ChainUnavailableException {
     TransactionLookup.Status lookupResult = lookup.find(List.of(sent.transaction()));
@@ -560,7 +561,8 @@ public final class NonceQueue {
    * nonce.
    *
    * @param wereBlocksProduced whether blocks were produced without the transaction, as opposed to a
-   *     mere timeout
+   *     mere timeout. After a mere timeout, a bump to more than twice the suggested fee is skipped,
+   *     unless a pool is known to require a higher fee
    */
   private boolean tryResend(
       PendingDelivery delivery, long nonce, GasPrice price, boolean wereBlocksProduced)

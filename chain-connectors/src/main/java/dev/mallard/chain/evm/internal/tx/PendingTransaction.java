@@ -144,8 +144,9 @@ public final class PendingTransaction {
   }
 
   /**
-   * Broadcasts the transaction. Returns an exception if the pool rejects the very first broadcast,
-   * which makes waiting pointless.
+   * Broadcasts the transaction. If this is the first broadcast and the pool refuses it because of
+   * its fee, size or type, or the sender's balance, returns the exception with which to stop
+   * waiting.
    */
   private Optional<IOException> broadcast() {
     boolean isFirst = state == State.UNSENT;
