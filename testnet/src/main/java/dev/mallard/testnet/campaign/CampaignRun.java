@@ -26,8 +26,8 @@ public final class CampaignRun {
   private static final long TICK_MILLIS = 4_000;
 
   /**
-   * How long a run continues after all traffic has arrived. The nodes' health warnings must all
-   * clear within this time.
+   * How long a run continues after its faults have ended and all traffic has arrived. It is long
+   * enough for {@link TruthCheck} to detect an overdue-message warning that never clears.
    */
   private static final long QUIET_MILLIS = 80_000;
 

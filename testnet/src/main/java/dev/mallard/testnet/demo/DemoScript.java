@@ -144,8 +144,8 @@ public final class DemoScript {
 
   /**
    * Sends the transfers while the last chain is halted and a node of the first chain is partitioned
-   * from its peers, and then ends both faults. If the halt duration is zero, it only sends the
-   * transfers.
+   * from its peers, and then ends both faults. The partition is skipped if every node's stake
+   * exceeds {@code u}. If the halt duration is zero, it only sends the transfers.
    */
   private void playHalt(List<TransferOrder> orders) throws IOException {
     if (halt.isZero()) {

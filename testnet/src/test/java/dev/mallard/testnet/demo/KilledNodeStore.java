@@ -83,8 +83,8 @@ public record KilledNodeStore(
 
   /**
    * Describes each statement (attestation, ack or bundle) that a node sent and that this store has
-   * no record of. Also lists the node's statements that contradict each other. The list is empty if
-   * there are none and no statement left the node before it was durable.
+   * no record of. Also lists the node's statements that contradict each other. For a correct node
+   * the list is empty, because it stores a statement durably before sending it.
    *
    * @param executedFinal the number of incoming bundles that the node's chain had executed in a
    *     finalized block; the node may acknowledge these without holding them ([ACK-1])

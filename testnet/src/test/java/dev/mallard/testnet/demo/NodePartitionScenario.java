@@ -23,8 +23,9 @@ import java.util.function.Supplier;
  */
 public final class NodePartitionScenario {
   /**
-   * The number of uncertified bundles which shows that a node is partitioned; a connected node has
-   * fewer. The other nodes must get this many bundles quacked during the partition.
+   * How many bundles the partition must last for. Before it heals, the partitioned node must have
+   * this many uncertified bundles, and another node's quack frontier must have advanced by this
+   * many.
    */
   private static final int BUNDLES = 3;
 

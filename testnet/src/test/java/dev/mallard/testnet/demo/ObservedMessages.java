@@ -83,7 +83,7 @@ public final class ObservedMessages {
         case PeerMessage.AckMessage reported -> onAck(reported.ack().cumulative(), reported.phi());
         case PeerMessage.BundleMessage sentBundle -> onBundle(sender, sentBundle.bundle().header());
         default -> {
-          // Only attestations, acks and bundles imply that the sender has something on disk.
+          // Only attestations, acks and bundles are compared with the sender's disk.
         }
       }
     }

@@ -20,9 +20,9 @@ import java.util.stream.LongStream;
 
 /**
  * Starts a large network and produces its blocks in four measured phases: empty blocks, one bundle
- * per block, one bundle per block while 1/3 of the validators send nothing, and a large backlog.
- * The benchmark marks a bundle as executed only once all non-faulty destination nodes have stored
- * it. Earlier execution could hide that a node never received the bundle.
+ * per block, one bundle per block while just under 1/3 of the validators send nothing, and a large
+ * backlog. The benchmark marks a bundle as executed only once all non-faulty destination nodes have
+ * stored it. Earlier execution could hide that a node never received the bundle.
  */
 public final class ScaleBench {
   private static final int IDLE_BLOCKS = 10;
@@ -72,7 +72,8 @@ public final class ScaleBench {
   /**
    * Runs all phases, and stops everything that it started.
    *
-   * @throws IOException if the machine is too small, a process ends, or the network stalls
+   * @throws IOException if the machine is too small, a process ends, a stream halts, or the network
+   *     stalls
    */
   public static ScaleReport run(ScaleSettings settings, PrintWriter progress)
       throws IOException, InterruptedException {

@@ -32,8 +32,9 @@ public record ChainRules(
   }
 
   /**
-   * Returns the variant (0 to 2) of the fault of kind {@code part} that is active on the chain with
-   * index {@code side} at the given time, or -1 if there is none.
+   * Finds the first fault of {@code part} that is active on the chain with index {@code side} at
+   * the given time, and returns which of three behaviours it has (0 to 2, see {@link
+   * Fault#variant}). Returns -1 if there is no such fault.
    */
   static int variant(Schedule schedule, int side, long nowMillis, Fault.Part part) {
     return schedule

@@ -21,8 +21,8 @@ public final class CostCheck implements CampaignWorld.Observer {
   private static final int INITIAL_FEE_MULTIPLE_MAX = 10;
 
   /**
-   * How long an RPC endpoint must have been free of faults before a node is required to send a
-   * transaction there prior to raising its fee.
+   * How long an RPC endpoint must have been free of faults to count as usable. Before a node raises
+   * a transaction's fee, it must have sent the transaction to all its usable endpoints.
    */
   private static final long USABLE_MILLIS = 75_000;
 
@@ -114,7 +114,8 @@ public final class CostCheck implements CampaignWorld.Observer {
   /**
    * Requires a gas limit of at most 1.5 times the gas that the delivery needs, because some chains
    * charge for unused gas. A node is exempt once one of its deliveries has reverted, and for {@link
-   * #PENDING_MILLIS} after a fault that can make its gas estimation fail.
+   * #PENDING_MILLIS} after a change of its chain's gas rules or a fault of one of its endpoints.
+   * Random request failures do not exempt it.
    */
   private void requireTightGas(
       CampaignNode node, ModelTransaction transaction, ModelDelivery delivery) {

@@ -36,8 +36,8 @@ public final class SafetyCheck implements CampaignWorld.Observer {
 
   /**
    * The time within which a node must detect a reorg of finalized blocks. It counts from the reorg
-   * if the node's RPC endpoints show the reorg clearly, and otherwise from the end of the run's
-   * last fault.
+   * if the node's RPC endpoints show the reorg clearly (see {@link #mustHaveDetectedReorg}), and
+   * otherwise from the end of the run's last fault.
    */
   private static final long DETECTION_MILLIS = 90_000;
 
@@ -151,9 +151,11 @@ public final class SafetyCheck implements CampaignWorld.Observer {
   }
 
   /**
-   * Returns whether the node must have detected its chain's reorg by now. That is so if a quorum of
-   * its endpoints has shown the reorg for more than {@link #DETECTION_MILLIS}, and each of its
-   * other endpoints has been unreachable for that long and has not lagged since the reorg.
+   * Returns whether the node must have detected its chain's reorg by now. The reorg must be more
+   * than {@link #DETECTION_MILLIS} old. From that long before the reorg until now, the node must
+   * have been up, with a correct clock and a quorum of working endpoints. Each of its other
+   * endpoints must have been unreachable for the last {@link #DETECTION_MILLIS}, and must not have
+   * lagged since the reorg.
    */
   private boolean mustHaveDetectedReorg(CampaignNode node) {
     FaultHistory faults = new FaultHistory(world);

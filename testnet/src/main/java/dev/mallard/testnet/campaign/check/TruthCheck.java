@@ -217,8 +217,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
 
   /**
    * Requires that the node warns about each of its streams in which a message has waited too long
-   * for execution. A node whose RPC has served false contract state is exempt, because it cannot
-   * know what is overdue.
+   * for execution. A process is exempt once one of its endpoints has served false contract state,
+   * forged blocks, another network or a wrong chain id, because it may then not know what is
+   * overdue.
    */
   private void requireWarnings(
       CampaignNode node, NodeProcess process, Observations observed, List<Overdue> overdue) {
@@ -281,8 +282,8 @@ public final class TruthCheck implements CampaignWorld.Observer {
 
   /**
    * Returns whether an overdue-message warning names the chain to which its cause belongs. Also
-   * returns false if it blames the remote chain or other validators while the node's own RPC is
-   * down or its own chain is halted.
+   * returns false if it blames the remote chain or other validators although the node's own RPC has
+   * been down, or its own chain halted, for more than {@link #DETECTION_MILLIS}.
    */
   private boolean namesRightChain(CampaignNode node, NodeProcess process, Overdue warning) {
     boolean isRemote = warning.cause() == Overdue.Cause.REMOTE_CHAIN;

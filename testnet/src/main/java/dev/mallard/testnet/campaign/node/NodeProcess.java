@@ -61,7 +61,7 @@ public final class NodeProcess {
 
   /**
    * The interval at which the node polls its chain. It is twice the production default, which
-   * halves the CPU time of a simulated run and makes the checks' time limits harder to meet.
+   * reduces the CPU time of a simulated run and makes the checks' time limits harder to meet.
    */
   private static final int POLL_MILLIS = 2_000;
 

@@ -59,8 +59,8 @@ final class FalseChains {
 
   /**
    * Returns a block of a forged chain that diverges when the fault begins. Its messages have
-   * different payloads, and its Inbox claims a delivery in every block. The fault's variant decides
-   * whether the block hashes are true or forged.
+   * different payloads, and its Inbox claims a delivery in every block. {@link Fault#variant}
+   * decides whether its blocks keep the real chain's hashes or get forged ones.
    */
   ModelBlock forged(Fault fault, long number) {
     ModelBlock real = chain.block(number);

@@ -40,7 +40,8 @@ final class PoolMethods {
     }
     Optional<Fault> refusing = view.fault(Part.POOL, Mode.ERROR);
     if (refusing.isPresent()) {
-      // geth checks the nonce first, so even a full pool rejects a used nonce with "nonce too low".
+      // Some pools, such as geth's, check the nonce first. Even when full, they reject a used
+      // nonce with "nonce too low".
       boolean isNonceFirst = refusing.get().variant(2) == 0;
       boolean isOld = transaction.nonce() < chain.latest().state().nonces().get(sender);
       throw new RpcError(isNonceFirst && isOld ? "nonce too low" : "txpool is full");
@@ -78,8 +79,8 @@ final class PoolMethods {
 
   /**
    * Keeps an accepted transaction from reaching the chain's pool. With a {@code LAG} fault it is
-   * passed on after the lag. With a {@code STALL} fault it is passed on or dropped when the fault
-   * ends, depending on the fault's variant.
+   * passed on after the lag, or when the fault ends if that is sooner. With a {@code STALL} fault
+   * it is passed on or dropped when the fault ends, as {@link Fault#variant} decides.
    */
   private void hold(ModelTransaction transaction, Fault fault) {
     held.put(transaction.hash(), transaction);
@@ -107,8 +108,9 @@ final class PoolMethods {
   }
 
   /**
-   * Returns the response to a lookup of a transaction or of its receipt, or null if this endpoint
-   * has neither to show.
+   * Returns the response to a lookup of a transaction or, if {@code isReceipt} is set, of its
+   * receipt. Returns null if this endpoint does not know the transaction, or if the receipt of a
+   * pending one is requested.
    */
   @Nullable Object lookUp(EndpointView view, Hash32 hash, boolean isReceipt) {
     Optional<ModelBlock> found =

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param chains the two chains
  * @param messageMillis the mean time between two messages from each chain
- * @param endMillis the time at which the last fault ends
+ * @param endMillis the time by which all faults have ended
  */
 public record Schedule(
     long seed, List<Chain> chains, int messageMillis, List<Fault> faults, long endMillis) {

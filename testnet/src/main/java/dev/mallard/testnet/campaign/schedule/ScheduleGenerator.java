@@ -101,7 +101,8 @@ public final class ScheduleGenerator {
 
   /**
    * Adds a random fault of the given part. With probability 1/3, a fault of a node or an endpoint
-   * affects every node of the chain, like an outage of a shared RPC provider.
+   * affects every node of the chain, like an outage of a shared RPC provider. A node is skipped if
+   * {@link #isTolerated} rejects its fault, so the call may add nothing.
    */
   private void addFault(Part part) {
     int side = random.nextInt(2);
