@@ -25,8 +25,8 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class ScriptedOutbox {
   /**
-   * A read of the Outbox adds no further block once it has this many messages, as in the EVM
-   * connector.
+   * A read of the Outbox adds no further block once it has this many messages. The number equals
+   * the EVM connector's limit on the entries of one read.
    */
   private static final int READ_MESSAGES_MAX = 128;
 
