@@ -25,7 +25,7 @@ final class ChainChurn implements AutoCloseable {
 
   /**
    * A validator is chosen to leave only if it has less than 1/3 of the total stake. Otherwise the
-   * registry would not end the epoch until new stake joins.
+   * registry would not end the epoch early, unless new stake joined.
    */
   private static final BigInteger LARGEST_SHARE_DIVISOR = BigInteger.valueOf(3);
 
@@ -79,8 +79,8 @@ final class ChainChurn implements AutoCloseable {
   }
 
   /**
-   * Returns the stake with which a validator rejoins: 2/3 of its initial stake if {@code before}
-   * exceeds the initial stake, and otherwise 4/3 of it.
+   * Returns the stake with which a validator rejoins: 2/3 of its initial stake if its previous
+   * bond, {@code before}, exceeds the initial stake, and otherwise 4/3 of the initial stake.
    */
   private static BigInteger nextStake(Node node, BigInteger before) {
     BigInteger initial = new BigInteger(node.stake());

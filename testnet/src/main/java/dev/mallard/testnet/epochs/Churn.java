@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Changes the validator set of every chain in a running network every 30 seconds. */
+/**
+ * Changes the validator set of every chain in a running network every 30 seconds. A chain is
+ * skipped while the bond of a validator that has left is still unbonding.
+ */
 public final class Churn implements AutoCloseable {
   private static final Duration EPOCH = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);

@@ -61,8 +61,8 @@ public final class ValidatorClient implements AutoCloseable {
   }
 
   /**
-   * Converts a stake from wei to the unit of the {@code --stakes} option, which is one vote on a
-   * chain with a staking module, and otherwise one wei.
+   * Converts a stake from wei to the unit of the {@code --stakes} option, which is one unit of
+   * voting power on a chain with a staking module, and otherwise one wei.
    */
   BigInteger units(BigInteger wei) {
     return homes.isPresent() ? wei.divide(StakingModule.WEI_PER_VOTING_POWER) : wei;
@@ -80,7 +80,8 @@ public final class ValidatorClient implements AutoCloseable {
 
   /**
    * Sets a validator's stake, waiting for unbonding if necessary. A bond can only be withdrawn in
-   * full, so a validator lowers its bond by leaving and rejoining.
+   * full, so a validator lowers its bond by leaving and rejoining. With a staking module, its
+   * operator undelegates the difference instead.
    *
    * @param stake the new stake in the units of {@code --stakes}; 0 to leave
    * @throws IOException if the bond cannot be withdrawn in time; calling again resumes the change

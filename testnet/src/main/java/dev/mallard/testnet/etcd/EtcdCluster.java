@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * A scenario's handle on an etcd cluster of a local network. A "machine" is an etcd member together
  * with its bridge node. Scenarios send their requests to the first machine and keep it running. The
- * machine whose bridge node initially holds the leader lease is listed last.
+ * machine whose bridge node initially holds the leader lease comes last in {@link #machines}.
  */
 final class EtcdCluster implements AutoCloseable {
   private final LocalNetwork network;
@@ -208,7 +208,8 @@ final class EtcdCluster implements AutoCloseable {
 
   /**
    * Writes a marker key under {@code prefix} and waits until it appears under {@code remotePrefix}
-   * in the other cluster, which shows that all earlier writes have arrived.
+   * in the other cluster. All earlier writes have then arrived too, unless the marker arrived as
+   * part of a snapshot that is still being copied.
    */
   void flush(String prefix, EtcdCluster other, String remotePrefix) throws IOException {
     String mark = Long.toString(System.nanoTime());

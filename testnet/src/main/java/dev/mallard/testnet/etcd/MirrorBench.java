@@ -26,8 +26,8 @@ public final class MirrorBench extends TwoClusterScenario {
   private static final int CLIENTS = 32;
 
   /**
-   * The number of unmeasured rounds of load that precede the measurement. During these rounds, JIT
-   * compilation still takes half of the nodes' CPU time.
+   * The number of unmeasured rounds of load that precede Mallard's measurement, to warm up the
+   * nodes' JIT compilers.
    */
   private static final int WARM_UP_ROUNDS = 4;
 

@@ -147,8 +147,8 @@ public final class MirrorDemo extends TwoClusterScenario {
   /**
    * Kills one etcd member and its bridge node in each cluster, restarts them in the copy, and
    * replaces them in the primary. It then kills a second member of the primary. In a cluster of
-   * three, mirroring then depends on the replacement, which has never seen the ledger's first
-   * blocks.
+   * three, mirroring then depends on the replacement, which joined after the ledger's first blocks
+   * were written.
    */
   private void killMachines(EtcdTraffic traffic) throws IOException {
     int lost = primary.machines().getLast();
@@ -214,7 +214,7 @@ public final class MirrorDemo extends TwoClusterScenario {
   /**
    * Checks that the copy's history equals the primary's, up to the last write that was mirrored
    * before the primary was killed. The copy's last two writes are ignored, because they were not
-   * mirrored: one was made for a lease, and one by a client after the promotion.
+   * mirrored: the promotion attached a key to its lease, and then a client wrote a key.
    */
   private void checkHistories(long primaryFrom, long copyFrom) throws IOException {
     view.onStep("restarting the primary's members from their disks, and comparing both histories");

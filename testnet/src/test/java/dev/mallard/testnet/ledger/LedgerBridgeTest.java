@@ -27,10 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests messaging between two file ledgers through real bridge nodes. The behaviour is the same for
- * any kind of ledger.
- */
+/** Tests messaging between two file ledgers through real bridge nodes. */
 @Tag("system")
 final class LedgerBridgeTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -127,7 +127,8 @@ final class LedgerSide implements AutoCloseable {
 
   /**
    * Makes nodes that start from now on pass delivered entries to a stub {@link Recipient}. A ledger
-   * with a recipient treats payloads as private, so this file ledger then behaves like etcd.
+   * with a recipient treats payloads as private, so this file ledger then handles payloads as an
+   * etcd ledger does.
    */
   void usePrivatePayloads() {
     Recipient recipient =

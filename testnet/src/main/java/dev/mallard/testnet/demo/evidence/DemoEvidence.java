@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The observations of a demo run, on which the checks operate.
  *
- * @param faultWindow the period of faults and validator set changes; only within it may a delivery
- *     fail because another node delivered the same entries first
+ * @param faultWindow the period of faults and validator set changes; only within it do the checks
+ *     tolerate a delivery that fails because another node delivered the same entries first
  */
 public record DemoEvidence(
     List<TransferResult> transfers,

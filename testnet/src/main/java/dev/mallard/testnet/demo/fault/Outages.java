@@ -83,7 +83,7 @@ public final class Outages {
 
   /**
    * Partitions one node of the given chain from its peers, unless every node's stake exceeds {@code
-   * u}.
+   * u}. In either case the period with faults begins, if it has not begun yet.
    */
   public void partition(int side) throws IOException {
     openFaultWindow();
@@ -113,8 +113,9 @@ public final class Outages {
   }
 
   /**
-   * Records which killed nodes have caught up, and sets the end of the period with faults to now.
-   * Deliveries that fail later are not tolerated.
+   * Records which killed nodes have caught up, and sets the end of the period with faults to now,
+   * if that period has begun. Each further call extends the period. The checks tolerate no failed
+   * delivery after its end.
    */
   public void closeFaultWindow() {
     killed.stream()

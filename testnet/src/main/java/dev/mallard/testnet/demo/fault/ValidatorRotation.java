@@ -46,7 +46,8 @@ public final class ValidatorRotation {
 
   /**
    * Changes the validator sets of the first two chains concurrently. On the first, one validator
-   * joins and another leaves. On the second, a key is replaced and half of the stake moves.
+   * joins and another leaves. On the second, a key is replaced and at least half of the stake moves
+   * to other validators. An exit or a move that the stakes do not allow is skipped.
    */
   public static ValidatorChange play(LocalNetwork network, Progress progress) throws IOException {
     List<ValidatorChange> both =

@@ -193,8 +193,9 @@ public final class NodeMonitor {
   }
 
   /**
-   * Returns whether the node counts as a current validator, which it does unless it has reported a
-   * stake of zero. The counters of an exited validator's node fall behind, because it gets no acks
+   * Returns whether the node counts as a current validator, which it does unless its latest
+   * response gave a stake of zero. A node reports zero if it is not in the validator set or is
+   * still starting. The counters of an exited validator's node fall behind, because it gets no acks
    * for later bundles.
    */
   public static boolean isValidator(MonitoredNode node) {

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 public final class StageTimes {
   private final Map<String, Map<Stage, Long>> times = new HashMap<>();
 
-  /** Reads the stage times of all stored messages from every monitored node. */
+  /** Reads the stage times of the messages that the monitored nodes list in their REST APIs. */
   public static StageTimes read(LocalNetwork network, NodeMonitor monitor) {
     StageTimes result = new StageTimes();
     for (NodeMonitor.MonitoredNode node : monitor.nodes()) {

@@ -27,8 +27,9 @@ public final class Scorecard implements Report {
   }
 
   /**
-   * Adds the p50 and p99 of a replication lag as two figures, in milliseconds. {@code when}
-   * describes the conditions, such as "without faults".
+   * Adds the p50 and p99 of the replication lag as two figures, in milliseconds. The lag is the
+   * time from a write in one cluster to its arrival in the other. {@code when} describes the
+   * conditions, such as "without faults".
    */
   public void lag(String when, Latencies lag) {
     figure("lag " + when + ", p50", (double) lag.p50(), "ms");

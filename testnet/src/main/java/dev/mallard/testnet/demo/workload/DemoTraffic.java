@@ -121,8 +121,8 @@ public final class DemoTraffic {
   }
 
   /**
-   * Returns whether transfer {@code i} carries the native token or the ERC-20 token. The choice
-   * alternates every {@code 2 * routes} transfers, so that each route carries both.
+   * Chooses the native token or the ERC-20 token for transfer {@code i}. The choice alternates
+   * every {@code 2 * routes} transfers, so that each route carries both in a long enough run.
    */
   private static Asset outboundAsset(int i, int routes) {
     return i / (2 * routes) % 2 == 0 ? Asset.NATIVE : Asset.TOKEN;

@@ -110,7 +110,10 @@ public final class HonestTraffic implements AutoCloseable {
                 transfer -> arrivedMillis.getOrDefault(transfer, now) - transfer.atMillis()));
   }
 
-  /** Returns whether every transfer sent before the given time has arrived. */
+  /**
+   * Returns whether every transfer sent before the given time has arrived. A transfer that is not
+   * yet known to be in a source block is ignored.
+   */
   public synchronized boolean isSettledBefore(long millis) {
     return sent.stream()
         .filter(transfer -> transfer.atMillis() < millis)

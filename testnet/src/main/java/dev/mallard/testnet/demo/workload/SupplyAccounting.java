@@ -13,8 +13,8 @@ import java.util.function.Function;
 
 /**
  * Tracks the supply of every token over all chains. A native token has no total supply to query, so
- * the one account that sends transfers is tracked instead: its initial balance must equal the
- * current balance, plus the gas and Outbox fees paid, plus the wrapped supply on the other chains.
+ * the one account that sends transfers is tracked instead. The sum of its balance, the gas that it
+ * has paid, the fees in the Outbox and the wrapped supply on the other chains must stay constant.
  */
 final class SupplyAccounting {
   private final List<ChainUser> users;

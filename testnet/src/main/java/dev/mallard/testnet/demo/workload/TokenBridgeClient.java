@@ -218,8 +218,8 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
   }
 
   /**
-   * Returns every delivery transaction of the stream, in order. This reads all blocks of the
-   * destination.
+   * Returns the stream's delivery transactions, in order. This reads every block of the destination
+   * since the deployment, or since this client was created if {@code knowsPast} was false.
    */
   public List<StreamEvidence.DeliveryTransaction> deliveries(StreamId stream) throws IOException {
     return logs(stream.destination()).deliveries(stream.source().value());

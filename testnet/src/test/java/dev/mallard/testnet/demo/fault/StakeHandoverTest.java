@@ -28,7 +28,7 @@ final class StakeHandoverTest {
   }
 
   /**
-   * The registry does not end an epoch if more than 1/3 of the stake leaves without replacement
+   * The registry does not end an epoch early if 1/3 or more of the stake leaves without replacement
    * (EPOCH-2).
    */
   @Test

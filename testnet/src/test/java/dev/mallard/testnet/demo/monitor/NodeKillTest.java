@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills real node processes under traffic, and checks before each restart that the node's store
- * contains a record of every attestation, ack and bundle that it had sent.
+ * contains a record of every attestation, ack and bundle that it had sent. An incoming bundle that
+ * its chain has finally executed needs no record.
  *
  * <p>Nodes are killed at random instants, and at the instant when a peer receives a new statement
  * (an attestation, ack or broadcast) from them. Some kills hit a node with a slow disk, so that a
