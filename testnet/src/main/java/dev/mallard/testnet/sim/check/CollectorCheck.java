@@ -21,11 +21,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks certification through collectors ([CERT-4]). A replica must send its attestation at once
- * to the bundle's scheduled sender and to peers with an older wire version. Until a timeout
- * expires, it may send it to at most two collectors. Collectors must share the certificates that
- * they assemble, and only valid certificates may be stored. Applies to chains that use collectors,
- * in runs without stake changes.
+ * Checks certification through collectors ([CERT-4]). Only valid certificates may be stored. If all
+ * connections stay up, a replica must send its attestation at once to the bundle's scheduled sender
+ * and to peers with an older wire version. In a fault-free run, it may send it to at most two
+ * collectors until a timeout expires, and collectors must share the certificates that they
+ * assemble. Applies to chains that use collectors, in runs without validator set changes.
  */
 final class CollectorCheck extends PairCheck {
   private record Key(int node, int incarnation, long sequence) {
@@ -57,8 +57,9 @@ final class CollectorCheck extends PairCheck {
   private final Set<Key> firstSentThisStep = new HashSet<>();
 
   /**
-   * The nodes that have waited for a certificate until a timeout, and so may send attestations to
-   * further collectors.
+   * The nodes that have sent an attestation at least {@link Collectors#TIMEOUT_MILLIS_MIN} after
+   * they first sent it. Their wait for a certificate may have timed out, so from then on they may
+   * use any number of collectors.
    */
   private final BitSet widened = new BitSet();
 

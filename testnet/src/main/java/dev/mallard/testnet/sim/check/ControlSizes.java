@@ -20,9 +20,9 @@ import java.util.Collections;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The maximum encoded size, in bytes, of each control message of one stream ([G-5]). Each is the
- * node's own encoding of the largest message that the parameters allow, and so is independent of
- * the stream's history.
+ * The maximum encoded sizes, in bytes, of the main control messages of one stream ([G-5]). Each is
+ * the node's own encoding of the largest message that the parameters allow, and so is independent
+ * of the stream's history.
  *
  * @param ack the size of an ack with a phi-list of φ bits
  * @param certificate the size of a certificate signed by every source replica

@@ -13,10 +13,10 @@ import java.util.BitSet;
 
 /**
  * Checks that control traffic does not grow with time ([G-5]), measured in bytes of the node's own
- * encoding. In every run, each message must fit the maximum size for its type ({@link
- * ControlSizes}). In a fault-free run, the bytes of each type that one node sends to another are
- * limited too: to that size times a maximum number of messages, such as the one from {@link
- * AckRateBound} or {@link SourceRateBound}.
+ * encoding. In every run, each message of a type listed in {@link ControlSizes} must fit that
+ * type's maximum size. In a fault-free run, the bytes of acks, announcements, attestations and
+ * certificates that one node sends to another are limited too: to that size times a maximum number
+ * of messages, such as the one from {@link AckRateBound} or {@link SourceRateBound}.
  */
 final class ControlTrafficCheck extends PairCheck {
   /**

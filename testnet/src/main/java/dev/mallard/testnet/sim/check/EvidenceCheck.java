@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that replicas store evidence only against Byzantine replicas that equivocated, and that
- * the evidence is valid ([CERT-3]).
+ * Checks that replicas store evidence only against Byzantine replicas, and that its two
+ * attestations contradict each other ([CERT-3]). In a run without injected faults, a replica that
+ * sees an equivocation must also store the evidence.
  */
 final class EvidenceCheck extends PairCheck {
   private static final long MEMORY_BUNDLES = 100;
@@ -62,8 +63,8 @@ final class EvidenceCheck extends PairCheck {
   }
 
   /**
-   * Returns whether the replica is running and keeps its peers' attestations of the given bundle in
-   * memory. It does so only for bundles near its highest certified bundle.
+   * Returns whether the replica is running and is expected to keep its peers' attestations of the
+   * given bundle in memory. That is expected only for bundles near its highest certified bundle.
    */
   private boolean isInMemory(SimReplica replica, long sequence) {
     BridgeReplica running = replica.replica();

@@ -8,7 +8,7 @@ import java.util.List;
 public final class Guarantees {
   private Guarantees() {}
 
-  /** Returns the checkers of all guarantees for one pair of chains. */
+  /** Returns new instances of the standard checkers for one pair of chains. */
   public static List<Checker> of(ChainPair pair) {
     ReceiveCheck receivers = new ReceiveCheck(pair);
     return List.of(

@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that every queue and in-memory collection of a replica stays within its limit ([G-4],
- * docs/LIMITS.md), even when Byzantine replicas flood a node. It covers the tasks queued for the
- * event loops, the workers and the disk, the unverified bundles, and the attestations collected for
- * certificates.
+ * Checks that a replica's main queues and in-memory collections stay within their limits ([G-4],
+ * docs/LIMITS.md), even when Byzantine replicas flood a node. It covers the event loops' tasks, the
+ * commits that wait for the disk, the bundles that wait to be sent or verified, and the
+ * attestations collected for certificates.
  */
 final class QueueCheck extends PairCheck {
   /**

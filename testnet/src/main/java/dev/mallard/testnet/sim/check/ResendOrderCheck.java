@@ -134,11 +134,11 @@ final class ResendOrderCheck extends PairCheck {
   }
 
   /**
-   * Returns how many milliseconds after a bundle enters the send window its transmission attempt
-   * number {@code position} may be made, in a validator set with collectors. Attempt 0 is due at
-   * once. With T as the minimum loss timeout, groups of 1, 2, 4 and 8 attempts follow T/3 apart,
-   * starting at T, and then 8 attempts per T. After all {@code pairs} scheduled sender-receiver
-   * pairs have been tried, there is one attempt per T.
+   * Returns a lower bound on the milliseconds from a bundle's entry into the send window to its
+   * transmission attempt number {@code position}, in a validator set with collectors. Attempt 0 is
+   * due at once. With T as the minimum loss timeout, groups of 1, 2, 4 and 8 attempts follow T/3
+   * apart, starting at T, and then 8 attempts per T. For attempts after all {@code pairs} scheduled
+   * sender-receiver pairs have been tried, the bound restarts at 2T and grows by T per attempt.
    */
   private long attemptMillisMin(long position, int pairs) {
     long timeout = plan.c3b().lossTimeoutMillisMin();

@@ -17,8 +17,9 @@ import java.util.Map;
 /**
  * Checks the source replicas. Bundles must match the chain ([OUT-2], [OUT-3]); no attestation may
  * conflict with an earlier one or be sent before it is durable ([CERT-1]); and certificates must be
- * valid ([CERT-2]). A replica may discard a bundle only if it is finally executed or an honest
- * destination replica stores it ([QUACK-1], [GC-1]), with acks that prove it ([QUACK-2]).
+ * valid ([CERT-2]). A replica may record a bundle as quacked only if it is finally executed, or
+ * stored by an honest destination replica that does not crash permanently ([QUACK-1], [GC-1]). In
+ * runs without validator set changes, the recorded acks must prove the quack ([QUACK-2]).
  */
 final class SourceCheck extends PairCheck {
   private final ReceiveCheck receivers;

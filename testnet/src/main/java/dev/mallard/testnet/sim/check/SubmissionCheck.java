@@ -15,10 +15,10 @@ import java.util.Arrays;
 /**
  * Checks that a replica does not pay twice for a delivery that it submitted just before a crash
  * ([DLV-2]). After a restart, the replica does not know which transactions it sent. It must
- * therefore wait {@code takeoverBlocks} blocks, enough for a pending transaction to execute, before
- * it submits the same entries again. The rule applies only until the Inbox accepts another
- * delivery. Replicas with RPC faults and chains with reorgs are exempt, because the replica may
- * then see an outdated Inbox state.
+ * therefore normally wait {@code takeoverBlocks} blocks, enough for a pending transaction to
+ * execute, before it submits the same entries again. The rule applies only until the Inbox accepts
+ * another delivery. Replicas with RPC faults and chains with reorgs are exempt, because the replica
+ * may then see an outdated Inbox state.
  */
 final class SubmissionCheck extends PairCheck {
   /**

@@ -10,7 +10,7 @@ import java.util.function.ToIntFunction;
  * Decides which replicas may send or receive a bundle in place of its first pair ([DLV-5]). The
  * schedule lists each bundle's senders and receivers in order. A replica may act as a substitute
  * only if all replicas before it in that list have been disconnected from the sender at some time
- * since the bundle was finalized.
+ * since shortly before the bundle was finalized.
  */
 final class Substitutes {
   /**

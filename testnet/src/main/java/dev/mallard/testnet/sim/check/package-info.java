@@ -3,8 +3,8 @@
  *
  * <p>A checker watches honest replicas from outside: their messages, durable writes and status. It
  * compares them with the finalized chains and with bounds derived from the run's parameters, so
- * that a bug in the node cannot also hide its own symptom. Every check is counted under a clause of
- * docs/PROTOCOL.md, so the counts show which clauses the runs exercise.
+ * that a bug in the node cannot also hide its own symptom. Checks are counted under the clauses of
+ * docs/PROTOCOL.md that they verify, so the counts show which clauses the runs exercise.
  */
 @NullMarked
 package dev.mallard.testnet.sim.check;

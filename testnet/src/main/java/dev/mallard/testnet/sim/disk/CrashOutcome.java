@@ -3,8 +3,8 @@ package dev.mallard.testnet.sim.disk;
 /**
  * Decides how many of the unsynced batches survive a crash. RocksDB's write-ahead log stores
  * batches in sequence, each with a checksum, and recovery truncates the log at the first incomplete
- * batch. So however the log is torn, the survivors are a prefix of whole batches. Any other damage
- * prevents the database from opening, and is not a result of a crash.
+ * batch. So however the log is torn, the survivors are a prefix of whole batches. Other kinds of
+ * disk damage are not simulated.
  */
 @FunctionalInterface
 public interface CrashOutcome {

@@ -20,10 +20,10 @@ import java.util.function.LongSupplier;
  * A replica's journal in virtual time, from one start to the next crash. It uses the node's own
  * queue, grouping, batches and recovery; only the writer thread and the disk are simulated.
  *
- * <p>It models group commit: all commits that are waiting when the disk becomes free share one
- * fsync ([RECV-3]). Their futures complete after that fsync, in order, in an event of the {@link
- * Timeline} ([G-3]). After {@link #crash} this instance does nothing, and the restarted replica
- * opens a new one on the same disk.
+ * <p>It models group commit: the commits that are waiting when the disk becomes free share one
+ * fsync, up to the limits on a group's size ([RECV-3]). Their futures complete after that fsync, in
+ * order, in an event of the {@link Timeline} ([G-3]). After {@link #crash} this instance does
+ * nothing, and the restarted replica opens a new one on the same disk.
  */
 public final class VirtualJournal extends StoredJournal {
   private static final long NANOS_PER_MILLI = 1_000_000;

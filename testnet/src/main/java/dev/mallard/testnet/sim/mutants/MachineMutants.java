@@ -160,8 +160,8 @@ final class MachineMutants {
 
   /**
    * Returns a schedule that omits from a bundle's list of sender-receiver pairs each pair whose
-   * sender and receiver both differ from those of the preceding pair. If all stakes are equal, only
-   * the first pair remains.
+   * sender and receiver both differ from those of the preceding pair. If both chains have the same
+   * number of replicas, all with equal stake, only the first pair remains.
    */
   static Schedule withoutPairsAfterEqualStakes(Schedule original) {
     return pairs(

@@ -71,8 +71,9 @@ public enum Misbehaviour {
   MEDDLES;
 
   /**
-   * The misbehaviours of a replica that stays connected but sends nothing. Its peers cannot detect
-   * this from the connection, as they can a crash, so they must wait for timeouts.
+   * The misbehaviours of a replica that stays connected but withholds its bundles, acks,
+   * attestations and deliveries. Its peers cannot detect this from the connection, as they can a
+   * crash, so they must wait for timeouts.
    */
   public static final Set<Misbehaviour> SILENCE =
       Collections.unmodifiableSet(

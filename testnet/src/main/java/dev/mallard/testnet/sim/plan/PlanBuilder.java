@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * A mutable copy of a {@link SimPlan}. Removing a replica or a chain also removes the faults that
- * refer to it.
+ * affect only it.
  */
 public final class PlanBuilder {
   private static final BigInteger THREE = BigInteger.valueOf(3);

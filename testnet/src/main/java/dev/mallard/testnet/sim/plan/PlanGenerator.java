@@ -141,7 +141,9 @@ public final class PlanGenerator {
 
   /**
    * Adds up to {@code EPOCHS_MAX} validator set changes, omitting any that would exceed the fault
-   * model's bounds.
+   * model's bounds or the stake that a validator set update can encode. In some runs, it also lets
+   * a trusting period expire, adds {@link Misbehaviour#OTHER_EPOCH} to the Byzantine replicas, or
+   * makes departed validators stop their nodes.
    */
   private static void addEpochs(PlanBuilder draft) {
     Random epochRandom = new Random(draft.seed);

@@ -9,9 +9,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Validates a {@link SimPlan}. The protocol's guarantees apply only if Byzantine stake is at most
- * {@code r}, permanently faulty stake is at most {@code u}, and all faults begin before {@link
- * SimPlan#healAtMillis}, the time at which temporary faults end.
+ * Validates a {@link SimPlan}. In every validator set, Byzantine stake must be at most {@code r},
+ * and Byzantine plus permanently crashed stake at most {@code u}; otherwise the protocol's
+ * guarantees do not apply. Counts and times must be in range, and all faults must begin before
+ * {@link SimPlan#healAtMillis}, the time at which temporary faults end.
  */
 public final class PlanRules {
   private static final int COUNT_MAX = 1_000_000;

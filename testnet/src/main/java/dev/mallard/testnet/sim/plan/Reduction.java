@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The strategies for simplifying a {@link SimPlan} whose run fails, most aggressive first. Each
- * proposes simpler plans; the caller checks whether their runs still fail.
+ * The strategies for simplifying a {@link SimPlan} whose run fails, in the order in which they are
+ * tried. Each proposes simpler plans; the caller checks whether their runs still fail.
  */
 public enum Reduction {
   /** Removes faults: all of them, then halves, quarters and so on, down to single faults. */

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  *
  * @param sides the chains, each connected to all others. A {@code side} parameter is an index into
  *     this list. Nodes are numbered consecutively from 0, starting with the first chain
- * @param faults the injected faults. All except permanent crashes end by {@code healAtMillis}
+ * @param faults the injected faults. All temporary faults end by {@code healAtMillis}
  * @param byzantine the misbehaviours of each Byzantine node, which continue after {@code
  *     healAtMillis}
  */
@@ -222,8 +222,8 @@ public record SimPlan(
   }
 
   /**
-   * Returns the capacity of the task queues of event loops and worker pools. It is smaller than in
-   * a real node, so that runs reach it.
+   * Returns the capacity of the task queues of event loops and worker pools. It is kept small, so
+   * that runs reach it.
    */
   public int queueMax() {
     return Math.max(QUEUE_MIN, QUEUE_PER_NODE * nodes());
@@ -235,8 +235,9 @@ public record SimPlan(
   }
 
   /**
-   * Returns whether the plan has no faults, no Byzantine replicas, no message loss or duplication,
-   * and no journal backpressure.
+   * Returns whether the plan has no injected {@link Fault}, no Byzantine replicas, no message loss
+   * or duplication, and no journal backpressure. Its chains may still have reorgs and transaction
+   * pool faults; see {@link #hasFaultFreeChain}.
    */
   public boolean isFaultless() {
     return faults.isEmpty() && byzantine.isEmpty() && isLosslessAndUnthrottled();
