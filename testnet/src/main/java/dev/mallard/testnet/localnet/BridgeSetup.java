@@ -170,8 +170,8 @@ final class BridgeSetup {
   }
 
   /**
-   * For each other chain, executes on {@code local} the connection steps that are possible now,
-   * such as registering that chain's validator set.
+   * For each other chain, executes on {@code local} the next stage of the connection to that chain,
+   * such as registering its validator set.
    */
   private static void advance(WritableChain local, List<WritableChain> others) throws IOException {
     for (WritableChain remote : others) {

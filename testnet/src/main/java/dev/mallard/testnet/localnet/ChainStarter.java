@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts the chains of a network concurrently, and records each chain's processes in the network's
- * state as soon as they run.
+ * Starts the chains of a network. It launches them one after another, records each one's processes
+ * in the network's state, and only then waits for all of them to come up.
  */
 record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
   /**
@@ -36,7 +36,7 @@ record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
 
   private static final int ACCOUNTS = 12;
 
-  /** Starts the chains, and returns them once all accept transactions. */
+  /** Starts the chains, and returns them once all are up. */
   List<LocalChain> run() throws IOException {
     List<LocalChain> chains = new ArrayList<>();
     for (int side = 0; side < plan.chains().size(); side++) {

@@ -344,7 +344,7 @@ public final class LocalNetwork implements AutoCloseable {
 
   /**
    * Registers a process that has started and may not respond yet, so that it is stopped with the
-   * network.
+   * network. If the network is already closed, this stops the process and throws.
    */
   synchronized void onStarted(ChildProcess process) throws IOException {
     started.put(process.name(), process);

@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Starts a local network step by step. If a step fails, the exception names it, and the processes
- * that are already running are stopped.
+ * Starts a local network step by step. If a step fails, the processes that are already running are
+ * stopped.
  */
 public final class NetworkStarter {
   private final NetworkPlan plan;
@@ -135,7 +135,7 @@ public final class NetworkStarter {
         ValidatorKeys own = keys.get(i);
         List<Integer> ownPorts = ports.subList(next, next + 2);
         if (side.isComet()) {
-          // A CometBFT chain's genesis file already lists each bridge node's key and ports.
+          // A CometBFT chain's genesis file already lists each bridge node's key and peer port.
           own = ValidatorKeys.load(CometChain.home(side.chainNodeOf(i)));
           ownPorts = CometChain.bridgePorts(side.chainNodeOf(i));
         }

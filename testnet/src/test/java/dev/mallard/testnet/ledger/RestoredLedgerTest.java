@@ -39,8 +39,8 @@ final class RestoredLedgerTest {
   private static final String DATA = "node-0/data";
 
   /**
-   * The number of messages that a test sends before it waits for a receipt. A ledger requests a
-   * receipt for only one in every 16 entries.
+   * The number of messages that a test sends before it waits for a receipt. By default, a ledger
+   * requests a receipt for only one in every 16 entries.
    */
   private static final int MESSAGES = 16;
 

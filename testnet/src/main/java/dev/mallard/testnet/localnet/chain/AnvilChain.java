@@ -23,7 +23,8 @@ import java.util.Locale;
 public final class AnvilChain extends ContractChain implements AutoCloseable {
   /**
    * How far the genesis block is backdated. Instantly mined blocks are stamped one second apart, so
-   * a chain that started now would be ahead of the wall clock once its contracts are deployed.
+   * without backdating, deploying the contracts would put the chain's clock ahead of the wall
+   * clock.
    */
   private static final Duration GENESIS_AGE = Duration.ofHours(1);
 

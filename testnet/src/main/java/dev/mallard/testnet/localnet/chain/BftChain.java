@@ -17,7 +17,7 @@ import java.util.List;
 
 /**
  * A local BFT chain with staking and an EVM. Each validator has its own chain node, and its voting
- * power equals its stake. A block needs 2/3 of the power and is final immediately.
+ * power equals its stake. A block needs more than 2/3 of the power and is final immediately.
  */
 public final class BftChain extends ContractChain {
   public static final GoProgram.Recipe PROGRAM =

@@ -44,8 +44,9 @@ public abstract class ContractChain extends LocalChain {
   public void makeFinal() throws IOException {}
 
   /**
-   * Called once the contracts are deployed. A chain that mined faster during the set-up switches to
-   * its regular block interval.
+   * Makes the chain ready for bridge nodes, once the contracts are deployed. A chain that mined
+   * faster during the set-up switches to its regular block interval. Other chains may wait here
+   * until the bridge nodes can read the contracts. The default does nothing.
    */
   public void startClock() throws IOException {}
 

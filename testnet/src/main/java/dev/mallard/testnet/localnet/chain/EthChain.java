@@ -27,8 +27,9 @@ import java.util.Locale;
  */
 public final class EthChain extends ContractChain {
   /**
-   * The time without a new finalized block after which this chain's bridge nodes report a problem.
-   * The usual interval is 8 to 16 s.
+   * The {@code delivery.wait-seconds-max} setting of this chain's bridge nodes. They report a
+   * problem if no block is finalized for this long, or a message waits this long for its next step.
+   * Finality usually advances every 8 to 16 s.
    */
   public static final int WAIT_SECONDS_MAX = 60;
 

@@ -40,7 +40,9 @@ public abstract class LocalChain {
    */
   public abstract void launch() throws IOException;
 
-  /** Waits until every process responds. */
+  /**
+   * Waits until the launched chain responds to requests. Some chains also wait for a first block.
+   */
   public abstract void awaitUp() throws IOException;
 
   public RsmId id() {
@@ -48,8 +50,8 @@ public abstract class LocalChain {
   }
 
   /**
-   * Returns the chain's processes: either those that all validators share, or one per validator in
-   * index order.
+   * Returns the chain's processes. BFT, CometBFT and etcd chains have one per validator, in index
+   * order. On other chains, the number of processes does not depend on the bridge's validators.
    */
   public List<ChainNode> nodes() {
     return List.copyOf(nodes);

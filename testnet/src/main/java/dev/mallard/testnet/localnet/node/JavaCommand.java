@@ -49,7 +49,8 @@ public final class JavaCommand {
 
   /**
    * Returns a {@code java} command with the JVM options of an operator's node, in a list that the
-   * caller completes.
+   * caller completes. The command also uses the JVM argument file of the repository's {@code
+   * ./mallard} script, if the {@code mallard.args} property names it.
    */
   public static List<String> shippedJvm(Path temporary) {
     return shippedJvm(temporary, false);
@@ -79,9 +80,9 @@ public final class JavaCommand {
 
   /**
    * Returns whether to start the main class without the JVM argument file of the repository's
-   * {@code ./mallard} script. Only {@link #MAIN} uses that file: its class path lacks the test
-   * classes, and it enables an ahead-of-time (AOT) cache that an operator's installation does not
-   * have.
+   * {@code ./mallard} script. This is true for every class except {@link #MAIN}. Test classes are
+   * missing from the file's class path. {@link #INSTALLED} must run as an operator's installation
+   * does, without the ahead-of-time (AOT) cache that the file enables.
    */
   private static boolean skipsLauncherArguments(String main) {
     return !main.equals(MAIN);

@@ -3,8 +3,8 @@ package dev.mallard.testnet.localnet.process;
 import java.io.IOException;
 
 /**
- * Thrown when a part of the network fails to start. The message is meant for the user, and says
- * which part failed and why.
+ * Thrown when a part of a local network cannot be started or controlled. The message is meant for
+ * the user.
  */
 public final class StartFailedException extends IOException {
   private static final long serialVersionUID = 1L;

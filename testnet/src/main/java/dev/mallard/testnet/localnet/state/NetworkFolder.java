@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * The folder that holds a local network's state file, logs and one subfolder per node. {@link
- * #remove} deletes only the files that a network creates.
+ * #remove} deletes the files and subfolders that a network creates, with all their contents, and
+ * keeps any others.
  */
 public record NetworkFolder(Path root) {
   /** The default location, relative to the working directory. */
@@ -37,7 +38,7 @@ public record NetworkFolder(Path root) {
         Path.of(System.getProperty("java.io.tmpdir"), "mallard-" + Long.toHexString(random)));
   }
 
-  /** Creates the network's folders, accessible only to the current user. */
+  /** Creates the network's missing folders. On POSIX systems, only their owner can access them. */
   public void create() throws IOException {
     createPrivate(root);
     for (Path folder : List.of(logs(), chains(), root.resolve("nodes"))) {

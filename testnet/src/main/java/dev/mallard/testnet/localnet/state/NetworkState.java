@@ -31,7 +31,10 @@ import java.util.stream.Stream;
  * @param sides the chains, each with its contracts and nodes
  */
 public record NetworkState(int format, boolean ready, String stakes, List<Side> sides) {
-  /** The version of the file format. It must change when the fields change. */
+  /**
+   * The version of the file format. A file with another version is refused, so it must change when
+   * the fields change incompatibly.
+   */
   public static final int FORMAT = 3;
 
   public NetworkState {
@@ -267,7 +270,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
   /**
    * One validator's bridge node.
    *
-   * @param stake the validator's stake, as a decimal number
+   * @param stake the validator's initial stake, as a decimal number
    * @param key the address of the bridge key
    */
   public record Node(
@@ -303,7 +306,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     return sides.stream().flatMap(side -> side.nodes().stream()).toList();
   }
 
-  /** Returns all processes in shutdown order: bridge nodes first, then chain nodes. */
+  /** Returns all processes: bridge nodes first, then chain nodes. */
   public List<Running> processes() {
     return Stream.concat(
             nodes().stream().map(Node::process),

@@ -147,8 +147,8 @@ public final class HardforkChain implements AutoCloseable {
   }
 
   /**
-   * Returns the transactions that this chain can send now to connect to {@code other}. More may
-   * become possible once {@code other} has sent its own.
+   * Returns this chain's transactions for the next stage of its connection to {@code other}. The
+   * plan is empty if this chain has finished, or must wait for {@code other}.
    */
   public TransactionPlan connection(HardforkChain other) throws IOException {
     return new ChainConnection(writable, other.writable.file().id())
