@@ -54,7 +54,7 @@ public final class Simulation {
    * Runs a plan of two chains with a custom checker in place of the standard ones, and returns that
    * checker.
    *
-   * @throws Violation if not everything was delivered
+   * @throws Violation if a check fails, or if not everything is delivered in time
    */
   public static <C extends Checker> C runWithChecker(
       SimPlan plan, Function<ChainPair, C> newChecker) {

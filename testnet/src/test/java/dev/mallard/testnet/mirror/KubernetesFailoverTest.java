@@ -239,8 +239,8 @@ final class KubernetesFailoverTest {
   }
 
   /**
-   * Returns the Kubernetes keys, except the Lease object that the API server renews every few
-   * seconds.
+   * Returns the Kubernetes keys, except Lease objects, because the API server renews its own every
+   * few seconds.
    */
   private static Map<Key, KeyValue> registry(Site site) throws IOException {
     Map<Key, KeyValue> keys = site.keys("/registry/");

@@ -61,8 +61,8 @@ final class Site implements AutoCloseable {
   private final EtcdClient client;
 
   /**
-   * Prepares a site without starting any process. It uses {@link #HOST_PORTS} consecutive ports per
-   * member, starting at {@code firstPort}.
+   * Prepares a site without starting its members or nodes, and builds etcd if it is not cached. The
+   * site uses {@link #HOST_PORTS} consecutive ports per member, starting at {@code firstPort}.
    */
   Site(NetworkFolder folder, int id, int members, int firstPort)
       throws IOException, GeneralSecurityException, StartFailedException {

@@ -169,9 +169,9 @@ final class ArchitectureTest {
   }
 
   /**
-   * The message index must not touch the journal's RocksDB column families. Access to one requires
-   * its constant, so it is enough that the index cannot use the journal's package, use RocksDB
-   * directly or open the database.
+   * The message index must not touch the journal's RocksDB column families. Access to a column
+   * family requires its constant from {@code JournalColumns}, so it is enough that the index cannot
+   * use the journal's package, use RocksDB directly or open the database.
    */
   @Test
   void theMessageIndexCannotReachTheJournal() {
@@ -293,8 +293,8 @@ final class ArchitectureTest {
   }
 
   /**
-   * Public types of the library modules are not counted: they are released API, so they cannot be
-   * moved to another package.
+   * Public types of {@code chain} and {@code stake}, outside their internal packages, are not
+   * counted: they are released API, so they cannot be moved to another package.
    */
   @Test
   void noPackageHasMoreThanThirtyFiles() {

@@ -13,7 +13,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.NodeList;
 
-/** Tests that the documentation's SVG images render the same in every browser. */
+/** Tests that the text in the documentation's SVG images keeps its spacing in a browser. */
 final class PicturesTest {
   /**
    * SVG text must not have leading or consecutive spaces, because browsers collapse them even if

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that every guarantee in docs/SECURITY.md names a test, and that the test exists. */
+/**
+ * Tests that every guarantee in docs/SECURITY.md names a test, and that the test exists. Every line
+ * that contains "cannot" counts as a guarantee.
+ */
 final class SecurityPageTest {
   private static final Path PAGE = Path.of("../docs/SECURITY.md");
   private static final Pattern FORGE_TEST = Pattern.compile("`((?:test|invariant)_\\w+)`");

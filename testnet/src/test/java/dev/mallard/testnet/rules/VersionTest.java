@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that every file which repeats the project version agrees with {@code pom.xml}. */
+/** Tests that the listed files, which repeat the project version, agree with {@code pom.xml}. */
 final class VersionTest {
   @ParameterizedTest
   @CsvSource(

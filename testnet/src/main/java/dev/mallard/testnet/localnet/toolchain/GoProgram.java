@@ -160,7 +160,10 @@ public final class GoProgram {
     removeOld();
   }
 
-  /** Deletes all but the newest few cached builds, because each takes 100 MB. */
+  /**
+   * Deletes all but the newest {@link #KEPT_MAX} cached builds of this program, because a build can
+   * take 100 MB.
+   */
   private void removeOld() throws IOException {
     List<Path> newestFirst;
     try (Stream<Path> all = Files.list(cache)) {

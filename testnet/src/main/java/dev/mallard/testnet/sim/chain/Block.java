@@ -11,8 +11,8 @@ import java.util.List;
  * A block of a simulated chain.
  *
  * @param hashSeed the 64-bit seed of the block's hash, from which its children's seeds are derived
- * @param marks for each remote chain, a snapshot of its contracts on this chain at the end of the
- *     block, which a reorg can restore
+ * @param marks snapshots of this chain's contracts at the end of the block, one per remote chain,
+ *     which a reorg can restore
  */
 record Block(
     BlockHead head,

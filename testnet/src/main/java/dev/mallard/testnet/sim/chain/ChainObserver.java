@@ -14,7 +14,7 @@ public interface ChainObserver {
   /** Called when the Outbox appends an entry, including a receipt. */
   default void onSent(OutboxEntry entry, BlockHead block) {}
 
-  /** Called when a block becomes final; once for every block, in order. */
+  /** Called when a block becomes final; once for every block after the genesis block, in order. */
   default void onFinalized(BlockHead block) {}
 
   /**
@@ -31,8 +31,8 @@ public interface ChainObserver {
   default void onRefused(Delivery delivery, int submitter, String reason) {}
 
   /**
-   * Called when the receipt for an entry sent from this chain arrives. {@code refunded} is true if
-   * the receipt caused a refund.
+   * Called when a receipt arrives for an entry that this chain sent and that requested one. {@code
+   * refunded} is true if the receipt caused a refund.
    */
   default void onReceipt(long index, Outcome outcome, boolean refunded) {}
 

@@ -6,8 +6,8 @@ import dev.mallard.stake.Epoch;
 
 /**
  * The individual checks that Inbox.sol applies to a delivery ([DLV-1], [DLV-3]). {@link
- * VirtualInbox} calls them in the contract's order. The default methods match the contract; a
- * mutant overrides one with a wrong rule.
+ * VirtualInbox} calls them. The default methods match the contract; a mutant overrides one with a
+ * wrong rule.
  */
 public interface InboxRules {
   /**

@@ -25,7 +25,7 @@ final class VirtualAccount {
 
   /**
    * The submitted deliveries, in nonce order. A mined delivery stays in the list until a status
-   * check finds that it was mined.
+   * check finds that it was mined, or until it is abandoned.
    */
   private final List<PendingDelivery> pending = new ArrayList<>();
 

@@ -322,8 +322,8 @@ public final class VirtualContracts {
   }
 
   /**
-   * Returns whether any new entry of a delivery requests a receipt. One receipt then covers the
-   * whole delivery ([DLV-4]).
+   * Returns whether any new entry of a delivery requests a receipt. One receipt then covers all of
+   * the delivery's new entries ([DLV-4]).
    */
   private static boolean needsReceipt(Delivery delivery, int skip) {
     return delivery.entries().stream().skip(skip).anyMatch(EntryRunner::isReceiptRequested);

@@ -23,9 +23,15 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * A model of Inbox.sol. It checks a delivery in the contract's order ([DLV-1], [DLV-3]): the stream
- * is known, some entry is new, there is no gap, the epoch is current, the bundle number is new, and
- * a certificate covers the resulting count and accumulator.
+ * A model of Inbox.sol. It accepts a delivery only if all of these hold ([DLV-1], [DLV-3]):
+ *
+ * <ul>
+ *   <li>the stream is known, some entry is new, and the new entries leave no gap;
+ *   <li>no entry follows a validator set update;
+ *   <li>the epoch is current, and its validator set has not expired;
+ *   <li>the bundle number is new;
+ *   <li>a certificate covers the resulting count and accumulator.
+ * </ul>
  */
 final class VirtualInbox {
   private static final int GAP_MAX = 4096;
@@ -45,8 +51,8 @@ final class VirtualInbox {
   private InboxState state;
 
   /**
-   * The time, in Unix seconds, at which the trusting period ends for every validator set adopted up
-   * to then; {@code Long.MAX_VALUE} if no set expires.
+   * The time, in Unix seconds, at which the trusting period ends for every validator set adopted
+   * before then; {@code Long.MAX_VALUE} if no set expires.
    */
   private long expirySeconds = Long.MAX_VALUE;
 

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The pending transactions of a virtual chain. Blocks include them in order of arrival, except that
- * a replica's transactions are included in nonce order, without gaps.
+ * The pending transactions of a virtual chain. Blocks include them in order of arrival, but skip
+ * those that are delayed or stuck. A replica's transactions are included in nonce order, without
+ * gaps.
  */
 final class VirtualMempool {
   private final ChainProfile profile;

@@ -28,8 +28,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica's connector to a virtual chain. It applies the EVM connector's checks, and injects
- * the endpoint's {@link RpcFaults}. Responses that no fault alters are shared between replicas.
+ * One replica's connector to a virtual chain. It imitates the EVM connector's checks for stale
+ * heads and missing logs, and injects the endpoint's {@link RpcFaults}. Responses that no fault
+ * alters are shared between replicas.
  */
 public final class VirtualRpc implements ChainConnector {
   private final VirtualChain chain;
@@ -70,8 +71,8 @@ public final class VirtualRpc implements ChainConnector {
 
   /**
    * Confirms that the chain still contains the blocks reported as final, unless the endpoint is on
-   * a wrong fork. As with the EVM connector, a stream that halted because of such a fork can then
-   * resume without an operator.
+   * a wrong fork. As with the EVM connector, a stream that halted because of such a fork can resume
+   * without an operator once the endpoint has left the fork.
    */
   @Override
   public Continuity continuity() {
@@ -182,8 +183,7 @@ public final class VirtualRpc implements ChainConnector {
 
   /**
    * Returns the Inbox's delivery events in the block range, each with its submitter's account. Only
-   * the most recent deliveries are kept. Other kinds of event are not modelled, because nodes only
-   * display them.
+   * the most recent deliveries are kept. Other kinds of event are not modelled.
    */
   @Override
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)

@@ -9,7 +9,7 @@ import dev.mallard.testnet.sim.world.FinalizedBundles;
  * replica once. Each source replica may get:
  *
  * <ul>
- *   <li>one ack at the start, and one each time the cumulative ack grows;
+ *   <li>a fixed allowance of two acks, and one each time the cumulative ack grows;
  *   <li>one when a bundle is first missing, and one per sweep while it stays missing. A sweep is
  *       sent in at most eight batches, one ack interval apart, and is followed by a pause of two
  *       intervals;

@@ -8,8 +8,9 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 
 /**
- * Checks that acks rotate over all source replicas ([ACK-2]), and that replicas with too little
- * stake for a slot in the send schedule also acknowledge ([SCHED-4]).
+ * Checks that, in a fault-free run, every destination replica sends an ack to every source replica
+ * of a stream that has bundles ([ACK-2]). This includes destination replicas with too little stake
+ * for a slot in the send schedule ([SCHED-4]).
  */
 final class AckRotationCheck extends PairCheck {
   private final int[][] slots = new int[2][];
