@@ -40,7 +40,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Starts two chains with four validators each on a past release. It then upgrades the nodes to the
- * current build, one per chain at a time, while transfers continue.
+ * current build, one per chain at a time, while transfers continue. Before that, one node is
+ * upgraded and rolled back to the past release.
  */
 @Tag("system")
 @Tag("alone")

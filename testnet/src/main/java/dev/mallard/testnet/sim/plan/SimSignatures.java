@@ -11,12 +11,12 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A fake of secp256k1 for the simulator, about a thousand times cheaper. A signature consists of
+ * A fake of secp256k1 for the simulator, which is far cheaper to compute. A signature consists of
  * the signer's address, zeros, and a 64-bit tag mixed from the digest, the address and a constant.
  *
  * <p>The scheme is not secure, but it has the properties that the protocol relies on: a signature
- * matches one digest and one address, and changing any bit invalidates it. Signatures are not
- * forged, because the simulator creates them only from a private key.
+ * matches one digest and one address, and changing any bit invalidates it. Forgery would be easy,
+ * but the simulator creates valid signatures only from a private key.
  */
 public final class SimSignatures implements SignatureScheme {
   private static final int KEY_BYTES = 32;

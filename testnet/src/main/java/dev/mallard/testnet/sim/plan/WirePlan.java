@@ -10,12 +10,12 @@ import dev.mallard.wire.WireFormat;
  *     older release, which neither sends nor understands the messages of {@link
  *     WireFormat#VERSION_LINEAR}; 0 selects no replica and 1 selects all
  * @param allToAllMax the size of the largest validator set in which attestations go to every local
- *     peer
+ *     peer; larger sets use collectors
  */
 public record WirePlan(int releasedEvery, int allToAllMax) {
   /**
-   * All nodes have the current wire version, and collectors are used from the same validator set
-   * size as in a real node.
+   * The plan in which all nodes have the current wire version, and the threshold for using
+   * collectors is that of a real node.
    */
   public static final WirePlan CURRENT = new WirePlan(0, Routing.ALL_TO_ALL_MAX);
 

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 
 /**
  * Counts the messages that honest replicas send, and measures the time until the last honest
- * replica holds each bundle.
+ * destination replica holds each bundle.
  */
 final class ScaleRecorder implements Checker {
   private record Sum(long messages, long bytes) {
@@ -97,7 +97,7 @@ final class ScaleRecorder implements Checker {
 
   /**
    * Returns the given percentile of the time from a bundle's finalization until the last honest
-   * replica holds it.
+   * destination replica holds it.
    */
   private long heldMillis(int percent) {
     long[] sorted =

@@ -8,9 +8,11 @@ import java.util.Map;
  * the same on every machine.
  *
  * @param size the number of replicas per chain
- * @param silentPercent the highest percentage of each chain's stake whose replicas send no messages
+ * @param silentPercent the upper limit on the stake of each chain's replicas that send no messages,
+ *     in percent
  * @param honest the number of honest replicas on both chains
- * @param crossingsMax the highest number of times that any bundle was sent between the chains
+ * @param crossingsMax the highest number of times that honest replicas sent any one bundle to the
+ *     other chain
  * @param messages the number of messages sent by honest replicas, by kind
  * @param bytes the size of those messages, by kind, excluding the bundles' entries
  * @param laterControl the number of messages other than bundles, from each stream's second bundle

@@ -15,7 +15,9 @@ public final class ScaleRun {
   private ScaleRun() {}
 
   /**
-   * Runs every configuration and prints a progress line after each.
+   * Simulates the configurations in {@code options} and prints a progress line after each. A
+   * configuration that asks for silent replicas is skipped if every replica has more than the
+   * requested share of the stake.
    *
    * @throws dev.mallard.testnet.sim.spec.Violation if a run does not deliver every message, which
    *     indicates a protocol bug

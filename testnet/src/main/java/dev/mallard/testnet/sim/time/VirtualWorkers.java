@@ -6,8 +6,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * A worker pool in virtual time. Tasks run after a simulated delay and are dropped if their process
- * has ended; {@code offer} rejects tasks when the queue is full.
+ * A worker pool in virtual time. A task runs after a simulated delay, or at once if the delay is 0.
+ * A delayed task is dropped if its process has ended by then. {@code offer} rejects tasks when the
+ * queue is full.
  */
 public final class VirtualWorkers implements Workers {
   private final Timeline time;

@@ -139,8 +139,8 @@ final class ByzantineReplica {
   }
 
   /**
-   * Returns the quack that this replica shares as a collector ([QUACK-3]), or null if it withholds
-   * the quack.
+   * Applies this replica's misbehaviours to a quack that it shares as a collector ([QUACK-3]).
+   * Returns the original or a falsified message, or null to withhold it.
    */
   private @Nullable PeerMessage quack(int to, PeerMessage.QuackMessage message) {
     if (has(Misbehaviour.NO_ACKS) || (has(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
@@ -178,8 +178,8 @@ final class ByzantineReplica {
   }
 
   /**
-   * Returns the certificate that this replica shares as a collector ([CERT-4]), or null if it
-   * withholds the certificate.
+   * Applies this replica's misbehaviours to a certificate that it shares as a collector ([CERT-4]).
+   * Returns the original or a falsified message, or null to withhold it.
    */
   private @Nullable PeerMessage certificate(int to, PeerMessage.CertificateMessage message) {
     if (has(Misbehaviour.NO_ATTESTATIONS) || (has(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Checks the deliveries on one chain. Entries must execute once and in order ([DLV-1]), with a
- * single transaction in a fault-free run ([DLV-2]). Invalid certificates must have no effect
- * ([DLV-3]), and transfers and refunds must conserve the token supply ([DLV-4]).
+ * Checks the deliveries on one chain. Entries must execute once and in order ([DLV-1]). No delivery
+ * may revert in a fault-free run, provided that the takeover timeout gives the scheduled submitter
+ * enough time ([DLV-2]). An accepted delivery must contain only entries that the source sent
+ * ([DLV-3]). Transfers and refunds must conserve the token supply ([DLV-4]).
  */
 final class ChainCheck implements ChainObserver {
   private final ChainPair pair;

@@ -120,8 +120,8 @@ public final class ChainPair {
   }
 
   /**
-   * Returns the counts of how often each protocol clause was checked. All chain pairs of a
-   * simulation share them.
+   * Returns the counts of how often each protocol clause was checked or exercised. All chain pairs
+   * of a simulation share them.
    */
   public Coverage coverage() {
     return world.coverage;
@@ -232,10 +232,10 @@ public final class ChainPair {
   }
 
   /**
-   * Returns how many epochs of chain {@code side} (0 or 1) the other chain knows to have ended. The
-   * count rises only when that chain's finalized Inbox has a later epoch and none of its running
-   * nodes still trusts the previous one. Stopped nodes are ignored, because they read the Inbox
-   * when they start.
+   * Returns how many epochs of chain {@code side} (0 or 1) the other chain knows to have ended. An
+   * epoch counts once the other chain's finalized Inbox has reached a later epoch, and none of the
+   * other chain's running nodes still trusts the ended epoch's validator set. Stopped nodes are
+   * ignored, because they read the Inbox when they start.
    */
   int endedEpochCount(int side) {
     Epoch present = contracts(1 - side).inboxFinalized().epoch();
@@ -258,8 +258,8 @@ public final class ChainPair {
   /**
    * Returns the validators of chain {@code side} (0 or 1) whose keys a Byzantine replica may use.
    * They have stopped their nodes permanently, and the other chain knows that their last epoch has
-   * ended. The list is empty for {@code 2 * IDLE_TICK_MILLIS} after that chain learns of an epoch's
-   * end, which stands in for the unbonding period ([EPOCH-5]).
+   * ended. The list is empty for {@code 2 * IDLE_TICK_MILLIS} after the other chain learns of an
+   * epoch's end. This delay stands in for the unbonding period ([EPOCH-5]).
    */
   List<SimReplica> exitedValidators(int side) {
     int ended = endedEpochCount(side);
@@ -346,8 +346,9 @@ public final class ChainPair {
   }
 
   /**
-   * Returns whether the run has no fault or misbehaviour that could lose a bundle, in which case no
-   * bundle may be resent ([LOSS-1]).
+   * Returns whether the plan rules out any need to resend a bundle ([LOSS-1]). That requires no
+   * scheduled faults, a network without loss or duplication, a journal queue of full capacity, and
+   * no misbehaviours outside {@link Misbehaviour#HARMLESS}.
    */
   public boolean isLossless() {
     return plan.faults().isEmpty()

@@ -63,7 +63,8 @@ final class Clients {
   }
 
   /**
-   * Returns whether all transfers have been sent, and two block times have passed since the last.
+   * Returns whether all transfers have been sent, and two block times of the slower chain have
+   * passed since the last.
    */
   boolean areDone() {
     long blockMillis =

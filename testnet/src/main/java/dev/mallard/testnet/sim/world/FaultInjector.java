@@ -31,8 +31,8 @@ final class FaultInjector {
   void schedule() {
     for (Fault fault : world.plan.faults()) {
       if (fault instanceof Fault.TablesEnd end) {
-        // An Inbox reports the expiry time with each trusted validator set, so the time is set
-        // before the run starts, not when the fault begins.
+        // Nodes learn a validator set's expiry time when they read the set from the Inbox. The
+        // expiry is therefore configured before the run starts, not when the fault begins.
         long seconds = VirtualChain.EPOCH_SECONDS + end.from() / 1000;
         pairsOf(end.side()).forEach(pair -> pair.expireTables(end.side(), seconds));
       }

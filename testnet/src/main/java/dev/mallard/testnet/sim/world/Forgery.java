@@ -98,8 +98,8 @@ final class Forgery {
   }
 
   /**
-   * Returns a signed attestation for a random future bundle. A replica that kept all such
-   * attestations would exceed its memory bounds.
+   * Returns a signed attestation for a random bundle number, which is almost always far ahead of
+   * the stream. A replica that kept all such attestations would exceed its memory bounds.
    */
   PeerMessage attestationFarAhead() {
     long sequence = 1L + random.nextInt(1 << 20);
@@ -130,8 +130,8 @@ final class Forgery {
 
   /**
    * Returns a false report, for use in an ack, that a bundle has just arrived from a random source
-   * replica. Source replicas use such reports to identify slow senders and receivers, and wait
-   * longer before they resend those replicas' bundles ([LOSS-1]).
+   * replica. Source replicas use such reports to identify slow sender-receiver pairs, and wait
+   * longer before they resend those pairs' bundles ([LOSS-1]).
    */
   private LastCrossing randomCrossing(long cumulative) {
     StakeTable sources = self.values().topology().remoteTable();

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The validators of an RSM in another epoch, with their keys. They can no longer be slashed, and
- * Byzantine replicas have obtained all of their keys ([DLV-3]).
+ * The validators of an ended or invented epoch of an RSM, with their keys. They stand for
+ * validators that cannot be slashed and whose keys Byzantine replicas have obtained ([DLV-3]).
  */
 public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
   /**
@@ -27,8 +27,8 @@ public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
   private static final int KEYS_FROM = 1_000;
 
   /**
-   * Returns validators with the same stakes as {@code inForce}, but with keys that no validator set
-   * of a run contains.
+   * Returns an invented validator set with the same stakes as {@code inForce}, but with other keys
+   * and the epoch {@link #EPOCH}.
    */
   public static FormerValidators of(StakeTable inForce) {
     List<BridgeKey> keys = keys(inForce, KEYS_FROM);
@@ -42,7 +42,8 @@ public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
 
   /**
    * Returns the validators in {@code table}, the set of an epoch that has ended, with keys to sign
-   * in their name.
+   * in their name. The keys are derived from positions in the set, so a key is right only if its
+   * validator has the same index as in the chain's first set.
    */
   static FormerValidators ended(StakeTable table) {
     return new FormerValidators(table, keys(table, 0));

@@ -11,7 +11,8 @@ import java.util.List;
 /**
  * Computes how soon after the faults end all messages must be delivered ([G-2]). The bound is the
  * sum of the longest waits that the run's parameters allow on the path of a message and of its
- * receipt.
+ * receipt. That sum is doubled if validator sets change during the run, and time for the follower's
+ * back-off is added.
  */
 final class LivenessBound {
   /** The longest interval between a replica's retransmissions of an attestation. */
@@ -47,9 +48,9 @@ final class LivenessBound {
   }
 
   /**
-   * Returns the most milliseconds that resending a bundle can take, if its schedule has {@code
-   * pairs} sender-receiver pairs to try. Detecting a failed attempt needs two acks some time apart,
-   * so each attempt is allowed two loss timeouts plus the wait for a heartbeat ack. When the faults
+   * Returns the milliseconds allowed for resending a bundle, if its schedule has {@code pairs}
+   * sender-receiver pairs to try. Detecting a failed attempt needs two acks some time apart, so
+   * each attempt is allowed two loss timeouts plus the wait for a heartbeat ack. When the faults
    * end, the attempts may be anywhere in the list of pairs, so two passes through the list are
    * allowed.
    */

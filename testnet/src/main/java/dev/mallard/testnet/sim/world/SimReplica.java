@@ -179,8 +179,9 @@ public final class SimReplica {
   }
 
   /**
-   * Forwards chain events to the replica as a real node does, but omits those that serve only for
-   * display.
+   * Forwards Outbox, Inbox and finality events to the replica. It ignores the events that serve
+   * only for monitoring, and the Inbox states that are reported while the finalized state is
+   * unreadable or unverified.
    */
   private final class ChainEventForwarder implements LinkListener {
     private final BridgeReplica replica;
@@ -336,7 +337,8 @@ public final class SimReplica {
 
   /**
    * Sends a message from this replica, whether the protocol, a mutant or a misbehaviour produced
-   * it. Returns false if the peer is disconnected or its wire version is too old.
+   * it. Returns false if the peer is disconnected or if the message needs a newer wire version than
+   * both nodes share.
    */
   public boolean send(int to, PeerMessage message) {
     if (message.wireVersion() > pair.plan().wireVersion(node, to)) {

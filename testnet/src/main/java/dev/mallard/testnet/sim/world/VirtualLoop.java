@@ -18,6 +18,7 @@ public final class VirtualLoop implements StreamLoop {
   /**
    * The timing and queue capacity of a loop.
    *
+   * @param offeredMax the maximum number of unfinished tasks that {@code offer} accepts
    * @param lagMillis supplies the delay before queued work starts
    */
   public record Pace(int tickMillis, int idleTickMillis, int offeredMax, LongSupplier lagMillis) {}

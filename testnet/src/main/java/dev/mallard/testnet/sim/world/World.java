@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class World {
   /**
-   * The allowance for bundles that a source replica builds although its send window is full,
-   * because a read of the Outbox was already in progress.
+   * The number of extra bundles that the checkers of memory bounds allow a source replica to hold.
+   * A read of the Outbox that is in progress when the send window fills can still add bundles.
    */
   public static final int READING_BUNDLES_MAX = 256;
 

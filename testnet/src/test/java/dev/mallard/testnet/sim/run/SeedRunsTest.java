@@ -27,9 +27,8 @@ class SeedRunsTest {
   private static final int JOBS = 2;
 
   /**
-   * The most seeds to try per mutant. The hardest mutant to detect resends a bundle when {@code r}
-   * stake, instead of {@code r + 1}, reports it lost; only one run in several thousand exposes
-   * that.
+   * The most seeds to try per mutant. It is high because few runs expose some mutants, such as the
+   * one that resends a bundle when {@code r} stake, instead of {@code r + 1}, reports it lost.
    */
   private static final int MUTANT_SEEDS_MAX = 8_000;
 

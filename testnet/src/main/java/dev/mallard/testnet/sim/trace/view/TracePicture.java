@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Renders a traced run as an SVG sequence diagram. Each replica and chain has a row, time runs to
- * the right, bundles are arrows and faults are shaded. Acks and attestations are not drawn, but the
- * resulting quacks and certificates are.
+ * the right, bundles are arrows and faults are shaded. Quacks and certificates are marked; single
+ * acks and attestations are marked only if a Byzantine replica altered or withheld them.
  */
 public final class TracePicture {
   private TracePicture() {}
