@@ -26,8 +26,8 @@ public final class TomlText {
   private TomlText() {}
 
   /**
-   * Redacts quoted input of four or more characters from a parser message, because it may be a
-   * secret.
+   * Redacts single-quoted text of four or more characters from a parser message. Such text is
+   * copied from the input, and may be a secret.
    */
   public static String redactQuotes(String message) {
     return message.replaceAll("(?s)'[^']{4,}'", "'…'");
@@ -57,7 +57,8 @@ public final class TomlText {
    *
    * @param errors the list to which syntax errors are added
    * @param redact redacts each parser message, which quotes the input
-   * @return the parsed document, or empty if it has a syntax error
+   * @return the parsed document, or empty if it has a syntax error, is nested too deeply or crashes
+   *     the parser
    */
   public static Optional<TomlParseResult> parse(
       String text, List<Mistake> errors, UnaryOperator<String> redact) {

@@ -74,7 +74,10 @@ public final class Converters {
     }
   }
 
-  /** Parses an HTTP URL that must not contain credentials. */
+  /**
+   * Parses an HTTP URL that will be published, and rejects one with a user name or password. A
+   * secret in the path or query is not detected.
+   */
   public static final class PublicUrl implements ITypeConverter<URI> {
     @Override
     public URI convert(String text) {

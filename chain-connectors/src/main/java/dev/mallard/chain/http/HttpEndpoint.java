@@ -79,8 +79,8 @@ public final class HttpEndpoint {
   }
 
   /**
-   * Returns a builder for an RPC client that also trusts the CAs added with {@link
-   * ServerTrust#addRpcCas}.
+   * Returns a builder for an RPC client. The client trusts the JVM's CAs and those added with
+   * {@link ServerTrust#addRpcCas}.
    */
   public static HttpClient.Builder client(Duration connectTimeout) {
     return HttpClient.newBuilder()
@@ -118,8 +118,8 @@ public final class HttpEndpoint {
   }
 
   /**
-   * Returns a server's text with any access keys from this URL's path and query masked, because
-   * error pages may echo the URL.
+   * Masks access keys in a server's text, because error pages may echo the URL. Every part of this
+   * URL's path and query that has at least six characters is treated as a key.
    */
   public String redact(String text) {
     URI url = template.uri();

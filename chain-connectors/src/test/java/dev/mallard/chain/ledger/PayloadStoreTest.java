@@ -180,7 +180,7 @@ final class PayloadStoreTest {
 
   /**
    * Releases that predate block format version 2 do not check a block's version, but fail if the
-   * field {@code validatorsUntil} is missing. Version 2 blocks omit it, so that those releases
+   * field {@code validatorsUntil} is missing. Version 2 blocks rename it, so that those releases
    * cannot misread them.
    */
   @Test
