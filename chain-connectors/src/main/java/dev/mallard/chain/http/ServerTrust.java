@@ -74,7 +74,7 @@ public final class ServerTrust {
           ? SSLContext.getDefault()
           : trusting(all);
     } catch (GeneralSecurityException unusableKeyStore) {
-      // The key store is unusable. The next call fails too, but its error message
+      // The key store is unusable. The call below fails too, but its error message
       // names the system property to correct.
       return trusting(all);
     }

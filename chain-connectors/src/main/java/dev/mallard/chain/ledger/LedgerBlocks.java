@@ -110,7 +110,7 @@ final class LedgerBlocks {
 
   /**
    * Returns the first blocks of the range {@code from..to}, at least one. If blocks were released,
-   * later ones are returned in their place, which may lie beyond {@code to}.
+   * later blocks are returned instead, and those may lie beyond {@code to}.
    */
   List<LedgerBlock> blocks(long from, long to) throws ChainUnavailableException {
     List<LedgerBlock> blocks = cachedRun(from, to);

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param validator the member of the validator set
  * @param endpoint the text that the validator registered, at most {@link
  *     Endpoint#ENDPOINT_CHARS_MAX} characters. On a chain each validator sets its own endpoint, so
- *     the text can be an invalid address
+ *     the text can be an invalid address. An invalid address harms only the validator that set it
  */
 public record RegistryEntry(Validator validator, String endpoint) {
 

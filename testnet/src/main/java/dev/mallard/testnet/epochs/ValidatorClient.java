@@ -80,8 +80,8 @@ public final class ValidatorClient implements AutoCloseable {
 
   /**
    * Sets a validator's stake, waiting for unbonding if necessary. A bond can only be withdrawn in
-   * full, so a validator lowers its bond by leaving and rejoining. With a staking module, its
-   * operator undelegates the difference instead.
+   * full, so a validator lowers its bond by leaving and rejoining. With a staking module, the
+   * validator's operator undelegates the difference instead.
    *
    * @param stake the new stake in the units of {@code --stakes}; 0 to leave
    * @throws IOException if the bond cannot be withdrawn in time; calling again resumes the change

@@ -50,8 +50,9 @@ record StakeHandover(int rekeyedIndex, List<Integer> leaving) {
 
   /**
    * Returns the stake that each remaining validator adds. Together they add at least twice the
-   * leaving stake. They must add stake because the registry does not end an epoch early if 1/3 or
-   * more of the stake leaves without replacement.
+   * leaving stake, which makes the leaving stake less than 1/3 of the total. This is necessary
+   * because the registry does not end an epoch early if 1/3 or more of the stake leaves without
+   * replacement.
    */
   BigInteger addedStakeEach(List<BigInteger> stakes) {
     BigInteger staying = BigInteger.valueOf(stakes.size() - leaving.size());
