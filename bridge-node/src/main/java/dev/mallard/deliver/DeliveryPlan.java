@@ -34,8 +34,8 @@ public final class DeliveryPlan {
   /**
    * The base wait, in blocks, of a replica that holds back its deliveries because another replica
    * may be submitting. After a change of the local validators, it waits this long. After a restart,
-   * or after another replica has delivered in its turn, it waits until deliveries are late by this
-   * value plus {@link #usualLag}, or by the takeover timeout if that is less.
+   * or after another replica has delivered during this replica's turn, it waits until deliveries
+   * are late by this value plus {@link #usualLag}, or by the takeover timeout if that is less.
    */
   private static final int YIELD_BLOCKS = 3;
 

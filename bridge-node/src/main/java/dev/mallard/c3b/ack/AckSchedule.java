@@ -91,7 +91,7 @@ public final class AckSchedule {
   }
 
   /**
-   * Records that the cumulative ack number has increased. This schedules a new round of acks to the
+   * Records that the cumulative ack number has increased. This schedules a new sweep of acks to the
    * source replicas, and resets the back-off.
    */
   public void onProgress() {

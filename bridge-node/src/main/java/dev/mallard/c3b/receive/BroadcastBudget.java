@@ -19,8 +19,8 @@ public final class BroadcastBudget {
 
   /**
    * Each time this replica has broadcast this many bundles that the schedule assigns to it, every
-   * sender may cause one more broadcast of a bundle assigned to a different receiver. The refill
-   * leaves room for a correct sender's resends.
+   * sender may cause one more broadcast of a bundle assigned to a different receiver. The refill is
+   * needed because a correct sender's resends also use up its budget.
    */
   private static final int BUNDLES_PER_REFILL = 3;
 

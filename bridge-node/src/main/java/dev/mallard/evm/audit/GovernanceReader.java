@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a chain's pending governance actions, such as council proposals and pauses. Each instance
- * serves a single read.
+ * Reads a chain's pending governance actions, such as council proposals and pauses. It reads a
+ * bounded number of proposals, however many a council has. Each instance serves a single read.
  */
 final class GovernanceReader {
   /**

@@ -38,7 +38,7 @@ public final class WritableChain extends DeployedChain {
     }
     ContractsVersion read = super.version();
     if (!read.equals(ContractsVersion.UNVERSIONED)) {
-      // An Outbox that is not deployed yet also reads as UNVERSIONED, so that is never cached.
+      // UNVERSIONED is never cached, because an Outbox that is not deployed yet gives it too.
       version = Optional.of(read);
     }
     return read;

@@ -24,8 +24,8 @@ final class AuditText {
   /**
    * Returns the lines of the report.
    *
-   * @param chainsWithoutStatus the chains none of whose own bridge nodes reported whether it has
-   *     halted the chain's outgoing stream
+   * @param chainsWithoutStatus the chains whose outgoing stream was not checked for a halt, because
+   *     none of their bridge nodes reported its status
    */
   static List<String> lines(AuditReport report, List<RsmId> chainsWithoutStatus) {
     AuditText text = new AuditText();
