@@ -11,7 +11,8 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A secp256k1 implementation backed by libsecp256k1, which is faster than {@link Secp256k1Java}.
+ * A secp256k1 implementation backed by libsecp256k1, which is three to four times as fast as {@link
+ * Secp256k1Java}.
  */
 final class Secp256k1Native implements SignatureScheme {
   private static final int S_OFFSET = 32;

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Bounds the memory of partly received frames across all connections. When the limit is exceeded,
- * it closes the connection that has gone longest without reporting a size of 0 (no partial frame),
+ * it closes the connection that has held partial frames for the longest time without a break,
  * because correct peers finish their frames quickly. Thread-safe.
  */
 public final class PartialFrameBudget {

@@ -198,8 +198,8 @@ public final class ChainStatus {
 
   /**
    * Returns a failing check if this machine's clock is at least {@link #CLOCK_SKEW_MAX} ahead of
-   * the local chain's time, and only that makes the remote validator set's trusting period appear
-   * to end soon or to have ended. Otherwise returns empty.
+   * the local chain's time, and the remote validator set's trusting period ends soon or has ended
+   * by this machine's clock, but not by the chain's time. Otherwise returns empty.
    */
   Optional<Health> clockHealth(RsmId remote, NodeClock clock) {
     ChainHeads now = heads;

@@ -222,8 +222,9 @@ class MisbehavingPeersTest {
   }
 
   /**
-   * The test sends 100 frames on each of 100 connections. The connections are spread over five
-   * validators to stay within each peer's connection rate limit.
+   * A malformed frame closes its connection, so the test uses 100 connections and sends 100 frames
+   * on each. The connections are spread over five validators to stay within each peer's connection
+   * rate limit.
    */
   @Test
   @Tag("RECV-1")

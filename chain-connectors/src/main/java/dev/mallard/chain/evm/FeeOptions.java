@@ -24,8 +24,8 @@ public record FeeOptions(
 
   /**
    * Fixed bounds: a tip of 1 to 20 gwei, a total fee of at most 500 gwei, a fee bump after 3 blocks
-   * without inclusion, and at most 12 million gas per transaction. A bridge node does not use these
-   * options directly: it gets its own from {@link ChainProfile#fees}.
+   * without inclusion, and at most 12 million gas per transaction. A bridge node gets its options
+   * from {@link ChainProfile#fees} instead.
    */
   public static final FeeOptions DEFAULT =
       new FeeOptions(

@@ -13,10 +13,10 @@ final class CommonProgress {
   private CommonProgress() {}
 
   /**
-   * Returns the result with fewer entries if the other one confirms it, and otherwise empty. If its
-   * last block may be incomplete ({@code isLastOpen}), it must be a prefix of the other: the same
-   * entries in the same blocks, and therefore the same accumulators. Otherwise the two results must
-   * be equal.
+   * Returns the result with fewer entries if the other one confirms it, and otherwise empty. If the
+   * shorter result's last block may be incomplete ({@code isLastOpen}), that result must be a
+   * prefix of the longer one: the same entries in the same blocks, and therefore the same
+   * accumulators. Otherwise the two results must be equal.
    */
   static Optional<OutboxRead.Progress> of(OutboxRead.Progress one, OutboxRead.Progress other) {
     long difference = one.next().count() - other.next().count();

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * newest block shortly before, so its state is then already cached.
  *
  * <p>A notification only selects the block to query, so a wrong one merely wastes two calls per
- * remote chain. Those of cosmos/evm 0.7, for example, name unknown blocks. Prefetching pauses after
- * several failed queries in a row. Thread-safe.
+ * remote chain. The notifications of cosmos/evm 0.7, for example, name unknown blocks. Prefetching
+ * pauses after several failed queries in a row. Thread-safe.
  */
 public final class HeadStateCache {
   /** The maximum number of blocks whose state is cached ([G-4]). */

@@ -22,8 +22,9 @@ import java.util.function.Consumer;
 public final class HttpEnvironment implements RpcEnvironment {
 
   /**
-   * The maximum number of HTTP client threads ([G-4]). If all are busy, a task runs on the thread
-   * that submits it.
+   * The maximum number of HTTP client threads ([G-4]). Callers wait for their responses, which
+   * normally keeps the number of tasks far below it. If all threads are busy, a task runs on the
+   * thread that submits it.
    */
   private static final int THREADS_MAX = 64;
 
