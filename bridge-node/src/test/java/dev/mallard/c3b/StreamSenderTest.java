@@ -369,7 +369,7 @@ final class StreamSenderTest {
     }
   }
 
-  // --- restart and views ---
+  // --- restart, lagging replicas, status and invalid input ---
 
   @Test
   @Tag("CATCH-1")

@@ -83,7 +83,8 @@ public final class ObservedMessages {
         case PeerMessage.AckMessage reported -> onAck(reported.ack().cumulative(), reported.phi());
         case PeerMessage.BundleMessage sentBundle -> onBundle(sender, sentBundle.bundle().header());
         default -> {
-          // Only attestations, acks and bundles are compared with the sender's disk.
+          // Other messages are not recorded: tests check only a node's attestations, acks and
+          // bundles.
         }
       }
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard retry}: executes a failed message or response again. */
+/** {@code mallard retry}: executes a failed message again, or a receipt that the sending contract failed to handle. */
 @Command(
     name = "retry",
     description = {

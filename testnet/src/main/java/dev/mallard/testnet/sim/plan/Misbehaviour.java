@@ -43,7 +43,7 @@ public enum Misbehaviour {
   SLEEPS,
   /** Closes connections to random peers, each for a random time. */
   HANGS_UP,
-  /** Floods peers with repeated messages. */
+  /** Floods peers with repeated messages, announcements and attestations of bundles far ahead. */
   FLOODS,
   /** Floods local peers with fetch requests. */
   FETCH_FLOOD,
