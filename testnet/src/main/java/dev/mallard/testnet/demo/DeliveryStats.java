@@ -33,9 +33,6 @@ public record DeliveryStats(long deliveries, long failed, double gasEach, double
    * delivery, so that block's transfers are not counted.
    */
   private static double aSecond(List<DeliveryTransaction> deliveries) {
-    if (deliveries.isEmpty()) {
-      return 0;
-    }
     long first = deliveries.getFirst().blockSeconds();
     double after =
         deliveries.stream()
