@@ -44,7 +44,7 @@ public final class Ledgers {
           isBuiltIn
               ? REMEDY
               : "its plug-in cannot read this URL; percent-encode spaces and other special"
-                    + " characters");
+                  + " characters");
     }
     return parsed.get();
   }

@@ -212,10 +212,12 @@ final class HostileClientTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "Connection: Upgrade\r\n"
-            + "Upgrade: websocket\r\n"
-            + "Sec-WebSocket-Version: 13\r\n"
-            + "Sec-WebSocket-Key: eA==\r\n",
+        """
+        Connection: Upgrade\r
+        Upgrade: websocket\r
+        Sec-WebSocket-Version: 13\r
+        Sec-WebSocket-Key: eA==\r
+        """,
         "Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n",
         "Expect: 100-continue\r\n"
       })

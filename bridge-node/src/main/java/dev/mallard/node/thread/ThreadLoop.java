@@ -106,9 +106,8 @@ public final class ThreadLoop implements StreamLoop {
     Handler activeHandler = Objects.requireNonNull(loopHandler);
     try {
       @Nullable Work first =
-          queue
-              .poll(); // The first task may restore the stream's stored state, so it runs before
-                       // the first tick.
+          queue.poll(); // The first task may restore the stream's stored state, so it runs before
+      // the first tick.
       if (first != null) {
         run(first);
       }

@@ -22,12 +22,16 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores one node's payloads, each in its own file. A file torn by a crash fails its digest check,
  * and counts as missing. The directory is not accessed before first use. Thread-safe.
  */
 final class PayloadFolder {
+  private static final Logger LOG = LoggerFactory.getLogger(PayloadFolder.class);
+
   /**
    * The maximum number of payload files kept for one entry index of a stream. Failed or concurrent
    * attempts to send an entry can each leave a file. Beyond this limit, the least recently written
@@ -84,8 +88,7 @@ final class PayloadFolder {
     boolean isIntact = candidates(id).containsKey(id) && read(id).isPresent();
     track(id, payload.size());
     if (isIntact) {
-      // The modification time preserves the order of writes across a restart.
-      Files.setLastModifiedTime(path(id), FileTime.from(Instant.now()));
+      touch(path(id));
     }
     try (FileChannel file =
         FileChannel.open(path(id), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -99,6 +102,18 @@ final class PayloadFolder {
     Map<PayloadId, Long> candidates = candidates(id);
     while (candidates.size() > CANDIDATES_MAX) {
       delete(candidates, candidates.keySet().iterator().next());
+    }
+  }
+
+  /**
+   * Updates a file's modification time, which preserves the order of writes across a restart. Only
+   * the file's owner may do that, and a failure only affects which payload is evicted first.
+   */
+  private static void touch(Path file) {
+    try {
+      Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+    } catch (IOException e) {
+      LOG.debug("cannot update the modification time of {}: {}", file, e.toString());
     }
   }
 

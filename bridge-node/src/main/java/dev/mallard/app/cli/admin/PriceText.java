@@ -55,9 +55,9 @@ final class PriceText {
       all.add(
           first.change().isEmpty()
               ? "Next: give the native tokens' exchange rate with --coin-value to calculate a"
-                    + " price."
+                  + " price."
               : "Nothing was changed. The source chain's administrator can change the price with"
-                    + " --set.");
+                  + " --set.");
     }
     return all;
   }

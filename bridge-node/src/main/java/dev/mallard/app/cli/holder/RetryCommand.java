@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard retry}: executes a failed message again, or a receipt that the sending contract failed to handle. */
+/**
+ * {@code mallard retry}: executes a failed message again, or a receipt that the sending contract
+ * failed to handle.
+ */
 @Command(
     name = "retry",
     description = {
