@@ -214,9 +214,9 @@ async function measure() {
 
 const share = (gas, messages) => Math.ceil(gas / messages);
 const help = `Usage: mallard gas [--json FILE]
-Measures what a delivery costs a message, with a certificate of 67 of 100 equal validators, and what it costs to adopt
+Measure the delivery gas per message, with a certificate from 67 of 100 equal validators, and the gas for adopting
 the next validator set.
-  --json FILE   writes it as JSON too`;
+  --json FILE   also write the results as JSON`;
 
 function fail(message) {
   console.error(`mallard: ${message}\nSee ./mallard gas --help`);

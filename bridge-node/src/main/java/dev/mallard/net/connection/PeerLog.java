@@ -73,7 +73,7 @@ final class PeerLog {
         && !loggedReasons.contains(reason)
         && tryCountLine(nowMillis)) {
       loggedReasons.add(reason);
-      LOG.info("peer {} is unreachable, other replicas take over: {}", name.get(), reason);
+      LOG.info("peer {} is unreachable: {}", name.get(), reason);
     }
   }
 

@@ -41,7 +41,7 @@ class PeerLogTest {
     assertEquals(
         List.of(
             "INFO peer 31338/2 (10.0.0.7:7001) is connected",
-            "INFO peer 31338/2 (10.0.0.7:7001) is unreachable, other replicas take over: refused",
+            "INFO peer 31338/2 (10.0.0.7:7001) is unreachable: refused",
             "INFO peer 31338/2 (10.0.0.7:7001) is connected again after 3600 s"),
         lines.written());
   }

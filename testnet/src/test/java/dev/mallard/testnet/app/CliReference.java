@@ -30,6 +30,10 @@ final class CliReference {
             .append(exitCode(ExitCode.OK, "Success."))
             .append(exitCode(ExitCode.FAILED, "The command or one of its checks failed."))
             .append(exitCode(ExitCode.USAGE, "Invalid arguments."))
+            .append(
+                exitCode(
+                    ExitCode.UNAVAILABLE,
+                    "`audit` could not read a chain or its file, and has no verdict."))
             .append(exitCode(ExitCode.CONFIG, "Invalid configuration; a restart will not help."))
             .append("\n| Command | Purpose |\n|---|---|\n");
     CommandLine root = MallardTestnet.commandLine();
