@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 /**
  * The complete input of a simulator run. Equal plans, including the seed, produce identical runs.
  *
- * @param sides the chains, each connected to all others. A {@code side} parameter is an index into
- *     this list. Nodes are numbered consecutively from 0, starting with the first chain
+ * @param sides the chains, each connected to all others. A "side" is an index into this list. Nodes
+ *     are numbered consecutively from 0, starting with the first chain
  * @param faults the injected faults. All temporary faults end by {@code healAtMillis}
  * @param byzantine the misbehaviours of each Byzantine node, which continue after {@code
  *     healAtMillis}
