@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd.share;
 
+import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,9 +74,18 @@ final class QuotaTest extends TwoClusters {
     two.downgrade();
     fill(one, "a/", 38);
     start("a/", "a/");
-    assertEquals(ChangeCapture.StepResult.HELD_UP, one.capture.step());
-    one.put("a/client", "still works");
-    assertTrue(one.status().trouble().orElseThrow().what().contains("quota"));
+    // The usage that etcd reports can fall after a commit, so sending may resume for a moment.
+    waitFor(
+        "the primary pauses the snapshot, accepts a write and reports its quota",
+        () -> {
+          exchange();
+          one.put("a/client", "still works");
+          return one.capture.step() == ChangeCapture.StepResult.HELD_UP
+              && one.status()
+                  .trouble()
+                  .filter(trouble -> trouble.what().contains("quota"))
+                  .isPresent();
+        });
   }
 
   @Test
