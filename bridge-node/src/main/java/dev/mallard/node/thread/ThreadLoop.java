@@ -105,9 +105,8 @@ public final class ThreadLoop implements StreamLoop {
   private void run() {
     Handler activeHandler = Objects.requireNonNull(loopHandler);
     try {
-      @Nullable Work first =
-          queue.poll(); // The first task may restore the stream's stored state, so it runs before
-      // the first tick.
+      // The first task may restore the stream's stored state, so it runs before the first tick.
+      @Nullable Work first = queue.poll();
       if (first != null) {
         run(first);
       }

@@ -161,8 +161,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
         () -> {
           if (isFromSource(from)) {
             // The message also announces the sender's progress. That is applied first, because it
-            // may
-            // advance the range of bundle numbers that this replica accepts.
+            // may advance the range of bundle numbers that this replica accepts.
             announce(from, message.top(), message.quacked());
           } else {
             broadcasts.onReceivedFrom(from, message.bundle().header().sequence());

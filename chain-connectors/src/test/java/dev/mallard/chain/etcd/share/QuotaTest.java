@@ -9,6 +9,7 @@ import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.Transaction;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.apache.tuweni.bytes.Bytes;
@@ -77,6 +78,7 @@ final class QuotaTest extends TwoClusters {
     // The usage that etcd reports can fall after a commit, so sending may resume for a moment.
     waitFor(
         "the primary pauses the snapshot, accepts a write and reports its quota",
+        Duration.ofSeconds(20),
         () -> {
           exchange();
           one.put("a/client", "still works");
@@ -86,6 +88,7 @@ final class QuotaTest extends TwoClusters {
                   .filter(trouble -> trouble.what().contains("quota"))
                   .isPresent();
         });
+    one.put("a/client", "works during the pause");
   }
 
   @Test
