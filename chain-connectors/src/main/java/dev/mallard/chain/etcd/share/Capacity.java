@@ -1,6 +1,7 @@
 package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.etcd.EtcdStatus;
+import dev.mallard.chain.ledger.LedgerMessage;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -12,6 +13,13 @@ public record Capacity(EtcdStatus status) {
   private static final int USE_PERCENT_HEALTHY = 80;
   private static final int USE_PERCENT_MAX = 85;
   private static final int FILE_PERCENT_MAX = 97;
+
+  /**
+   * Space for the next outgoing payload, and for a few earlier ones, because the file size that
+   * etcd reports lags behind its writes. With a small quota, these exceed the margin that {@link
+   * #FILE_PERCENT_MAX} leaves.
+   */
+  private static final long HEADROOM_BYTES = 4L * LedgerMessage.PAYLOAD_BYTES_MAX;
 
   long quota() {
     return status.quotaBytes() == 0 ? DEFAULT_QUOTA_BYTES : status.quotaBytes();
@@ -42,7 +50,7 @@ public record Capacity(EtcdStatus status) {
    * outgoing payloads in it.
    */
   boolean isNearlyFull() {
-    return !isUseWithin(USE_PERCENT_MAX, 0) || !isFileWithin(FILE_PERCENT_MAX, 0);
+    return !isUseWithin(USE_PERCENT_MAX, 0) || !isFileWithin(FILE_PERCENT_MAX, HEADROOM_BYTES);
   }
 
   Optional<SharingStatus.Trouble> trouble() {
