@@ -53,7 +53,12 @@ public record Capacity(EtcdStatus status) {
     return !isUseWithin(USE_PERCENT_MAX, 0) || !isFileWithin(FILE_PERCENT_MAX, HEADROOM_BYTES);
   }
 
-  Optional<SharingStatus.Trouble> trouble() {
+  /**
+   * Returns the member's alarm or shortage of space, if any.
+   *
+   * @param isSending whether the cluster sends changes, and so needs space for outgoing payloads
+   */
+  Optional<SharingStatus.Trouble> trouble(boolean isSending) {
     if (!status.alarms().isEmpty()) {
       return Optional.of(
           new SharingStatus.Trouble(
@@ -63,7 +68,8 @@ public record Capacity(EtcdStatus status) {
                       + " alarm disarm`"
                   : "see `etcdctl alarm list`"));
     }
-    return isNearlyFull() || !isUseWithin(USE_PERCENT_HEALTHY, 0)
+    return !isFileWithin(FILE_PERCENT_MAX, isSending ? HEADROOM_BYTES : 0)
+            || !isUseWithin(USE_PERCENT_HEALTHY, 0)
         ? Optional.of(
             new SharingStatus.Trouble(
                 "etcd is close to its quota: " + this,

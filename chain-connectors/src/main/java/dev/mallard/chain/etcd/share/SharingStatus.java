@@ -78,7 +78,9 @@ public record SharingStatus(
   private static Optional<Trouble> clusterTrouble(Sharing sharing, Sharing.State state)
       throws IOException {
     Optional<Trouble> space =
-        state.rules().shares().isEmpty() ? Optional.empty() : sharing.capacity().trouble();
+        state.rules().shares().isEmpty()
+            ? Optional.empty()
+            : sharing.capacity().trouble(state.rules().isSending());
     return space.isPresent() || state.rules().isCopy()
         ? space
         : RevisionBump.pending(sharing)

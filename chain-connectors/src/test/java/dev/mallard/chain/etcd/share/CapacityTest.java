@@ -21,6 +21,12 @@ final class CapacityTest {
   }
 
   @Test
+  void onlyASendingClusterReportsALackOfSpaceForPayloads() {
+    assertTrue(member(28, 32).trouble(true).isPresent());
+    assertFalse(member(28, 32).trouble(false).isPresent());
+  }
+
+  @Test
   void aLargeQuotaCanBeUsedAlmostEntirely() {
     assertFalse(member(1_960, 2_048).isNearlyFull());
     assertTrue(member(2_000, 2_048).isNearlyFull());
