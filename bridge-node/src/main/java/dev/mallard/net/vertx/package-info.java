@@ -1,4 +1,7 @@
-/** The only code that uses the internal API of Vert.x. */
+/**
+ * Wraps the internal API of Vert.x, which any Vert.x release may change. No other package uses that
+ * API.
+ */
 @NullMarked
 package dev.mallard.net.vertx;
 

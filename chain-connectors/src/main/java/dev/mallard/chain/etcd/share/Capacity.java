@@ -56,7 +56,8 @@ public record Capacity(EtcdStatus status) {
   /**
    * Returns the member's alarm or shortage of space, if any.
    *
-   * @param isSending whether the cluster sends changes, and so needs space for outgoing payloads
+   * @param isSending whether the cluster sends changes. If so, space for outgoing payloads is
+   *     required, even if the stream keeps only their digests in etcd
    */
   Optional<SharingStatus.Trouble> trouble(boolean isSending) {
     if (!status.alarms().isEmpty()) {
