@@ -12,6 +12,7 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
@@ -33,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class MirrorUpgradeTest {
   private static final String BLOCKS = "mallard/blocks/";
   private static final String SWITCH = "digestsFromBlock";
+  private static final int TIMEOUT_RETRIES = 3;
 
   /**
    * The number of further writes that must reach the copy after each step of a test. They take long
@@ -102,17 +104,42 @@ final class MirrorUpgradeTest {
     for (Site site : List.of(primary, copy)) {
       site.startMembers();
       for (Site.Host host : site.hosts()) {
-        release.run(host.initCommand(site.equals(primary) ? copy : primary));
+        runAgainstEtcd(release, host.initCommand(site.equals(primary) ? copy : primary));
         host.startReleasedNode(release);
       }
     }
     primary.awaitFirstEpoch();
     copy.awaitFirstEpoch();
-    release.run(
-        "mirror", "start", "--primary", primary.ledger(), "--copy", copy.ledger(), "--unfenced");
+    runAgainstEtcd(
+        release,
+        "mirror",
+        "start",
+        "--primary",
+        primary.ledger(),
+        "--copy",
+        copy.ledger(),
+        "--unfenced");
     eventually(
         "the snapshot is complete",
         () -> assertTrue(link(copy).at("/sharing/receivedRevision").asLong(0) > 0));
+  }
+
+  /**
+   * Runs a released command that may be repeated, and asserts that it succeeds. A release gives
+   * etcd 8 s to answer, which includes loading the TLS classes into a new JVM. A busy machine can
+   * need longer, so the command is repeated after that timeout, and after no other failure.
+   */
+  private static void runAgainstEtcd(ReleasedProgram release, String... arguments)
+      throws IOException {
+    CommandResult result = CommandResult.run(release.command(arguments));
+    for (int retry = 0; retry < TIMEOUT_RETRIES && isEtcdTimeout(result); retry++) {
+      result = CommandResult.run(release.command(arguments));
+    }
+    assertTrue(result.isSuccess(), result::output);
+  }
+
+  private static boolean isEtcdTimeout(CommandResult result) {
+    return !result.isSuccess() && result.output().contains("etcd's client port: timeout");
   }
 
   private static void upgrade(Site primary, Site copy, SteadyWriter writer) throws Exception {
