@@ -1,18 +1,17 @@
 package dev.mallard.testnet.abci;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.testnet.localnet.process.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -93,9 +92,11 @@ final class AbciBridgeTest {
 
   private static void await(AbciChain from, AbciChain to, Predicate<JsonNode> condition) {
     String key = "link/" + to.id().value();
-    assertTrue(
-        Await.until(AbciChain.TIMEOUT, Duration.ofMillis(400), () -> condition.test(from.get(key))),
-        () -> from.get(key).toString());
+    waitForProcess(
+        () -> "the expected state of " + key + ": " + from.get(key),
+        AbciChain.TIMEOUT,
+        EXPENSIVE_POLL_INTERVAL,
+        () -> condition.test(from.get(key)));
   }
 
   private void startNodes(AbciChain chain, AbciChain other, int... indices) throws IOException {

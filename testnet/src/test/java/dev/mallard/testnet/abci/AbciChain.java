@@ -1,6 +1,8 @@
 package dev.mallard.testnet.abci;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitFor;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.cometbft.AbciAccount;
@@ -12,7 +14,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -103,9 +104,11 @@ final class AbciChain implements AutoCloseable {
     }
     for (int node : nodes) {
       ChildProcess process = processes.get(node);
-      assertTrue(
-          Await.until(TIMEOUT, Duration.ofMillis(300), () -> tryRun(node, "head").isSuccess()),
-          process::logTail);
+      waitForProcess(
+          () -> "validator " + node + " to respond\n" + process.logTail(),
+          TIMEOUT,
+          EXPENSIVE_POLL_INTERVAL,
+          () -> tryRun(node, "head").isSuccess());
     }
   }
 

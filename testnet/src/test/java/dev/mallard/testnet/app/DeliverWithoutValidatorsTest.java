@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +10,6 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,12 +42,13 @@ final class DeliverWithoutValidatorsTest {
       assertFalse(destination.isLive());
       String sent = TestCli.run("transfer", "--amount", "2", "--dir", dir);
       String id = sent.substring(sent.lastIndexOf(' ') + 1).strip();
-      assertTrue(
-          Await.until(
-              Duration.ofMinutes(2),
-              () ->
-                  TestCli.execute("deliver", id, "--node", source.url(), "--dry-run", "--dir", dir)
-                      == 0));
+      waitForProcess(
+          "a dry run to find message " + id + " deliverable",
+          Duration.ofMinutes(2),
+          EXPENSIVE_POLL_INTERVAL,
+          () ->
+              TestCli.execute("deliver", id, "--node", source.url(), "--dry-run", "--dir", dir)
+                  == 0);
       String delivered = TestCli.run("deliver", id, "--dir", dir);
 
       assertTrue(delivered.contains("message " + id + " is delivered: executed"), delivered);

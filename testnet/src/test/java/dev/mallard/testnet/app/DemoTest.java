@@ -1,11 +1,12 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.process.Await;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -154,7 +155,10 @@ final class DemoTest {
     Instant passed = Instant.now().plusSeconds(DEADLINE_SECONDS + 1);
     Matcher hash = Pattern.compile("transaction (0x\\p{XDigit}{64})").matcher(sent);
     assertTrue(hash.find(), sent);
-    assertTrue(Await.until(Duration.ofMinutes(1), () -> Instant.now().isAfter(passed)));
+    waitForProcess(
+        "the transfer's deadline to pass",
+        Duration.ofMinutes(1),
+        () -> Instant.now().isAfter(passed));
     run(0, "testnet", "restart", "node-31337-0", "--dir", dir);
     String late = run(1, "transfer", "--follow", hash.group(1), "--wait", "--dir", dir);
     assertTrue(late.contains("expired"), late);
@@ -196,11 +200,13 @@ final class DemoTest {
     run(0, "testnet", "halt", "31338", "--dir", dir);
     assertTrue(run(1, "testnet", "status", "--dir", dir).contains("HALTED"));
     run(0, "testnet", "resume", "31338", "--dir", dir);
-    assertTrue(
-        Await.until(
-            Duration.ofMinutes(1),
-            () -> execute(new StringWriter(), "testnet", "status", "--dir", dir) == 0),
-        () -> run(0, "testnet", "status", "--dir", dir));
+    waitForProcess(
+        () ->
+            "a healthy status after the chain resumes\n"
+                + run(0, "testnet", "status", "--dir", dir),
+        Duration.ofMinutes(1),
+        EXPENSIVE_POLL_INTERVAL,
+        () -> execute(new StringWriter(), "testnet", "status", "--dir", dir) == 0);
     run(0, "transfer", "--wait", "--dir", dir);
     run(0, "testnet", "halt", "31338", "--dir", dir);
   }

@@ -1,8 +1,9 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.client.NodeApi;
@@ -17,7 +18,6 @@ import dev.mallard.node.MallardNode;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.testnet.app.DialectProxy.Rule;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -235,21 +236,31 @@ final class DialectBridge implements AutoCloseable {
 
   /** Waits until every message and receipt has been executed. */
   void awaitSettled() {
-    await(() ->
-        Stream.of(A, B, A).map(this::count).allMatch(count -> count.sent() == count.arrived()));
+    await(
+        "every message and receipt to be executed",
+        () ->
+            Stream.of(A, B, A).map(this::count).allMatch(count -> count.sent() == count.arrived()));
   }
 
-  void await(Await.Condition condition) {
-    assertTrue(
-        Await.until(TIMEOUT, Duration.ofMillis(200), condition),
+  void await(Callable<Boolean> condition) {
+    await("the bridge to reach the expected state", condition);
+  }
+
+  private void await(String description, Callable<Boolean> condition) {
+    waitForProcess(
         () ->
-            count(A)
+            description
+                + "\n"
+                + count(A)
                 + " "
                 + count(B)
                 + "\nA: "
                 + api(A).notReadyReason()
                 + "\nB: "
-                + api(B).notReadyReason());
+                + api(B).notReadyReason(),
+        TIMEOUT,
+        EXPENSIVE_POLL_INTERVAL,
+        condition);
   }
 
   private MessageTracker.Count count(int from) {

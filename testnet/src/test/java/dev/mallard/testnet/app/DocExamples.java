@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,6 @@ import dev.mallard.rest.MessagesApi;
 import dev.mallard.rest.NodeApi;
 import dev.mallard.rest.OperationsApi;
 import dev.mallard.rest.model.DeployedChain;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.StartFailedException;
@@ -134,7 +134,8 @@ final class DocExamples {
     Path log = folder.resolve("log");
     Files.deleteIfExists(log);
     try (ChildProcess example = ChildProcess.start("example", List.of(command), folder, log)) {
-      assertTrue(Await.until(TIMEOUT, () -> !example.isAlive()), example::logTail);
+      waitForProcess(
+          () -> "the example to exit\n" + example.logTail(), TIMEOUT, () -> !example.isAlive());
       return Files.readString(log);
     }
   }

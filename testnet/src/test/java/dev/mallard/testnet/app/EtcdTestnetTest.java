@@ -1,11 +1,12 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -63,10 +64,11 @@ final class EtcdTestnetTest {
     onNetwork(0, "testnet halt 2");
     onNetwork(0, "testnet resume 2");
     assertIsMirrored(etcdctl, "after");
-    assertTrue(
-        Await.until(
-            TIMEOUT, () -> execute("testnet status --dir " + folder(), new StringWriter()) == 0),
-        () -> onNetwork(0, "testnet status"));
+    waitForProcess(
+        () -> "a healthy status\n" + onNetwork(0, "testnet status"),
+        TIMEOUT,
+        EXPENSIVE_POLL_INTERVAL,
+        () -> execute("testnet status --dir " + folder(), new StringWriter()) == 0);
 
     assertTrue(onNetwork(0, "testnet down").contains("stopped 4 processes"));
     assertFalse(Files.exists(folder()));
@@ -75,7 +77,11 @@ final class EtcdTestnetTest {
   private static void assertIsMirrored(List<String> etcdctl, String value) throws IOException {
     CommandResult.run(words(etcdctl.getFirst() + " put key " + value)).orThrow();
     List<String> get = words(etcdctl.getLast() + " get key --print-value-only");
-    assertTrue(Await.until(TIMEOUT, () -> CommandResult.run(get).output().equals(value)), value);
+    waitForProcess(
+        "the mirror to hold the value " + value,
+        TIMEOUT,
+        EXPENSIVE_POLL_INTERVAL,
+        () -> CommandResult.run(get).output().equals(value));
   }
 
   private Path folder() {

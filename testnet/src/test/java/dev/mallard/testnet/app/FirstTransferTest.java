@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,7 +14,6 @@ import dev.mallard.testnet.demo.evidence.StreamEvidence;
 import dev.mallard.testnet.demo.evidence.SupplyEvidence;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -62,11 +62,15 @@ final class FirstTransferTest {
       NodeApi api = new NodeApi(node.restUrl(), http);
       Supplier<String> status = () -> api.statusText().orElse("");
       Pattern both = Pattern.compile("(?s)(governance 3133[78] +nothing is pending.*){2}");
-      assertTrue(
-          Await.until(Duration.ofMinutes(2), () -> both.matcher(status.get()).find()), status);
+      waitForProcess(
+          () -> "the status to show both chains' governance\n" + status.get(),
+          Duration.ofMinutes(2),
+          () -> both.matcher(status.get()).find());
       Pattern fees = Pattern.compile("fees 31338-31337 +no recent delivery carried a message");
-      assertTrue(
-          Await.until(Duration.ofMinutes(2), () -> fees.matcher(status.get()).find()), status);
+      waitForProcess(
+          () -> "the status to show the fees\n" + status.get(),
+          Duration.ofMinutes(2),
+          () -> fees.matcher(status.get()).find());
     }
   }
 

@@ -1,19 +1,18 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.app.HolderChains.Result;
-import dev.mallard.testnet.localnet.process.Await;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +70,10 @@ final class MigrateCommandTest extends HolderTestBase {
     Result waited;
     try (ExecutorService holder = Executors.newSingleThreadExecutor()) {
       Future<Result> running = holder.submit(() -> migrate("--wait --timeout 120"));
-      assertTrue(Await.until(Duration.ofMinutes(2), () -> running.isDone() || isBurnt()));
+      waitForProcess(
+          "the migration to burn the old tokens or end",
+          Duration.ofMinutes(2),
+          () -> running.isDone() || isBurnt());
       deliverBothLegs();
       waited = running.get();
     }

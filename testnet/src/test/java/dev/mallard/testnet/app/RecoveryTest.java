@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.RecoveryChain.NATIVE;
 import static dev.mallard.testnet.app.RecoveryChain.coins;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,7 +10,6 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
@@ -212,9 +212,11 @@ final class RecoveryTest {
   }
 
   private void await(String description, Callable<Boolean> condition) {
-    assertTrue(
-        Await.until(TIMEOUT, Duration.ofMillis(500), () -> holds(condition)),
-        () -> "timed out waiting for: " + description + "\n" + status() + logs());
+    waitForProcess(
+        () -> description + "\n" + status() + logs(),
+        TIMEOUT,
+        Duration.ofMillis(500),
+        () -> holds(condition));
   }
 
   private static boolean holds(Callable<Boolean> condition) {

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeApi;
@@ -13,7 +15,6 @@ import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.signer.FakeSigner;
 import io.vertx.core.json.JsonObject;
@@ -135,8 +136,11 @@ final class SetupCommandsTest {
 
   private static void awaitLiveCheck(Path config) {
     String[] check = {"check", "--live", "--config", config.toString()};
-    assertTrue(
-        Await.until(TIMEOUT, () -> TestCli.execute(check) == 0), () -> TestCli.output(check));
+    waitForProcess(
+        () -> "the live check to pass\n" + TestCli.output(check),
+        TIMEOUT,
+        EXPENSIVE_POLL_INTERVAL,
+        () -> TestCli.execute(check) == 0);
   }
 
   /**
@@ -223,16 +227,17 @@ final class SetupCommandsTest {
     NodeApi node = new NodeApi("http://127.0.0.1:" + apiPort, NodeApi.newHttpClient());
     FakeSigner signer = signers.getFirst();
     signer.close();
-    assertTrue(
-        Await.until(TIMEOUT, () -> node.notReadyReason().contains("signer: ")),
-        node::notReadyReason);
+    waitForProcess(
+        () -> "the node to report the signer outage\n" + node.notReadyReason(),
+        TIMEOUT,
+        () -> node.notReadyReason().contains("signer: "));
     List<String> transfer = new ArrayList<>(List.of("transfer", "--key", key, "--yes"));
     files.forEach(file -> transfer.addAll(List.of("--chain", file)));
     TestCli.run(transfer.toArray(String[]::new));
     signers.add(signer.restart());
     transfer.add("--wait");
     assertTrue(TestCli.run(transfer.toArray(String[]::new)).contains("executed"));
-    assertTrue(Await.until(TIMEOUT, node::isReady), node::notReadyReason);
+    waitForProcess(() -> "the node to be ready\n" + node.notReadyReason(), TIMEOUT, node::isReady);
   }
 
   /**

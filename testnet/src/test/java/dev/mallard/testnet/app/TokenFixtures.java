@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +8,6 @@ import dev.mallard.app.Mallard;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
@@ -47,7 +47,8 @@ final class TokenFixtures {
               List.of("node", "-e", COMPILE, source.toString(), output.toString()),
               Checkout.find("contracts-abi").orElseThrow(),
               folder.resolve("solc.log"))) {
-        assertTrue(Await.until(Duration.ofMinutes(3), () -> !solc.isAlive()), solc::logTail);
+        waitForProcess(
+            () -> "solc to exit\n" + solc.logTail(), Duration.ofMinutes(3), () -> !solc.isAlive());
         assertTrue(Files.exists(output), solc::logTail);
       }
       JsonObject all = new JsonObject(Files.readString(output));

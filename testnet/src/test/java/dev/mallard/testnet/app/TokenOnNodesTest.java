@@ -1,13 +1,12 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -55,12 +54,13 @@ final class TokenOnNodesTest {
         TestCli.run(addTokenCommand(usdt, home.resolve("bridge-key.json"), dir));
       }
       String[] again = addTokenCommand(usdt, folder.userKey(), dir);
-      assertTrue(
-          Await.until(
-              TIMEOUT, POLL, () -> TestCli.output(again).contains("The token is registered")),
-          () -> TestCli.output(again));
+      waitForProcess(
+          () -> "the token to be registered\n" + TestCli.output(again),
+          TIMEOUT,
+          POLL,
+          () -> TestCli.output(again).contains("The token is registered"));
 
-      assertTrue(Await.until(TIMEOUT, POLL, () -> isListed(node, usdt)));
+      waitForProcess("the node to list the token", TIMEOUT, POLL, () -> isListed(node, usdt));
       JsonObject quote = get(node + "/v1/quote?from=31337&to=31338&amount=1&token=" + usdt);
       assertEquals(31338, quote.getJsonObject("arrives").getInteger("chain"));
       assertContains(

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
@@ -16,7 +17,6 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;
-import dev.mallard.testnet.localnet.process.Await;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -223,7 +223,10 @@ final class TransferCommandTest extends HolderTestBase {
     try (ExecutorService holder = Executors.newSingleThreadExecutor()) {
       Future<Result> running =
           holder.submit(() -> bridge.run("transfer --amount 1 --wait --timeout 120"));
-      assertTrue(Await.until(Duration.ofMinutes(2), () -> running.isDone() || isLocked(bridge)));
+      waitForProcess(
+          "the transfer to lock its amount or end",
+          Duration.ofMinutes(2),
+          () -> running.isDone() || isLocked(bridge));
       bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
       waited = running.get();
     }

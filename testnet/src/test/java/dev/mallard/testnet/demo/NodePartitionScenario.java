@@ -1,20 +1,20 @@
 package dev.mallard.testnet.demo;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeFigures;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /**
@@ -71,8 +71,8 @@ public final class NodePartitionScenario {
     await("it caught up", () -> figures(index).quacked() >= missed);
   }
 
-  private void await(String description, Await.Condition condition) {
-    assertTrue(Await.until(TIMEOUT, condition), () -> trace.get() + "\ntimed out: " + description);
+  private void await(String description, Callable<Boolean> condition) {
+    waitForProcess(() -> description + "\n" + trace.get(), TIMEOUT, condition);
   }
 
   private int other() {

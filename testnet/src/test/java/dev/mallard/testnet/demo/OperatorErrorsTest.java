@@ -1,5 +1,6 @@
 package dev.mallard.testnet.demo;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,6 @@ import dev.mallard.testnet.demo.workload.DemoTransferRequest;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -118,9 +118,10 @@ final class OperatorErrorsTest {
   }
 
   private static void awaitUnready(LocalNetwork network, int side, List<String> parts) {
-    assertTrue(
-        Await.until(TIMEOUT, () -> parts.stream().allMatch(unready(network, side)::contains)),
-        () -> parts + " in " + unready(network, side));
+    waitForProcess(
+        () -> "the node to report " + parts + " in " + unready(network, side),
+        TIMEOUT,
+        () -> parts.stream().allMatch(unready(network, side)::contains));
   }
 
   private static void assertUnfundedAccountIsReportedOnBothChains(
@@ -144,8 +145,10 @@ final class OperatorErrorsTest {
     setBalance(destination, account, "0x3635c9adc5dea00000");
     for (int side = 0; side < 2; side++) {
       int now = side;
-      assertTrue(
-          Await.until(TIMEOUT, () -> unready(network, now).isEmpty()), () -> unready(network, now));
+      waitForProcess(
+          () -> "the node to be ready\n" + unready(network, now),
+          TIMEOUT,
+          () -> unready(network, now).isEmpty());
     }
   }
 

@@ -3,7 +3,6 @@ package dev.mallard.testnet.demo;
 import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.DemoTransferRequest;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
-import dev.mallard.testnet.localnet.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Repeatedly sends one transfer in each direction until it is stopped, so that every block has
@@ -36,7 +36,7 @@ public final class SteadyTraffic {
 
   private void send() {
     try {
-      while (!Await.until(PAUSE, () -> stopped.getCount() == 0)) {
+      while (!stopped.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
         for (int side = 0; side < 2; side++) {
           bridge.send(
               new DemoTransferRequest(
@@ -50,6 +50,9 @@ public final class SteadyTraffic {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted between transfers", e);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.ledger;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +13,6 @@ import dev.mallard.chain.log.LogLedger;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.localnet.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -87,9 +87,16 @@ final class LedgerBridgeTest {
     long count = from.ledger().desk().link(to.id()).sent().count(); // Includes receipts.
 
     StreamId stream = new StreamId(from.id(), to.id());
-    assertTrue(
-        Await.until(TIMEOUT, () -> arrived(to.ledger(), stream) >= count),
-        () -> arrived(to.ledger(), stream) + " of " + count + " messages of " + stream);
+    waitForProcess(
+        () ->
+            "every message to arrive: "
+                + arrived(to.ledger(), stream)
+                + " of "
+                + count
+                + " messages of "
+                + stream,
+        TIMEOUT,
+        () -> arrived(to.ledger(), stream) >= count);
   }
 
   private static long arrived(LedgerConnector ledger, StreamId stream) {

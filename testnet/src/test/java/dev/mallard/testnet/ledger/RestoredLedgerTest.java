@@ -1,7 +1,9 @@
 package dev.mallard.testnet.ledger;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.PROCESS_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
@@ -11,7 +13,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus;
-import dev.mallard.testnet.localnet.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
@@ -113,9 +115,12 @@ final class RestoredLedgerTest {
 
     sendAndAwaitReceipt();
 
-    await(() -> primary.view().unhealthy().isEmpty());
+    await("the primary to be healthy", () -> primary.view().unhealthy().isEmpty());
     assertEquals(List.of(), copy.view().unhealthy());
-    await(() -> holdsNoBodies(primary) && holdsNoBodies(copy));
+    await(
+        "both ledgers to drop the message bodies",
+        EXPENSIVE_POLL_INTERVAL,
+        () -> holdsNoBodies(primary) && holdsNoBodies(copy));
   }
 
   private boolean holdsNoBodies(LedgerSide side) {
@@ -205,7 +210,7 @@ final class RestoredLedgerTest {
 
   private void sendAndAwaitReceipt() throws IOException {
     send(MESSAGES);
-    await(() -> link().unconfirmed() == 0);
+    await("a receipt for every message", EXPENSIVE_POLL_INTERVAL, () -> link().unconfirmed() == 0);
   }
 
   private LinkState link() {
@@ -218,20 +223,28 @@ final class RestoredLedgerTest {
 
   private void awaitDiagnosis(LedgerSide side, String check, LedgerSide restored, String symptom) {
     String diagnosis = "chain " + restored.id() + " was probably restored from a backup";
-    await(() -> {
-      for (NodeStatus.Health health : side.view().unhealthy()) {
-        if (health.component().equals(check) && health.detail().contains(diagnosis)) {
-          return health.detail().contains(symptom)
-              && health.remedy().contains("mallard mirror status");
-        }
-      }
-      return false;
-    });
+    await(
+        check + " to report '" + diagnosis + "' and '" + symptom + "'",
+        () -> {
+          for (NodeStatus.Health health : side.view().unhealthy()) {
+            if (health.component().equals(check) && health.detail().contains(diagnosis)) {
+              return health.detail().contains(symptom)
+                  && health.remedy().contains("mallard mirror status");
+            }
+          }
+          return false;
+        });
   }
 
-  private void await(Await.Condition condition) {
-    assertTrue(
-        Await.until(TIMEOUT, condition),
-        () -> primary.view().unhealthy() + " and " + copy.view().unhealthy());
+  private void await(String description, Callable<Boolean> condition) {
+    await(description, PROCESS_POLL_INTERVAL, condition);
+  }
+
+  private void await(String description, Duration pollInterval, Callable<Boolean> condition) {
+    waitForProcess(
+        () -> description + "\n" + primary.view().unhealthy() + " and " + copy.view().unhealthy(),
+        TIMEOUT,
+        pollInterval,
+        condition);
   }
 }

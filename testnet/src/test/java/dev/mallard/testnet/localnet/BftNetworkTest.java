@@ -1,5 +1,7 @@
 package dev.mallard.testnet.localnet;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +11,6 @@ import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.DemoTransferRequest;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.chain.BftChainTest;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.ChainFamily;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
@@ -63,12 +64,13 @@ public final class BftNetworkTest {
       send(client, 1, 1);
       network.resumeChain(0);
       awaitArrival(client);
-      assertTrue(
-          Await.until(
-              TIMEOUT,
-              () ->
-                  ChainNodeStatus.of(network.state()).stream()
-                      .allMatch(node -> node.block().isPresent())));
+      waitForProcess(
+          "every chain node to report a block",
+          TIMEOUT,
+          EXPENSIVE_POLL_INTERVAL,
+          () ->
+              ChainNodeStatus.of(network.state()).stream()
+                  .allMatch(node -> node.block().isPresent()));
       for (StreamId stream : client.streams()) {
         checkDeliveries(client.deliveries(stream));
       }
@@ -93,10 +95,17 @@ public final class BftNetworkTest {
 
   public static void awaitArrival(TokenBridgeClient client) {
     for (StreamId stream : client.streams()) {
-      assertTrue(
-          Await.until(TIMEOUT, () -> executed(client, stream).equals(sent(client, stream))),
+      waitForProcess(
           () ->
-              stream + ": sent " + sent(client, stream) + ", executed " + executed(client, stream));
+              "every entry to be executed on "
+                  + stream
+                  + ": sent "
+                  + sent(client, stream)
+                  + ", executed "
+                  + executed(client, stream),
+          TIMEOUT,
+          EXPENSIVE_POLL_INTERVAL,
+          () -> executed(client, stream).equals(sent(client, stream)));
     }
   }
 

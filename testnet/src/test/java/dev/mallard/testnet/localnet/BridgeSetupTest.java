@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
@@ -11,7 +11,6 @@ import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.DemoTransferRequest;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
@@ -64,7 +63,7 @@ final class BridgeSetupTest {
         ChainClient client = ChainClient.open(73, chain.rpcUrl().toString())) {
       chain.startClock();
       long before = client.latestBlock();
-      assertTrue(Await.until(Duration.ofSeconds(10), () -> newest(client) > before + 1));
+      waitForProcess("two new blocks", Duration.ofSeconds(10), () -> newest(client) > before + 1);
       long timestamp = client.block(client.latestBlock()).getTimestamp().longValueExact();
       assertEquals(System.currentTimeMillis() / 1000.0, (double) timestamp, 2.5);
     }

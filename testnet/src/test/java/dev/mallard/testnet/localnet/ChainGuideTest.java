@@ -1,5 +1,7 @@
 package dev.mallard.testnet.localnet;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,7 +26,6 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
@@ -126,7 +127,11 @@ final class ChainGuideTest {
   }
 
   private static void checkTokens(QuoteService service) {
-    assertTrue(Await.until(Duration.ofMinutes(1), () -> service.deployment().isComplete()));
+    waitForProcess(
+        "the token list to be complete",
+        Duration.ofMinutes(1),
+        EXPENSIVE_POLL_INTERVAL,
+        () -> service.deployment().isComplete());
     dev.mallard.guide.BridgeDirectory deployment = service.deployment();
     assertEquals(
         List.of("C81", "T81", "C82", "T82"),

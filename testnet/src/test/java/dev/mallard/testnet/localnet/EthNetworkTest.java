@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,6 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.chain.BftChainTest;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.ChainFamily;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,9 +95,9 @@ final class EthNetworkTest {
     }
   }
 
-  private static void await(String description, Await.Condition condition) {
+  private static void await(String description, Callable<Boolean> condition) {
     long begin = System.nanoTime();
-    assertTrue(Await.until(TIMEOUT, POLL_INTERVAL, condition), description);
+    waitForProcess(description, TIMEOUT, POLL_INTERVAL, condition);
     BftChainTest.printProgress(
         description + " (" + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s)");
   }

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.mirror;
 
-import dev.mallard.testnet.localnet.process.Await;
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
+
 import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +14,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs {@code mallard} commands in this process, and waits for their effects. */
 final class Operator {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final Duration POLL = Duration.ofMillis(200);
 
   private Operator() {}
 
@@ -36,20 +37,21 @@ final class Operator {
    */
   static void eventually(String description, Executable assertions) {
     AtomicReference<Throwable> last = new AtomicReference<>();
-    boolean hasPassed =
-        Await.until(
-            TIMEOUT,
-            POLL,
-            () -> {
-              try {
-                assertions.execute();
-                return true;
-              } catch (Throwable notYet) {
-                last.set(notYet);
-                return false;
-              }
-            });
-    if (!hasPassed) {
+    try {
+      waitForProcess(
+          description,
+          TIMEOUT,
+          EXPENSIVE_POLL_INTERVAL,
+          () -> {
+            try {
+              assertions.execute();
+              return true;
+            } catch (Throwable notYet) {
+              last.set(notYet);
+              return false;
+            }
+          });
+    } catch (AssertionError timeout) {
       throw new AssertionError("timed out: " + description, last.get());
     }
   }

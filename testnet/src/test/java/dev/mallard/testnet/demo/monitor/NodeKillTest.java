@@ -1,5 +1,7 @@
 package dev.mallard.testnet.demo.monitor;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,7 +24,6 @@ import dev.mallard.testnet.demo.evidence.SupplyEvidence;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -116,7 +118,11 @@ final class NodeKillTest {
         traffic.stop();
         NodeMonitor monitor =
             new NodeMonitor(network, node -> !node.stake().equals(OBSERVER_STAKE));
-        assertTrue(Await.until(TIMEOUT, () -> isDone(monitor, bridge)), this::trace);
+        waitForProcess(
+            () -> "every message to be executed and the nodes to be idle\n" + trace(),
+            TIMEOUT,
+            EXPENSIVE_POLL_INTERVAL,
+            () -> isDone(monitor, bridge));
       }
       checkChains(bridge);
     }
@@ -170,7 +176,10 @@ final class NodeKillTest {
     killOnNewStatement(fixture, pair, round + 1, ", with a slow disk");
     restart(fixture, pair, Optional.empty());
     for (Victim victim : pair) {
-      assertTrue(Await.until(TIMEOUT, () -> isReadyAgain(fixture, victim)), this::trace);
+      waitForProcess(
+          () -> victim.name() + " to be ready again\n" + trace(),
+          TIMEOUT,
+          () -> isReadyAgain(fixture, victim));
     }
   }
 
@@ -185,7 +194,9 @@ final class NodeKillTest {
   private void awaitRandomInstant() {
     Duration wait = Duration.ofMillis(random.nextInt(INSTANT_MILLIS_MAX));
     long instant = System.nanoTime() + wait.toNanos();
-    Await.until(wait, () -> System.nanoTime() >= instant);
+    for (long left = wait.toNanos(); left > 0; left = instant - System.nanoTime()) {
+      LockSupport.parkNanos(left);
+    }
   }
 
   private static void restart(Fixture fixture, List<Victim> pair, Optional<Class<?>> program)
@@ -223,7 +234,10 @@ final class NodeKillTest {
     long beyond = 0;
     if (kind == ObservedMessages.StatementKind.HELD) {
       ObserverPeers observers = fixture.observers();
-      assertTrue(Await.until(TIMEOUT, () -> observers.isConnected(victim.id())), this::trace);
+      waitForProcess(
+          () -> victim.name() + " to connect\n" + trace(),
+          TIMEOUT,
+          () -> observers.isConnected(victim.id()));
       beyond = observers.observed().highestAttested(victim.incoming().source());
     }
     assertTrue(
@@ -233,8 +247,10 @@ final class NodeKillTest {
 
   private void kill(Fixture fixture, Victim victim, String when) throws IOException {
     fixture.network().killNode(victim.side(), victim.index());
-    assertTrue(
-        Await.until(TIMEOUT, () -> fixture.observers().isDisconnected(victim.id())), this::trace);
+    waitForProcess(
+        () -> victim.name() + " to disconnect\n" + trace(),
+        TIMEOUT,
+        () -> fixture.observers().isDisconnected(victim.id()));
     ObservedMessages.Statements statements =
         fixture.observers().observed().statementsOf(victim.id());
     long executedFinal = fixture.chains().executed(victim.side(), victim.incoming().source());

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.localnet.chain;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
+
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.process.StartFailedException;
@@ -35,19 +36,13 @@ public record AnvilProcess(URI url, EvmNode rpc, ChildProcess process) implement
             url,
             new EvmNode(url),
             ChildProcess.start("chain-" + id, command, folder, folder.resolve(id + ".log")));
-    if (!Await.until(Duration.ofMinutes(1), anvil::isUp)) {
+    try {
+      waitForProcess("anvil to respond", Duration.ofMinutes(1), () -> anvil.rpc.chainId() > 0);
+    } catch (AssertionError | RuntimeException failure) {
       anvil.close();
-      throw new StartFailedException("anvil did not start: " + anvil.process.logTail());
+      throw new StartFailedException("anvil did not start: " + anvil.process.logTail(), failure);
     }
     return anvil;
-  }
-
-  private boolean isUp() {
-    try {
-      return rpc.chainId() > 0;
-    } catch (IOException notYet) {
-      return false;
-    }
   }
 
   @Override

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.localnet.chain;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.CommandResult;
@@ -72,7 +72,8 @@ public final class BftChainTest {
         submit(client, sender, 0, 3);
         submit(client, sender, 0, 4);
         submit(client, sender, 1, 3);
-        assertTrue(Await.until(TIMEOUT, () -> nonceOf(client, sender) == 2));
+        waitForProcess(
+            "the sender's nonce to reach 2", TIMEOUT, () -> nonceOf(client, sender) == 2);
       }
     } finally {
       started.forEach(ChildProcess::close);

@@ -34,7 +34,6 @@ import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.ReleasedContracts;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -223,7 +222,8 @@ public final class HardforkChain implements AutoCloseable {
   }
 
   public static void await(String description, Callable<Boolean> condition) {
-    waitIgnoringExceptions(Duration.ofMinutes(2), Await.POLL, () -> description, condition);
+    waitIgnoringExceptions(
+        Duration.ofMinutes(2), Duration.ofMillis(50), () -> description, condition);
   }
 
   @Override

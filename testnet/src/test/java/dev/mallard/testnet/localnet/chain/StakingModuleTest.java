@@ -1,7 +1,8 @@
 package dev.mallard.testnet.localnet.chain;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.admin.FirstEpoch;
@@ -18,7 +19,6 @@ import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -122,19 +122,16 @@ final class StakingModuleTest {
       call(client, Wallet.open(client, key.bridge()), registry, registry.awake());
     }
     List<BigInteger> changed = List.of(votes(3), votes(6));
-    assertTrue(
-        Await.until(
-            TIMEOUT,
-            () -> {
-              try {
-                call(client, admin, registry, registry.endEpoch());
-                return stakes(file, client).equals(changed);
-              } catch (IOException tooEarly) {
-                // The registry counts new stake only after a delay, a few seconds in this test,
-                // so endEpoch may revert until then.
-                return false;
-              }
-            }));
+    // The registry counts new stake only after a delay, a few seconds in this test. Until then,
+    // endEpoch may revert, which throws an IOException.
+    waitForProcess(
+        "an epoch with the changed stakes",
+        TIMEOUT,
+        EXPENSIVE_POLL_INTERVAL,
+        () -> {
+          call(client, admin, registry, registry.endEpoch());
+          return stakes(file, client).equals(changed);
+        });
   }
 
   private static BigInteger votes(long count) {

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.localnet.node;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.process.Await;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,11 +24,11 @@ class PeerSwitchTest {
     assertTrue(open.isOpen());
 
     partition.begin();
-    assertTrue(Await.until(TIMEOUT, () -> !open.isOpen()));
+    waitForProcess("the partition to close the open connection", TIMEOUT, () -> !open.isOpen());
     assertFalse(opened(peers).isOpen());
 
     partition.end();
-    assertTrue(Await.until(TIMEOUT, () -> opened(peers).isOpen()));
+    waitForProcess("a new connection to stay open", TIMEOUT, () -> opened(peers).isOpen());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet.process;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -30,7 +31,7 @@ final class ChildProcessTest {
   void outputIsWrittenToTheLog() throws IOException {
     ChildProcess echo =
         ChildProcess.start("echo", List.of("echo", "hello"), temp, temp.resolve("log"));
-    assertTrue(Await.until(Duration.ofSeconds(10), () -> !echo.isAlive()));
+    waitForProcess("echo to exit", Duration.ofSeconds(10), () -> !echo.isAlive());
     assertEquals("hello", echo.logTail());
   }
 
@@ -42,7 +43,10 @@ final class ChildProcessTest {
             List.of("sh", "-c", "trap '' TERM; echo ready; while :; do sleep 1; done"),
             temp,
             temp.resolve("log"));
-    assertTrue(Await.until(Duration.ofSeconds(10), () -> stubborn.logTail().contains("ready")));
+    waitForProcess(
+        "the process to ignore SIGTERM",
+        Duration.ofSeconds(10),
+        () -> stubborn.logTail().contains("ready"));
     stubborn.close();
     assertFalse(stubborn.isAlive());
   }

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.localnet.state;
 
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.Sleepers;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,11 +121,12 @@ final class NetworkStateFileTest {
     ChildProcess sleeper = Sleepers.start(temp);
     NetworkStateFile.write(folder, state(sleeper));
     sleeper.pause();
-    assertTrue(Await.until(Duration.ofSeconds(10), sleeper::isPaused));
+    waitForProcess("the process to be paused", Duration.ofSeconds(10), sleeper::isPaused);
     sleeper.requestStop();
-    assertTrue(
-        Await.until(Duration.ofSeconds(5), () -> !sleeper.isAlive()),
-        "a suspended process cannot handle SIGTERM, so it must be killed");
+    waitForProcess(
+        "the process to exit: a suspended process cannot handle SIGTERM, so it must be killed",
+        Duration.ofSeconds(5),
+        () -> !sleeper.isAlive());
     NetworkShutdown.down(folder);
   }
 

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.localnet.toolchain;
 
+import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
+import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,7 +13,6 @@ import dev.mallard.testnet.localnet.BftNetworkTest;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.chain.BftChainTest;
-import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.ChainFamily;
@@ -90,7 +91,11 @@ final class AvalancheNetworkTest {
   /** Waits until exactly {@code count} VM plugin processes run. A plugin exits with its node. */
   private void awaitPlugins(int count) throws IOException {
     String folder = temp.toRealPath().toString();
-    assertTrue(Await.until(Duration.ofSeconds(30), () -> processesFrom(folder) == count));
+    waitForProcess(
+        "exactly " + count + " VM plugin processes",
+        Duration.ofSeconds(30),
+        EXPENSIVE_POLL_INTERVAL,
+        () -> processesFrom(folder) == count);
   }
 
   private static long processesFrom(String folder) {
