@@ -8,6 +8,7 @@ import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.loss.LossDetector;
 import dev.mallard.c3b.quack.QuackSharing;
 import dev.mallard.c3b.quack.QuackTracker;
+import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
@@ -24,6 +25,7 @@ import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * schedule assigns to it ([SEND-1]) within a window ([SEND-2]), combines acks into quacks
  * ([QUACK-1]), and resends a bundle that a quorum reports missing when the schedule selects it for
  * that resend ([LOSS-1], [LOSS-2]). It takes over a first transmission if the senders before it in
- * the bundle's resend order are suspected to be down ([DLV-5]).
+ * the bundle's resend order are suspected to be down ([DLV-5]). It also answers the fetch and
+ * re-signing requests of destination replicas, within rate limits.
  *
  * <p>Every source replica tracks every bundle and computes the same sequence of sender and receiver
  * pairs for it, so without faults a bundle is sent once and replicas need no coordination. Acks
@@ -52,6 +55,11 @@ import org.jspecify.annotations.Nullable;
 public final class StreamSender {
   /** The placeholder index for a replica that is not in the newest validator set. */
   private static final int NO_INDEX = FormerSenders.SELF_GONE;
+
+  /**
+   * The interval at which each destination replica earns one more re-signing request ([EPOCH-8]).
+   */
+  private static final long RENEWAL_MILLIS = 250;
 
   private final StreamId stream;
   private final C3bParameters parameters;
@@ -81,7 +89,8 @@ public final class StreamSender {
   private ResendOrders resendOrders;
   private AckPollSchedule polls;
   private QuackSharing sharing;
-  private SourceRequests requests;
+  private ServeBudget serves;
+  private ServeBudget renewals;
 
   /**
    * Creates a sender that uses the standard {@link TransmissionSchedule}.
@@ -162,7 +171,10 @@ public final class StreamSender {
             formerSet -> schedules.apply(formerSet, destination));
     polls = new AckPollSchedule(window, parameters);
     sharing = new QuackSharing(parameters.ackIntervalMillis(), self);
-    requests = new SourceRequests(parameters, destination, clock);
+    serves =
+        new ServeBudget(
+            destination.size(), parameters.ackIntervalMillis(), parameters.windowBundles());
+    renewals = new ServeBudget(destination.size(), RENEWAL_MILLIS, 0);
   }
 
   /**
@@ -182,8 +194,8 @@ public final class StreamSender {
       case Input.RoutesChanged changed -> routes = changed;
       case Input.PeersChanged changed -> onPeers(changed.down(), out);
       case Input.TablesChanged changed -> onValidatorSetsChanged(out);
-      case Input.FetchRequested request -> requests.onFetchRequested(request, quacked(), out);
-      case Input.RenewalRequested requested -> requests.onRenewalRequested(requested, out);
+      case Input.FetchRequested request -> onFetchRequested(request, out);
+      case Input.RenewalRequested requested -> onRenewalRequested(requested, out);
     }
     checkInvariants();
   }
@@ -448,6 +460,42 @@ public final class StreamSender {
 
   private void sendAnnounce(int receiver, Consumer<Effect.Sender> out) {
     out.accept(new Effect.SendAnnounce(destination.replica(receiver), top, quacked()));
+  }
+
+  // --- requests from destination replicas ---
+
+  /**
+   * Serves quacked bundles to a destination replica, within that replica's rate limit. A quack
+   * proves that a correct replica holds a bundle, not that it always will: it may lose its disk, or
+   * too much stake may be Byzantine. So the source keeps serving the bundle for a while
+   * ([EPOCH-4]).
+   */
+  private void onFetchRequested(Input.FetchRequested request, Consumer<Effect.Sender> out) {
+    OptionalInt receiver = destination.indexOf(request.peer());
+    long last = Math.min(quacked(), request.from() + request.count() - 1L);
+    if (receiver.isPresent()
+        && request.from() >= 1
+        && request.from() <= last
+        && request.count() <= parameters.fetchBatchBundles()
+        && serves.tryAcquireRequest(receiver.getAsInt(), clock.now())) {
+      int count = serves.takeBundles(receiver.getAsInt(), (int) (last - request.from() + 1));
+      if (count > 0) {
+        out.accept(new Effect.ServeBundles(request.peer(), request.from(), count));
+      }
+    }
+  }
+
+  /**
+   * Handles a destination replica's request to re-sign a bundle whose signers' trusting period has
+   * ended ([EPOCH-8]). Within that replica's rate limit, it asks the runtime for a new attestation.
+   * The bundle need not be known here as certified, because this node may have built it without
+   * ever seeing its certificate.
+   */
+  private void onRenewalRequested(Input.RenewalRequested request, Consumer<Effect.Sender> out) {
+    OptionalInt receiver = destination.indexOf(request.peer());
+    if (receiver.isPresent() && renewals.tryAcquireRequest(receiver.getAsInt(), clock.now())) {
+      out.accept(new Effect.AttestAgain(request.peer(), request.epoch(), request.sequence()));
+    }
   }
 
   // --- views ---
