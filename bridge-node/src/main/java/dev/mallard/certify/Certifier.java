@@ -72,7 +72,9 @@ public final class Certifier {
     this.certified = quacked;
     this.quacked = quacked;
     this.collectors = new Collectors(self, routing, tables.newest());
-    this.conflicts = new ConflictDetector(pending, collectors, this::peers);
+    this.conflicts =
+        new ConflictDetector(
+            this::find, this::getOrCreateInWindow, this::isOtherValidator, collectors, this::peers);
     this.signers = new EpochSigners(tables.newest());
   }
 
@@ -89,7 +91,7 @@ public final class Certifier {
       case CertifyInput.CertificateArrived created ->
           onCertificate(nowMillis, created.replica(), created.certificate(), out);
       case CertifyInput.ConflictArrived relayed ->
-          onConflict(relayed.signer(), relayed.statements(), out);
+          conflicts.onConflict(relayed.signer(), relayed.statements(), out);
       case CertifyInput.PeerConnected peer ->
           sendPendingAttestations(peer.replica(), bundle -> true, out);
       case CertifyInput.Quacked frontier -> onQuacked(frontier.sequence(), out);
@@ -290,24 +292,10 @@ public final class Certifier {
     }
   }
 
-  private void onConflict(
-      ReplicaId signer, List<SignedAttestation> statements, Consumer<CertifyEffect> out) {
-    SignedAttestation signed = statements.getFirst();
-    long sequence = signed.attestation().sequence();
-    boolean isValidator =
-        tables.known().stream().anyMatch(table -> table.indexOf(signer).isPresent());
-    if (signer.equals(self) || !isValidator) {
-      return;
-    }
-    if (statements.size() > 1) {
-      conflicts.onPair(signer, signed, statements.getLast(), out);
-      return;
-    }
-    conflicts.compareByCount(signer, signed, out);
-    if (pending.containsKey(sequence) || (sequence > certified && !isTooFarAhead(sequence))) {
-      conflicts.compare(signer, getOrCreate(sequence), signed, out);
-      getOrCreate(sequence).onRelayed(signer, signed);
-    }
+  /** Returns whether a replica other than this one is in any known validator set of the source. */
+  private boolean isOtherValidator(ReplicaId replica) {
+    return !replica.equals(self)
+        && tables.known().stream().anyMatch(table -> table.indexOf(replica).isPresent());
   }
 
   /**
@@ -493,6 +481,20 @@ public final class Certifier {
             bundle
                 .allOwn()
                 .forEach(signed -> out.accept(new CertifyEffect.SendAttestation(replica, signed))));
+  }
+
+  private Optional<PendingCertificate> find(long sequence) {
+    return Optional.ofNullable(pending.get(sequence));
+  }
+
+  /**
+   * Returns the bundle's state if it is in memory. Otherwise creates it, unless the bundle is
+   * already certified or too far ahead.
+   */
+  private Optional<PendingCertificate> getOrCreateInWindow(long sequence) {
+    return pending.containsKey(sequence) || (sequence > certified && !isTooFarAhead(sequence))
+        ? Optional.of(getOrCreate(sequence))
+        : Optional.empty();
   }
 
   private PendingCertificate getOrCreate(long sequence) {

@@ -3,9 +3,10 @@ package dev.mallard.certify;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.stake.ReplicaId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -16,20 +17,30 @@ import java.util.stream.Stream;
  */
 final class ConflictDetector {
   private final StatementsByCount counts = new StatementsByCount();
-  private final Map<Long, PendingCertificate> bundles;
+  private final LongFunction<Optional<PendingCertificate>> bundles;
+  private final LongFunction<Optional<PendingCertificate>> bundlesInWindow;
+  private final Predicate<ReplicaId> isOtherValidator;
   private final Collectors collectors;
   private final Supplier<Stream<ReplicaId>> peers;
 
   /**
    * Creates a detector over the certifier's state.
    *
-   * @param bundles the certifier's bundles by sequence number, which this class only reads
+   * @param bundles looks up a bundle by sequence number, without changing the certifier's state
+   * @param bundlesInWindow like {@code bundles}, but creates the state of an unknown bundle that is
+   *     within the certifier's window
+   * @param isOtherValidator whether a replica is a known validator of the source other than this
+   *     one
    */
   ConflictDetector(
-      Map<Long, PendingCertificate> bundles,
+      LongFunction<Optional<PendingCertificate>> bundles,
+      LongFunction<Optional<PendingCertificate>> bundlesInWindow,
+      Predicate<ReplicaId> isOtherValidator,
       Collectors collectors,
       Supplier<Stream<ReplicaId>> peers) {
     this.bundles = bundles;
+    this.bundlesInWindow = bundlesInWindow;
+    this.isOtherValidator = isOtherValidator;
     this.collectors = collectors;
     this.peers = peers;
   }
@@ -71,7 +82,7 @@ final class ConflictDetector {
   }
 
   private Optional<PendingCertificate> bundleWithSameCount(Attestation theirs) {
-    return counts.otherSequence(theirs).map(bundles::get);
+    return counts.otherSequence(theirs).flatMap(bundles::apply);
   }
 
   /**
@@ -94,10 +105,35 @@ final class ConflictDetector {
   }
 
   /**
+   * Handles one or two attestations by {@code signer} that a peer relayed ([CERT-5]). A single one
+   * is compared with the signer's earlier attestations, and is kept for later comparisons if its
+   * bundle is in memory or within the window.
+   */
+  void onConflict(
+      ReplicaId signer, List<SignedAttestation> statements, Consumer<CertifyEffect> out) {
+    SignedAttestation signed = statements.getFirst();
+    long sequence = signed.attestation().sequence();
+    if (!isOtherValidator.test(signer)) {
+      return;
+    }
+    if (statements.size() > 1) {
+      onPair(signer, signed, statements.getLast(), out);
+      return;
+    }
+    compareByCount(signer, signed, out);
+    bundlesInWindow
+        .apply(sequence)
+        .ifPresent(bundle -> {
+          compare(signer, bundle, signed, out);
+          bundle.onRelayed(signer, signed);
+        });
+  }
+
+  /**
    * Handles two attestations by {@code replica} that a peer relayed as evidence of equivocation.
    * Reports them if they contradict each other and the evidence is new, but does not forward them.
    */
-  void onPair(
+  private void onPair(
       ReplicaId replica,
       SignedAttestation one,
       SignedAttestation other,
