@@ -59,6 +59,9 @@ final class Acknowledger {
   private AckSchedule sweeps;
   private CollectorAcks collectors;
 
+  /** For each source replica, the highest bundle received directly from it since the last reset. */
+  private long[] highestReceived;
+
   Acknowledger(
       C3bParameters parameters, HeldBundles held, StepClock clock, Source source, int self) {
     this.parameters = parameters;
@@ -74,6 +77,7 @@ final class Acknowledger {
     sweeps = new AckSchedule(newest.table().size(), Math.max(self, 0), parameters);
     sweeps.sweepOnly(sender -> isStuck || !usesCollectors(sender));
     collectors = new CollectorAcks(newest.table().size(), parameters);
+    highestReceived = new long[newest.table().size()];
     lastProgressAt = clock.now();
     isSampled = false;
   }
@@ -95,9 +99,17 @@ final class Acknowledger {
     return senders.filter(this::usesCollectors).toList();
   }
 
-  /** Records that a bundle arrived directly from a source replica. */
-  void onReceivedFromSource(ReplicaId from, long sequence) {
-    lastCrossing = new LastCrossing(from.key(), sequence);
+  /**
+   * Records that a bundle arrived directly from a source replica. Acks name it as the last one
+   * received from the source only if its sequence number exceeds all earlier ones from that sender.
+   *
+   * @param sender the index of {@code from} in the source's newest validator set
+   */
+  void onReceivedFromSource(ReplicaId from, int sender, long sequence) {
+    if (sequence > highestReceived[sender]) {
+      highestReceived[sender] = sequence;
+      lastCrossing = new LastCrossing(from.key(), sequence);
+    }
   }
 
   void onDurable(CertifiedBundle bundle, boolean isByFirstPair) {

@@ -211,9 +211,8 @@ public final class StreamReceiver {
     int sender = source.indexOf(from).orElse(NO_INDEX);
     if (sender != NO_INDEX
         && !(verdict instanceof OfferVerdict.Invalid)
-        && parameters.isLossTimeoutMeasured()
-        && broadcastBudget.isNew(sender, sequence)) {
-      acks.onReceivedFromSource(from, sequence);
+        && parameters.isLossTimeoutMeasured()) {
+      acks.onReceivedFromSource(from, sender, sequence);
     }
     switch (verdict) {
       case OfferVerdict.Wanted wanted -> verify(from, bundle, Stage.VERIFYING, out);

@@ -3,12 +3,11 @@ package dev.mallard.c3b.receive;
 import java.util.Arrays;
 
 /**
- * Tracks the bundles that each source replica sends directly to this replica, and limits how many
- * off-schedule bundles from each sender it broadcasts to its local peers ([RECV-2]). A bundle is
- * off-schedule if its first pair has a different receiver. Some off-schedule bundles are
- * legitimate: resends, and bundles redirected from an offline peer ([DLV-5]). Without a limit,
- * however, one Byzantine sender could send every bundle to every receiver, and each receiver would
- * broadcast it.
+ * Limits how many off-schedule bundles from each source replica this replica broadcasts to its
+ * local peers ([RECV-2]). A bundle is off-schedule if its first pair has a different receiver. Some
+ * off-schedule bundles are legitimate: resends, and bundles redirected from an offline peer
+ * ([DLV-5]). Without a limit, however, one Byzantine sender could send every bundle to every
+ * receiver, and each receiver would broadcast it.
  */
 public final class BroadcastBudget {
   /**
@@ -25,7 +24,6 @@ public final class BroadcastBudget {
   private static final int BUNDLES_PER_REFILL = 3;
 
   private final int[] offScheduleBudget;
-  private final long[] last;
   private int scheduledBundles;
 
   /**
@@ -35,19 +33,7 @@ public final class BroadcastBudget {
    */
   public BroadcastBudget(int senders) {
     this.offScheduleBudget = new int[senders];
-    this.last = new long[senders];
     Arrays.fill(offScheduleBudget, OFF_SCHEDULE_MAX);
-  }
-
-  /**
-   * Records a bundle from a sender, and returns whether its sequence number exceeds all earlier
-   * ones from that sender. Only such a bundle is named in acks as the last one received from the
-   * source.
-   */
-  public boolean isNew(int sender, long sequence) {
-    boolean isNew = sequence > last[sender];
-    last[sender] = Math.max(last[sender], sequence);
-    return isNew;
   }
 
   /**
