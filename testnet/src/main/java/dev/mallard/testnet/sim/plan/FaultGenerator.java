@@ -1,5 +1,6 @@
 package dev.mallard.testnet.sim.plan;
 
+import dev.mallard.chain.TableUpdate;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.chain.RpcFault;
 import java.math.BigInteger;
@@ -16,8 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Generates the random faults of a {@link SimPlan} and chooses its Byzantine replicas. */
+/** Adds random faults, validator set changes and Byzantine replicas to a {@link SimPlan}. */
 final class FaultGenerator {
+  /** One run in this many has validator set changes, if it has any faults. */
+  private static final int EPOCHS_ONE_IN = 5;
+
+  private static final int EPOCHS_MAX = 3;
+
+  /** Among the runs with validator set changes, one in this many lets a trusting period expire. */
+  private static final int TABLES_END_ONE_IN = 3;
+
   private final Random random;
   private final Set<FaultKind> kinds;
   private final List<Misbehaviour> acts =
@@ -28,11 +37,29 @@ final class FaultGenerator {
     this.kinds = kinds;
   }
 
+  /** Returns the plan with faults of the enabled kinds and, in some runs, new epochs. */
+  SimPlan addTo(SimPlan faultFree) {
+    PlanBuilder draft = new PlanBuilder(faultFree);
+    if (kinds.contains(FaultKind.BYZANTINE)) {
+      draft.byzantine.putAll(byzantine(faultFree));
+    }
+    draft.faults.addAll(faults(faultFree, draft.byzantine));
+    if (draft.seed % (2 * PlanGenerator.COLLECTORS_ONE_IN) == 1) {
+      // In half of the runs with collectors, all Byzantine replicas equivocate, to test that
+      // conflicting attestations are relayed.
+      addToByzantine(draft, Misbehaviour.EQUIVOCATES);
+    }
+    if (Math.floorMod(draft.seed, EPOCHS_ONE_IN) == EPOCHS_ONE_IN - 1 && !kinds.isEmpty()) {
+      addEpochs(draft);
+    }
+    return draft.plan();
+  }
+
   /**
    * Chooses Byzantine nodes with at most {@code r} stake on each chain, and returns each node's
    * misbehaviours.
    */
-  Map<Integer, Set<Misbehaviour>> byzantine(SimPlan plan) {
+  private Map<Integer, Set<Misbehaviour>> byzantine(SimPlan plan) {
     Map<Integer, Set<Misbehaviour>> byzantine = new TreeMap<>();
     boolean isColluding = random.nextBoolean();
     if (plan.sides().size() > 2) {
@@ -78,7 +105,7 @@ final class FaultGenerator {
   }
 
   /** Generates faults of the enabled kinds, with random start and end times. */
-  List<Fault> faults(SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine) {
+  private List<Fault> faults(SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine) {
     List<Fault> faults = new ArrayList<>();
     if (kinds.contains(FaultKind.CRASHES_FOR_EVER)) {
       addPermanentCrashes(plan, byzantine, faults);
@@ -155,5 +182,89 @@ final class FaultGenerator {
 
   private long start(SimPlan plan) {
     return 100L + random.nextInt((int) Math.max(1, plan.healAtMillis() - 200));
+  }
+
+  /**
+   * Adds up to {@code EPOCHS_MAX} validator set changes, omitting any that would exceed the fault
+   * model's bounds or the stake that a validator set update can encode. In some runs, it also lets
+   * a trusting period expire, adds {@link Misbehaviour#OTHER_EPOCH} to the Byzantine replicas, or
+   * makes departed validators stop their nodes.
+   */
+  private static void addEpochs(PlanBuilder draft) {
+    Random epochRandom = new Random(draft.seed);
+    for (int i = 0; i < EPOCHS_MAX; i++) {
+      int side = epochRandom.nextInt(draft.sides.size());
+      int places = 1 + epochRandom.nextInt(Math.max(1, draft.sides.get(side).table().size() - 1));
+      long at = 100L + epochRandom.nextInt((int) draft.healAtMillis - 200);
+      Fault next =
+          new Fault.NewEpoch(
+              side, places, excludedNodes(draft.plan(), side, epochRandom), at, Fault.FOREVER);
+      draft.faults.add(next);
+      if (!fitsTableUpdate(draft.sides.get(side))
+          || !PlanRules.validationError(draft.plan()).isEmpty()) {
+        draft.faults.remove(next);
+      }
+    }
+    if (draft.seed / EPOCHS_ONE_IN % TABLES_END_ONE_IN == 0) {
+      addTablesEnd(draft, epochRandom);
+    }
+    if (epochRandom.nextBoolean()) { // Byzantine replicas get former validators' keys.
+      addToByzantine(draft, Misbehaviour.OTHER_EPOCH);
+    }
+    if (epochRandom.nextBoolean()) {
+      draft.faults.replaceAll(
+          fault -> fault instanceof Fault.NewEpoch ? fault.until(fault.from()) : fault);
+    }
+  }
+
+  private static void addToByzantine(PlanBuilder draft, Misbehaviour misbehaviour) {
+    draft.byzantine.replaceAll(
+        (_, acts) -> EnumSet.of(misbehaviour, acts.toArray(Misbehaviour[]::new)));
+  }
+
+  /**
+   * Returns whether the chain's total stake is small enough to be encoded in a validator set
+   * update.
+   */
+  private static boolean fitsTableUpdate(SimPlan.Side side) {
+    return side.table().total().units().bitLength() <= TableUpdate.STAKE_BITS_MAX;
+  }
+
+  /**
+   * Adds a fault in which the remote validator sets that one chain trusts expire, unless that makes
+   * the plan invalid. All other chains start a new epoch at the moment of expiry, because the
+   * chain's council can replace an expired set only with a newer one.
+   */
+  private static void addTablesEnd(PlanBuilder draft, Random epochRandom) {
+    int council = epochRandom.nextInt(draft.sides.size());
+    long end = 100L + epochRandom.nextInt((int) draft.healAtMillis - 200);
+    long renewed = end + epochRandom.nextInt((int) (draft.healAtMillis - end));
+    List<Fault> faults = new ArrayList<>();
+    faults.add(new Fault.TablesEnd(council, end, renewed));
+    for (int side = 0; side < draft.sides.size(); side++) {
+      if (side != council) {
+        faults.add(new Fault.NewEpoch(side, 0, Set.of(), end, Fault.FOREVER));
+      }
+    }
+    draft.faults.addAll(faults);
+    if (!draft.sides.stream().allMatch(FaultGenerator::fitsTableUpdate)
+        || !PlanRules.validationError(draft.plan()).isEmpty()) {
+      draft.faults.removeAll(faults);
+    }
+  }
+
+  /**
+   * Chooses the nodes to exclude from an epoch. Half of the epochs exclude none; the others exclude
+   * each node with probability 1/3, or 2/3 in some runs.
+   */
+  private static Set<Integer> excludedNodes(SimPlan plan, int side, Random random) {
+    if (random.nextBoolean()) {
+      return Set.of();
+    }
+    int thirds = plan.seed() / EPOCHS_ONE_IN % 4 == 0 ? 2 : 1;
+    return plan.nodesOf(side)
+        .filter(_ -> random.nextInt(3) < thirds)
+        .boxed()
+        .collect(Collectors.toSet());
   }
 }
