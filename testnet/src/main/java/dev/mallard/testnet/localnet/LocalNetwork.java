@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.client.NodeApi;
-import dev.mallard.testnet.localnet.chain.BftNodeJoiner;
+import dev.mallard.testnet.localnet.chain.BftChain;
 import dev.mallard.testnet.localnet.chain.EtcdChain;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.node.NodeFiles;
@@ -241,7 +241,7 @@ public final class LocalNetwork implements AutoCloseable {
   /** Adds a node to a BFT chain. The node's operator can then make it a validator. */
   public synchronized void addChainNode(int side) throws IOException {
     Side chain = side(side);
-    ChainNode added = BftNodeJoiner.start(chain, folder, this::onStarted);
+    ChainNode added = BftChain.join(chain, folder, this::onStarted);
     saveSide(side, chain.withChainNode(chain.chainNodes().size(), added));
   }
 

@@ -80,7 +80,7 @@ final class StakingModuleTest {
         assertRegistryFollowsModule(client, chain, folder.chains().resolve(Long.toString(ID)));
         NetworkState.Side side =
             new NetworkState.Side(ID, chain.nodes(), Optional.empty(), List.of());
-        NetworkState.ChainNode newcomer = BftNodeJoiner.start(side, folder, started::add);
+        NetworkState.ChainNode newcomer = BftChain.join(side, folder, started::add);
         StakingModule operator = StakingModule.open(client, newcomer.home().orElseThrow());
         chain.fund(List.of(operator.address().toHex()));
         operator.setBonded(votes(1));
