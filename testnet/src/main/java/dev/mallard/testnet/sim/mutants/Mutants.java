@@ -301,7 +301,7 @@ public final class Mutants {
         new NamedMutant(
             "epochs-endless",
             "former validators are trusted beyond the end of their epoch",
-            TableMutants.endlessEpochs()),
+            EpochMutants.endlessEpochs()),
         new NamedMutant(
             "inbox-timeless",
             "the Inbox accepts certificates of former validators",
@@ -326,27 +326,27 @@ public final class Mutants {
         new NamedMutant(
             "certifiers-of-today",
             "bundles of an earlier epoch are certified by the current validator set",
-            TableMutants.certifierOfNewestEpoch()),
+            EpochMutants.certifierOfNewestEpoch()),
         new NamedMutant(
             "schedule-of-today",
             "bundles of an earlier epoch are sent by the current epoch's schedule",
-            TableMutants.scheduleOfNewestEpoch()),
+            EpochMutants.scheduleOfNewestEpoch()),
         new NamedMutant(
             "acks-of-formers",
             "acks are always weighted by the first epoch's validator set",
-            TableMutants.acksOfFirstEpoch()),
+            EpochMutants.acksOfFirstEpoch()),
         new NamedMutant(
             "announcements-of-formers",
             "announcements are always weighted by the first epoch's validator set",
-            TableMutants.announcementsOfFirstEpoch()),
+            EpochMutants.announcementsOfFirstEpoch()),
         new NamedMutant(
             "turns-of-formers",
             "delivery turns are always assigned by the first epoch's validator set",
-            TableMutants.turnsOfFirstEpoch()),
+            EpochMutants.turnsOfFirstEpoch()),
         new NamedMutant(
             "schedule-of-formers",
             "all bundles are sent and resent by the first epoch's schedule",
-            TableMutants.scheduleOfFirstEpoch()),
+            EpochMutants.scheduleOfFirstEpoch()),
         new NamedMutant(
             "inbox-unheard",
             "a node does not adopt the current validator set from its own Inbox",
