@@ -2,7 +2,6 @@ package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.CollectorOrder;
-import dev.mallard.certify.Collectors;
 import dev.mallard.certify.Routing;
 import dev.mallard.keys.SignerRecovery;
 import dev.mallard.net.PeerTransport;
@@ -13,7 +12,6 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
-import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 
@@ -21,49 +19,7 @@ import java.util.function.UnaryOperator;
 final class CollectorMutants {
   private CollectorMutants() {}
 
-  static List<NamedMutant> all() {
-    return List.of(
-        new NamedMutant(
-            "attests-to-all",
-            "attestations go to every peer even in a large validator set",
-            routing(original -> Routing.ALL_TO_ALL)),
-        new NamedMutant(
-            "released-left-out",
-            "nodes of older releases are treated as supporting collectors, and miss attestations",
-            routing(sound ->
-                new Routing(
-                    sound.allToAllMax(), sound.quantum(), peer -> Routing.Link.COLLECTING))),
-        new NamedMutant(
-            "sender-skipped",
-            "the scheduled sender gets no attestations, as if it were suspected to be down",
-            attestingTo(rank -> rank != 0)),
-        new NamedMutant(
-            "never-widens",
-            "attestations go to the first collectors only",
-            attestingTo(rank -> rank >= 0 && rank < Collectors.FIRST_STAGE_SIZE)),
-        new NamedMutant(
-            "never-shares",
-            "collectors do not share certificates",
-            MessageMutants.without(PeerMessage.CertificateMessage.class)),
-        new NamedMutant(
-            "shares-each-tick",
-            "the last certificate is shared again on every tick",
-            ControlTrafficMutants.eachTick(PeerMessage.CertificateMessage.class::isInstance)),
-        new NamedMutant(
-            "collectors-believed",
-            "a collector's certificate needs only half of the stake",
-            acceptingHalfTheStake()),
-        new NamedMutant(
-            "conflicts-unrelayed",
-            "an attestation that conflicts with the replica's own bundle is not relayed",
-            withoutConflictsOf(1)),
-        new NamedMutant(
-            "evidence-unshared",
-            "evidence of equivocation is not shared with peers",
-            withoutConflictsOf(2)));
-  }
-
-  private static Mutant routing(UnaryOperator<Routing> mutation) {
+  static Mutant routing(UnaryOperator<Routing> mutation) {
     return Replacing.machines(
         new StateMachines() {
           @Override
@@ -78,7 +34,7 @@ final class CollectorMutants {
    * whose rank satisfies {@code ranks}. A peer's rank is its position in the bundle's list of
    * collectors, or -1 if it is not in the list.
    */
-  private static Mutant attestingTo(IntPredicate ranks) {
+  static Mutant attestingTo(IntPredicate ranks) {
     return MessageMutants.sending((from, to, message) ->
         message instanceof PeerMessage.AttestationMessage(var signed)
                 && usesCollectors(from, to)
@@ -98,7 +54,7 @@ final class CollectorMutants {
         .indexOf(peer);
   }
 
-  private static Mutant acceptingHalfTheStake() {
+  static Mutant acceptingHalfTheStake() {
     return Replacing.machines(
         new StateMachines() {
           @Override
@@ -110,7 +66,7 @@ final class CollectorMutants {
         });
   }
 
-  private static Mutant withoutConflictsOf(int statements) {
+  static Mutant withoutConflictsOf(int statements) {
     return MessageMutants.sending((from, to, message) ->
         message instanceof PeerMessage.ConflictMessage conflict
                 && conflict.statements().size() == statements

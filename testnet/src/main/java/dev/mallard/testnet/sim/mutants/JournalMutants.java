@@ -1,5 +1,6 @@
 package dev.mallard.testnet.sim.mutants;
 
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.RecoveredSource;
@@ -9,6 +10,7 @@ import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -58,5 +60,19 @@ final class JournalMutants {
         return mutation.apply(super.loadSource(stream));
       }
     };
+  }
+
+  static RecoveredSource withoutAccumulator(RecoveredSource original) {
+    return Altered.of(
+        original, "cursor", original.cursor().map(read -> Altered.of(read, "acc", Hash32.ZERO)));
+  }
+
+  static RecoveredSource aheadByOne(RecoveredSource original) {
+    long last = original.lastSequence() == 0 ? 0 : original.lastSequence() + 1;
+    return Altered.of(original, "lastSequence", last);
+  }
+
+  static RecoveredSource withoutOutbound(RecoveredSource original) {
+    return Altered.of(original, Map.of("acks", Map.of(), "outbound", List.of()));
   }
 }

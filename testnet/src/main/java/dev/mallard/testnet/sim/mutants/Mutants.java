@@ -1,12 +1,10 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.stake.Hash32;
-import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.certify.Collectors;
+import dev.mallard.certify.Routing;
 import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The catalogue of mutants: plausible bugs, each of which the simulator must detect. */
@@ -21,8 +19,8 @@ public final class Mutants {
             disks(),
             messages(),
             controlTraffic(),
-            CollectorMutants.all(),
-            QuackMutants.all(),
+            collectors(),
+            quacks(),
             queues(),
             catchUp(),
             chains(),
@@ -138,17 +136,17 @@ public final class Mutants {
             "accumulator-forgotten",
             "after a restart the accumulator is reset",
             JournalMutants.wrapping(
-                j -> JournalMutants.withAlteredRecovery(j, Mutants::withoutAccumulator))),
+                j -> JournalMutants.withAlteredRecovery(j, JournalMutants::withoutAccumulator))),
         new NamedMutant(
             "sequence-skipped",
             "after a restart a bundle number is skipped",
             JournalMutants.wrapping(
-                j -> JournalMutants.withAlteredRecovery(j, Mutants::aheadByOne))),
+                j -> JournalMutants.withAlteredRecovery(j, JournalMutants::aheadByOne))),
         new NamedMutant(
             "outbound-forgotten",
             "a restart loses the bundles that are built but not yet quacked",
             JournalMutants.wrapping(
-                j -> JournalMutants.withAlteredRecovery(j, Mutants::withoutOutbound))));
+                j -> JournalMutants.withAlteredRecovery(j, JournalMutants::withoutOutbound))));
   }
 
   private static List<NamedMutant> messages() {
@@ -217,6 +215,76 @@ public final class Mutants {
             "announces-each-tick",
             "the last announcement is resent on every tick",
             ControlTrafficMutants.eachTick(PeerMessage.AnnounceMessage.class::isInstance)));
+  }
+
+  private static List<NamedMutant> collectors() {
+    return List.of(
+        new NamedMutant(
+            "attests-to-all",
+            "attestations go to every peer even in a large validator set",
+            CollectorMutants.routing(original -> Routing.ALL_TO_ALL)),
+        new NamedMutant(
+            "released-left-out",
+            "nodes of older releases are treated as supporting collectors, and miss attestations",
+            CollectorMutants.routing(sound ->
+                new Routing(
+                    sound.allToAllMax(), sound.quantum(), peer -> Routing.Link.COLLECTING))),
+        new NamedMutant(
+            "sender-skipped",
+            "the scheduled sender gets no attestations, as if it were suspected to be down",
+            CollectorMutants.attestingTo(rank -> rank != 0)),
+        new NamedMutant(
+            "never-widens",
+            "attestations go to the first collectors only",
+            CollectorMutants.attestingTo(rank -> rank >= 0 && rank < Collectors.FIRST_STAGE_SIZE)),
+        new NamedMutant(
+            "never-shares",
+            "collectors do not share certificates",
+            MessageMutants.without(PeerMessage.CertificateMessage.class)),
+        new NamedMutant(
+            "shares-each-tick",
+            "the last certificate is shared again on every tick",
+            ControlTrafficMutants.eachTick(PeerMessage.CertificateMessage.class::isInstance)),
+        new NamedMutant(
+            "collectors-believed",
+            "a collector's certificate needs only half of the stake",
+            CollectorMutants.acceptingHalfTheStake()),
+        new NamedMutant(
+            "conflicts-unrelayed",
+            "an attestation that conflicts with the replica's own bundle is not relayed",
+            CollectorMutants.withoutConflictsOf(1)),
+        new NamedMutant(
+            "evidence-unshared",
+            "evidence of equivocation is not shared with peers",
+            CollectorMutants.withoutConflictsOf(2)));
+  }
+
+  private static List<NamedMutant> quacks() {
+    return List.of(
+        new NamedMutant(
+            "shared-quack-unverified",
+            "the signatures of a quack that a local peer shares are not checked",
+            QuackMutants.unverified()),
+        new NamedMutant(
+            "shared-quack-short",
+            "a collector shares a quack with one ack too few",
+            MessageMutants.sending(QuackMutants::withoutAnAck)),
+        new NamedMutant(
+            "shared-quack-repeated",
+            "a collector shares its last quack again on every tick",
+            ControlTrafficMutants.eachTick(PeerMessage.QuackMessage.class::isInstance)),
+        new NamedMutant(
+            "acks-beside-collectors",
+            "acks for a collector also go to every other source replica",
+            MessageMutants.sending(QuackMutants::toAllSources)),
+        new NamedMutant(
+            "never-polls",
+            "with collectors, senders never request acks",
+            MessageMutants.sending(QuackMutants::withoutPolls)),
+        new NamedMutant(
+            "last-turn-first",
+            "with collectors, resend pairs are tried in reverse order",
+            QuackMutants.reversedResendOrder()));
   }
 
   private static List<NamedMutant> queues() {
@@ -387,19 +455,5 @@ public final class Mutants {
             "speaks-for-another",
             "one remote chain's replicas are trusted about another chain's streams",
             RemoteChainMutants.wrongSender()));
-  }
-
-  private static RecoveredSource withoutAccumulator(RecoveredSource original) {
-    return Altered.of(
-        original, "cursor", original.cursor().map(read -> Altered.of(read, "acc", Hash32.ZERO)));
-  }
-
-  private static RecoveredSource aheadByOne(RecoveredSource original) {
-    long last = original.lastSequence() == 0 ? 0 : original.lastSequence() + 1;
-    return Altered.of(original, "lastSequence", last);
-  }
-
-  private static RecoveredSource withoutOutbound(RecoveredSource original) {
-    return Altered.of(original, Map.of("acks", Map.of(), "outbound", List.of()));
   }
 }

@@ -23,34 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class QuackMutants {
   private QuackMutants() {}
 
-  static List<NamedMutant> all() {
-    return List.of(
-        new NamedMutant(
-            "shared-quack-unverified",
-            "the signatures of a quack that a local peer shares are not checked",
-            unverified()),
-        new NamedMutant(
-            "shared-quack-short",
-            "a collector shares a quack with one ack too few",
-            MessageMutants.sending(QuackMutants::withoutAnAck)),
-        new NamedMutant(
-            "shared-quack-repeated",
-            "a collector shares its last quack again on every tick",
-            ControlTrafficMutants.eachTick(PeerMessage.QuackMessage.class::isInstance)),
-        new NamedMutant(
-            "acks-beside-collectors",
-            "acks for a collector also go to every other source replica",
-            MessageMutants.sending(QuackMutants::toAllSources)),
-        new NamedMutant(
-            "never-polls",
-            "with collectors, senders never request acks",
-            MessageMutants.sending(QuackMutants::withoutPolls)),
-        new NamedMutant(
-            "last-turn-first",
-            "with collectors, resend pairs are tried in reverse order",
-            reversedResendOrder()));
-  }
-
   private static boolean hasCollectors(SimReplica replica) {
     return replica.values().topology().localTable().size() > replica.values().allToAllMax();
   }
@@ -59,7 +31,7 @@ final class QuackMutants {
    * Returns a mutant that accepts any shared quack. It re-signs the quack's acks on arrival, so
    * that verification always passes.
    */
-  private static Mutant unverified() {
+  static Mutant unverified() {
     return Replacing.arrival((to, from, message) -> {
       if (!(message instanceof PeerMessage.QuackMessage quack)) {
         return message;
@@ -81,7 +53,7 @@ final class QuackMutants {
         quack.epoch(), new QuackCertificate(proof.stream(), proof.quacked(), acks));
   }
 
-  private static PeerMessage withoutAnAck(SimReplica from, ReplicaId to, PeerMessage message) {
+  static PeerMessage withoutAnAck(SimReplica from, ReplicaId to, PeerMessage message) {
     if (!(message instanceof PeerMessage.QuackMessage quack)) {
       return message;
     }
@@ -90,7 +62,7 @@ final class QuackMutants {
     return acks.isEmpty() ? message : with(quack, acks);
   }
 
-  private static PeerMessage toAllSources(SimReplica from, ReplicaId to, PeerMessage message) {
+  static PeerMessage toAllSources(SimReplica from, ReplicaId to, PeerMessage message) {
     List<ReplicaId> sources = from.values().topology().remoteTable().replicas();
     if (message instanceof PeerMessage.AckMessage && sources.size() > from.values().allToAllMax()) {
       sources.stream()
@@ -100,15 +72,14 @@ final class QuackMutants {
     return message;
   }
 
-  private static @Nullable PeerMessage withoutPolls(
-      SimReplica from, ReplicaId to, PeerMessage message) {
+  static @Nullable PeerMessage withoutPolls(SimReplica from, ReplicaId to, PeerMessage message) {
     boolean isPoll =
         message instanceof PeerMessage.AnnounceMessage announce
             && announce.top() > announce.quacked();
     return isPoll && hasCollectors(from) ? null : message;
   }
 
-  private static Mutant reversedResendOrder() {
+  static Mutant reversedResendOrder() {
     Mutant mutant = MachineMutants.schedule(QuackMutants::reversed);
     return new Mutant() {
       @Override
