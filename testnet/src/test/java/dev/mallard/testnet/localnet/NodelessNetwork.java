@@ -5,6 +5,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.stake.RsmId;
@@ -153,25 +154,21 @@ public final class NodelessNetwork implements AutoCloseable {
     try (ChainClient client = client(side);
         ChainClient remoteClient = client(other)) {
       StakeRegistry registry = registry(side, client);
-      BigInteger epoch = registry.epoch().send();
+      BigInteger epoch = ContractViews.callView(registry.epoch());
       String inbox = state.sides().get(other).contracts().orElseThrow().inbox();
       // This network has no bridge nodes to deliver the validator set, so the council installs it.
       Inbox contract = Inbox.load(inbox, remoteClient.web3j(), remoteClient.reader(), UNUSED);
-      String council = contract.admin().send();
-      String outbox = contract.outbox().send();
+      String council = ContractViews.callView(contract.admin());
+      String outbox = ContractViews.callView(contract.outbox());
       Outbox notices = Outbox.load(outbox, remoteClient.web3j(), remoteClient.reader(), UNUSED);
       sendAs(council, other, outbox, notices.announceReplacement(id).encodeFunctionCall());
-      byte[] set = registry.tableUpdate(epoch).send();
+      byte[] set = ContractViews.callView(registry.tableUpdate(epoch));
       sendAs(council, other, inbox, contract.renewTable(id, set).encodeFunctionCall());
       String confirmation =
           Outbox.load(local.outbox(), client.web3j(), client.reader(), UNUSED)
               .confirm(otherId, epoch, inbox)
               .encodeFunctionCall();
       sendAs(local.inbox(), side, local.outbox(), confirmation);
-    } catch (IOException e) {
-      throw e;
-    } catch (Exception refused) { // web3j's send() is declared to throw Exception.
-      throw new IOException(refused);
     }
   }
 
