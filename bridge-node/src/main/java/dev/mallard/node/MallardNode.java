@@ -2,6 +2,7 @@ package dev.mallard.node;
 
 import dev.mallard.api.ApiServer;
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.guide.BridgeGuide;
@@ -17,8 +18,6 @@ import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.HealthLog;
 import dev.mallard.node.health.RestoreDiagnosis;
 import dev.mallard.stake.StreamId;
-import dev.mallard.stake.internal.Backoff;
-import dev.mallard.stake.registry.Registry;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreIdentity;
@@ -30,9 +29,6 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,46 +42,25 @@ public final class MallardNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MallardNode.class);
   private static final int EVENT_LOOPS = 2;
   private static final long BLOCKED_CHECK_MILLIS = 15_000;
-  private static final int RETRY_MILLIS_MIN = 500;
-  private static final int RETRY_MILLIS_MAX = 15_000;
-  private static final int RETRY_POLLS_MAX = 15;
   private static final int HEALTH_MILLIS = 5_000;
 
-  /**
-   * The interval between rounds of {@link #runUpkeep} once all chains are served and their peers
-   * are found.
-   */
-  private static final int UPKEEP_MILLIS = 15_000;
-
-  private final NodeConfig config;
-  private final NodeEnvironment environment;
-  private final SignatureScheme scheme = SignatureSchemes.fastest();
-  private final BridgeSigner key;
   private final ChainConnector chain;
   private final List<NodeService> services;
   private final BridgeStore store;
-  private final ChainStatus chainStatus;
   private final Vertx vertx;
   private final GovernanceWatch governance;
   private final FeeWatch fees;
   private final LiveView view;
   private final ApiServer api;
-  private final ValidatorSetLoader loader;
-  private final List<NodeConfig.Remote> unconnected;
-  private final Thread upkeepThread = new Thread(this::runUpkeep, "upkeep");
-  private final Semaphore wake = new Semaphore(0);
-  private volatile @Nullable RunningNode running;
-  private volatile boolean closed;
+  private final NodeUpkeep upkeep;
 
   private MallardNode(NodeConfig config, NodeEnvironment environment) throws IOException {
+    SignatureScheme scheme = SignatureSchemes.fastest();
     ContractServices contracts = ContractServices.installed();
     BridgeGuide guide = contracts.guide(config);
     this.governance = new GovernanceWatch(contracts.governance(config));
     this.fees = new FeeWatch(contracts.fees(config));
-    this.config = config;
-    this.environment = environment;
-    this.key = environment.key(config, scheme);
-    this.unconnected = new ArrayList<>(config.remotes());
+    BridgeSigner key = environment.key(config, scheme);
     this.store =
         BridgeStore.open(
             config.dataFolder(),
@@ -107,8 +82,9 @@ public final class MallardNode implements AutoCloseable {
       store.startErasing();
     }
     ServicesView provided = new ServicesView(services);
-    this.loader = new ValidatorSetLoader(config, chain, key.address(), store);
-    this.chainStatus =
+    // This can fail, so it comes before Vert.x starts its threads.
+    ValidatorList registry = NodeUpkeep.validatorList(config, chain);
+    ChainStatus chainStatus =
         new ChainStatus(
             RunningNode.settings(config, key),
             chain::hasEmptyBlocks,
@@ -136,6 +112,9 @@ public final class MallardNode implements AutoCloseable {
             store,
             Release.version(),
             System.currentTimeMillis());
+    this.upkeep =
+        new NodeUpkeep(
+            config, environment, scheme, key, chain, registry, store, chainStatus, vertx, view);
     NodeMetrics metrics =
         new NodeMetrics(
             view,
@@ -212,10 +191,10 @@ public final class MallardNode implements AutoCloseable {
       throw e;
     }
     node.services.forEach(NodeService::start);
-    node.upkeepThread.start();
+    node.upkeep.startThread();
     node.governance.start();
     node.fees.start();
-    long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.checkSignerAndRewinds());
+    long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.upkeep.checkSignerAndRewinds());
     return node;
   }
 
@@ -226,7 +205,7 @@ public final class MallardNode implements AutoCloseable {
 
   /** Returns the counters of the node's traffic with peers. */
   public PeerTraffic traffic() {
-    RunningNode node = running;
+    RunningNode node = upkeep.running();
     return node == null ? PeerTraffic.NONE : node.network().traffic();
   }
 
@@ -234,119 +213,14 @@ public final class MallardNode implements AutoCloseable {
    * Logs changes in health, except during start-up and shutdown, when failing checks are expected.
    */
   private void logHealth(HealthLog healthLog) {
-    if (!closed && !view.isStarting()) {
+    if (!upkeep.isStopRequested() && !view.isStarting()) {
       healthLog.onPoll(view.status().health());
     }
   }
 
   private long queuedTasks() {
-    RunningNode node = running;
+    RunningNode node = upkeep.running();
     return node == null ? 0 : node.queuedTasks();
-  }
-
-  /**
-   * Runs the node's background maintenance until the node closes. Once the local validator set is
-   * known, each round checks for rewinds, connects the remote chains that are not served yet, sends
-   * any due heartbeats and misbehaviour reports, and looks for missing peers. An unavailable remote
-   * chain does not keep the others from being served. Rounds repeat with back-off until every
-   * remote chain is served and its peers are found, and then every {@link #UPKEEP_MILLIS}.
-   */
-  private void runUpkeep() {
-    int pause = RETRY_MILLIS_MIN;
-    while (!closed) {
-      boolean isComplete = runUpkeepRound();
-      try {
-        if (wake.tryAcquire(isComplete ? UPKEEP_MILLIS : pause, TimeUnit.MILLISECONDS)) {
-          wake.drainPermits();
-        }
-      } catch (InterruptedException stopped) {
-        return;
-      }
-      pause =
-          Backoff.next(
-              pause, Math.min(RETRY_MILLIS_MAX, RETRY_POLLS_MAX * config.chain().pollMillis()));
-    }
-  }
-
-  /**
-   * Runs one round of background maintenance, which also starts the components that are not running
-   * yet. Returns whether every remote chain is served and its peers are found.
-   */
-  private boolean runUpkeepRound() {
-    RunningNode node = running;
-    if (node != null && loader.isRewindDue(node)) {
-      // A rewind undoes forged deliveries. Restart the components, because their peers, validator
-      // sets and stream positions may all stem from those deliveries.
-      view.onRewinding();
-      closeRunning();
-      loader.rewind(node);
-      unconnected.clear();
-      unconnected.addAll(config.remotes());
-      node = null;
-    }
-    if (node == null && !closed) {
-      node = start();
-    }
-    if (node == null) {
-      return false;
-    }
-    for (NodeConfig.Remote remote : List.copyOf(unconnected)) {
-      try {
-        loader.connect(node, remote);
-        unconnected.remove(remote);
-        view.onConnected(remote.id());
-      } catch (IOException | RuntimeException e) {
-        LOG.debug("chain {} is not served yet: {}", remote.id(), e.getMessage());
-        view.onWaiting(remote.id(), String.valueOf(e.getMessage()));
-      }
-    }
-    loader.performDuties(node.validators());
-    loader.refreshValidatorsIfUncertified(node);
-    loader.findPeers(node);
-    boolean isFound = true;
-    for (NodeConfig.Remote remote : config.remotes()) {
-      loader.findPeers(node, remote);
-      isFound &= !node.network().needsDiscovery(remote.id());
-    }
-    return unconnected.isEmpty() && isFound;
-  }
-
-  private @Nullable RunningNode start() {
-    try {
-      Registry local = loader.local();
-      RunningNode node =
-          new RunningNode(
-              config, local, key, scheme, chain, store, chainStatus, vertx, environment);
-      running = node;
-      node.start();
-      view.onRunning(node);
-      LOG.info("this node is {}", view.status().identity());
-      return node;
-    } catch (IOException | RuntimeException | Error e) {
-      closeRunning();
-      String reason = String.valueOf(e.getMessage());
-      LOG.debug("the node cannot start yet: {}", reason);
-      view.onWaiting(reason);
-      return null;
-    }
-  }
-
-  private void checkSignerAndRewinds() {
-    RunningNode node = running;
-    if (node != null) {
-      node.probeSigner();
-      if (node.links().stream().anyMatch(ChainLink::isRewindLikely)) {
-        wake.release();
-      }
-    }
-  }
-
-  private void closeRunning() {
-    RunningNode node = running;
-    if (node != null) {
-      node.close();
-      running = null;
-    }
   }
 
   /**
@@ -356,17 +230,12 @@ public final class MallardNode implements AutoCloseable {
    */
   @Override
   public void close() {
-    closed = true;
-    wake.release();
+    upkeep.requestStop();
     governance.close();
     fees.close();
-    try {
-      upkeepThread.join(TimeUnit.SECONDS.toMillis(10));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    upkeep.awaitStop();
     closeQuietly(api::close);
-    closeRunning();
+    upkeep.closeRunning();
     services.forEach(NodeService::close);
     chain.close();
     store.close();

@@ -1,0 +1,410 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.Mistake;
+import dev.mallard.chain.ValidatorDuties;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.SignatureScheme;
+import dev.mallard.node.health.ChainMonitor;
+import dev.mallard.node.health.ChainStatus;
+import dev.mallard.replica.StoreRewinder;
+import dev.mallard.replica.source.SourceStream;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.internal.Backoff;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.journal.FinalizedState;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the running node up and keeps it current. A background thread loads what a node cannot
+ * learn from its own files: the validator sets of the local and connected chains, and the
+ * validators' addresses. It also rewinds streams and performs the node's periodic duties, such as
+ * heartbeats. Its steps block. An {@code IOException} of a step says what is missing and how to fix
+ * it, and a retry may succeed.
+ */
+final class NodeUpkeep {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeUpkeep.class);
+  private static final int RETRY_MILLIS_MIN = 500;
+  private static final int RETRY_MILLIS_MAX = 15_000;
+  private static final int RETRY_POLLS_MAX = 15;
+
+  /**
+   * The interval between rounds of {@link #runUpkeep} once all chains are served and their peers
+   * are found.
+   */
+  private static final int UPKEEP_MILLIS = 15_000;
+
+  private final NodeConfig config;
+  private final NodeEnvironment environment;
+  private final SignatureScheme scheme;
+  private final BridgeSigner key;
+  private final ChainConnector chain;
+  private final ValidatorList registry;
+  private final BridgeStore store;
+  private final ChainStatus chainStatus;
+  private final Vertx vertx;
+  private final LiveView view;
+  private final List<StreamId> outgoing;
+  private final StartupState state;
+  private final StoreRewinder rewinds;
+  private final ValidatorDuties duties;
+  private final MisbehaviourReporter reports;
+  private final List<NodeConfig.Remote> unconnected;
+  private final Thread upkeepThread = new Thread(this::runUpkeep, "upkeep");
+  private final Semaphore wake = new Semaphore(0);
+  private volatile @Nullable RunningNode running;
+  private volatile boolean closed;
+
+  /**
+   * The remote chains whose nodes, since this process started, have acknowledged fewer bundles than
+   * before, for example after a rewind.
+   */
+  private final Set<RsmId> withdrawn = new HashSet<>();
+
+  NodeUpkeep(
+      NodeConfig config,
+      NodeEnvironment environment,
+      SignatureScheme scheme,
+      BridgeSigner key,
+      ChainConnector chain,
+      ValidatorList registry,
+      BridgeStore store,
+      ChainStatus chainStatus,
+      Vertx vertx,
+      LiveView view) {
+    this.config = config;
+    this.environment = environment;
+    this.scheme = scheme;
+    this.key = key;
+    this.chain = chain;
+    this.registry = registry;
+    this.chainStatus = chainStatus;
+    this.vertx = vertx;
+    this.view = view;
+    this.unconnected = new ArrayList<>(config.remotes());
+    this.state = new StartupState(chain, registry, store);
+    this.rewinds = new StoreRewinder(chain, store);
+    this.duties = chain.duties();
+    this.store = store;
+    this.outgoing =
+        config.remotes().stream()
+            .map(remote -> new StreamId(config.chain().id(), remote.id()))
+            .toList();
+    this.reports = new MisbehaviourReporter(chain, outgoing, store, InstantSource.system());
+  }
+
+  /** Returns the source of the local chain's validator sets. */
+  static ValidatorList validatorList(NodeConfig config, ChainConnector chain) throws IOException {
+    Optional<ValidatorList> shared = chain.validators();
+    // Read validator sets through the existing connector if possible. A separate source might be a
+    // second light client, which would be queried so rarely that its trusting period would expire.
+    return chain instanceof ValidatorList own
+        ? own
+        : shared.isPresent() ? shared.get() : Connectors.localValidators(config);
+  }
+
+  void startThread() {
+    upkeepThread.start();
+  }
+
+  /** Tells the upkeep thread to end after its current round. Does not wait for it. */
+  void requestStop() {
+    closed = true;
+    wake.release();
+  }
+
+  /** Waits up to 10 seconds for the upkeep thread to end. */
+  void awaitStop() {
+    try {
+      upkeepThread.join(TimeUnit.SECONDS.toMillis(10));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  boolean isStopRequested() {
+    return closed;
+  }
+
+  /** Returns the running node, or null while there is none. */
+  @Nullable RunningNode running() {
+    return running;
+  }
+
+  /**
+   * Runs the node's background maintenance until the node closes. Once the local validator set is
+   * known, each round checks for rewinds, connects the remote chains that are not served yet, sends
+   * any due heartbeats and misbehaviour reports, and looks for missing peers. An unavailable remote
+   * chain does not keep the others from being served. Rounds repeat with back-off until every
+   * remote chain is served and its peers are found, and then every {@link #UPKEEP_MILLIS}.
+   */
+  private void runUpkeep() {
+    int pause = RETRY_MILLIS_MIN;
+    while (!closed) {
+      boolean isComplete = runUpkeepRound();
+      try {
+        if (wake.tryAcquire(isComplete ? UPKEEP_MILLIS : pause, TimeUnit.MILLISECONDS)) {
+          wake.drainPermits();
+        }
+      } catch (InterruptedException stopped) {
+        return;
+      }
+      pause =
+          Backoff.next(
+              pause, Math.min(RETRY_MILLIS_MAX, RETRY_POLLS_MAX * config.chain().pollMillis()));
+    }
+  }
+
+  /**
+   * Runs one round of background maintenance, which also starts the components that are not running
+   * yet. Returns whether every remote chain is served and its peers are found.
+   */
+  private boolean runUpkeepRound() {
+    RunningNode node = running;
+    if (node != null && isRewindDue(node)) {
+      // A rewind undoes forged deliveries. Restart the components, because their peers, validator
+      // sets and stream positions may all stem from those deliveries.
+      view.onRewinding();
+      closeRunning();
+      rewind(node);
+      unconnected.clear();
+      unconnected.addAll(config.remotes());
+      node = null;
+    }
+    if (node == null && !closed) {
+      node = start();
+    }
+    if (node == null) {
+      return false;
+    }
+    for (NodeConfig.Remote remote : List.copyOf(unconnected)) {
+      try {
+        connect(node, remote);
+        unconnected.remove(remote);
+        view.onConnected(remote.id());
+      } catch (IOException | RuntimeException e) {
+        LOG.debug("chain {} is not served yet: {}", remote.id(), e.getMessage());
+        view.onWaiting(remote.id(), String.valueOf(e.getMessage()));
+      }
+    }
+    performDuties(node.validators());
+    refreshValidatorsIfUncertified(node);
+    findPeers(node);
+    boolean isFound = true;
+    for (NodeConfig.Remote remote : config.remotes()) {
+      findPeers(node, remote);
+      isFound &= !node.network().needsDiscovery(remote.id());
+    }
+    return unconnected.isEmpty() && isFound;
+  }
+
+  private @Nullable RunningNode start() {
+    try {
+      Registry local = local();
+      RunningNode node =
+          new RunningNode(
+              config, local, key, scheme, chain, store, chainStatus, vertx, environment);
+      running = node;
+      node.start();
+      view.onRunning(node);
+      LOG.info("this node is {}", view.status().identity());
+      return node;
+    } catch (IOException | RuntimeException | Error e) {
+      closeRunning();
+      String reason = String.valueOf(e.getMessage());
+      LOG.debug("the node cannot start yet: {}", reason);
+      view.onWaiting(reason);
+      return null;
+    }
+  }
+
+  /** Probes the signer, and wakes the upkeep thread if a rewind is likely. */
+  void checkSignerAndRewinds() {
+    RunningNode node = running;
+    if (node != null) {
+      node.probeSigner();
+      if (node.links().stream().anyMatch(ChainLink::isRewindLikely)) {
+        wake.release();
+      }
+    }
+  }
+
+  void closeRunning() {
+    RunningNode node = running;
+    if (node != null) {
+      node.close();
+      running = null;
+    }
+  }
+
+  /**
+   * Returns the local chain's validator registry. Fails unless this node is a current validator, or
+   * has a bond as a future or former validator. A node that is not a current validator must also
+   * have {@code net.endpoint} set.
+   */
+  private Registry local() throws IOException {
+    ChainMonitor.expectStored(chain, store, outgoing);
+    Registry local = state.local();
+    if (local.table().indexOf(key.address()).isEmpty() && !registry.isBonded(key.address())) {
+      throw new IOException(
+          "bridge key "
+              + key.address().toHex()
+              + " is not a validator of chain "
+              + config.chain().id()
+              + "; register it, or set identity.keystore to the registered key");
+    }
+    if (local.table().indexOf(key.address()).isEmpty() && config.net().endpoint().isEmpty()) {
+      throw new IOException(
+          "set net.endpoint to this node's public address: it is not an active validator, so peers"
+              + " cannot read its address from the registry");
+    }
+    return local;
+  }
+
+  /** Starts serving a remote chain. Fails unless the local Inbox knows that chain. */
+  private void connect(RunningNode node, NodeConfig.Remote remote) throws IOException {
+    requireCorrectContracts(remote.id());
+    Optional<StoreRewinder.Replacement> replacement = rewinds.pending(remote.id());
+    if (replacement.isPresent()) {
+      rewinds.apply(replacement.get());
+    }
+    // Read the Inbox before the Outbox. If the Inbox has registered the remote chain, the Outbox
+    // has already recorded the first epoch of the stream to that chain.
+    BelievedTable trusted = state.trusted(remote.id());
+    FinalizedState.Origin origin = state.origin(remote.id());
+    node.connect(remote, origin, trusted, registry, withdrawn.contains(remote.id()));
+    LOG.info("chain {} is connected", remote.id());
+  }
+
+  /**
+   * Returns whether any stream must restart from an earlier position, for example because an Inbox
+   * was rewound ([EPOCH-9]). Returns false if the chain cannot be read.
+   */
+  private boolean isRewindDue(RunningNode node) {
+    try {
+      for (ChainLink link : node.links()) {
+        if (link.replica().source().withdrawnTo().isPresent()
+            || rewinds.pending(link.remoteChain()).isPresent()) {
+          return true;
+        }
+      }
+    } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
+      LOG.debug("could not check for validator set replacements, will retry: {}", e.getMessage());
+    }
+    return false;
+  }
+
+  /**
+   * Rewinds the outgoing streams of a stopped node. {@link #connect} rewinds the incoming streams.
+   */
+  private void rewind(RunningNode stopped) {
+    for (ChainLink link : stopped.links()) {
+      SourceStream source = link.replica().source();
+      try {
+        if (source.withdrawnTo().isPresent()) {
+          withdrawn.add(link.remoteChain());
+          rewinds.resendAfter(source.stream(), source.withdrawnTo().getAsLong());
+        }
+      } catch (IOException e) {
+        LOG.error(
+            "could not rewind stream {}, will retry. Check the disk: {}",
+            source.stream(),
+            e.getMessage());
+      }
+    }
+  }
+
+  /**
+   * Fails if the configured contracts are wrong. Call it before reading their state, because a
+   * wrong contract's responses would be misreported as an RPC fault.
+   */
+  private void requireCorrectContracts(RsmId remote) throws IOException {
+    List<Mistake> errors = chain.mistakes(new StreamId(config.chain().id(), remote));
+    if (!errors.isEmpty()) {
+      throw new IOException(
+          errors.stream().map(error -> "chain." + error).collect(Collectors.joining("; ")));
+    }
+  }
+
+  /**
+   * Performs this node's periodic duties towards the local stake registry, such as heartbeats and
+   * misbehaviour reports. Failed steps are retried in a later call.
+   */
+  private void performDuties(StakeTable validators) {
+    OptionalInt position = validators.indexOf(key.address());
+    int turn = Math.floorMod(position.orElse(0) - validators.epoch().number(), validators.size());
+    int turnsAhead = position.isPresent() ? turn : validators.size();
+    try {
+      duties.perform(turnsAhead);
+    } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
+      LOG.debug("could not call the StakeRegistry, will retry: {}", e.getMessage());
+    }
+    reports.proceed(turnsAhead);
+  }
+
+  /**
+   * Passes the registry's current validator set to the outgoing streams, if any of them has paused
+   * reading while its bundles wait for certificates. The current validators can then certify a
+   * bundle whose own epoch has too few validators left ([EPOCH-8]).
+   */
+  private void refreshValidatorsIfUncertified(RunningNode node) {
+    if (node.links().stream().anyMatch(link -> link.replica().source().isUncertified())) {
+      try {
+        StakeTable current = registry.read().table();
+        node.links().forEach(link -> link.replica().source().onRegistry(current));
+      } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
+        LOG.debug("could not read the current validator set, will retry: {}", e.getMessage());
+      }
+    }
+  }
+
+  /**
+   * Reads the addresses of local validators from the registry, if no local peer is connected or the
+   * address of some local peer is unknown.
+   */
+  private void findPeers(RunningNode node) {
+    if (node.network().needsDiscovery(config.chain().id())) {
+      try {
+        node.network().addRegistryEndpoints(registry.read());
+      } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
+        LOG.debug("peer discovery failed, will retry: {}", e.getMessage());
+      }
+    }
+  }
+
+  /**
+   * Reads the addresses of a remote chain's validators from its registry, if one is configured and
+   * discovery is still needed.
+   */
+  private void findPeers(RunningNode node, NodeConfig.Remote remote) {
+    if (remote.registry().isPresent() && node.network().needsDiscovery(remote.id())) {
+      try {
+        node.network()
+            .addRegistryEndpoints(
+                ContractServices.installed().remoteRegistry(remote.id(), remote.registry().get()));
+      } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
+        LOG.debug("chain {}: peer discovery failed, will retry: {}", remote.id(), e.getMessage());
+      }
+    }
+  }
+}
