@@ -14,7 +14,6 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
-import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.Overdue;
 import dev.mallard.store.BridgeStore;
@@ -36,20 +35,17 @@ import org.jspecify.annotations.Nullable;
  * set, the view reports what the node is waiting for. Thread-safe.
  */
 final class LiveView implements NodeView {
-  private static final String STARTING = "starting";
-
   private final RsmId rsm;
   private final BridgeAddress key;
   private final ChainConnector chain;
   private final ChainStatus chainStatus;
-  private final NodeHealth runningHealth;
+  private final NodeHealth checks;
   private final GovernanceWatch governance;
-  private final FeeWatch fees;
   private final BridgeStore store;
   private final String version;
   private final long startedMillis;
   private volatile @Nullable RunningNode running;
-  private volatile String waitsFor = STARTING;
+  private volatile String waitsFor = NodeHealth.STARTING;
 
   /** The remote chains that are not served yet, each with the reason. */
   private final Map<RsmId, String> unconnected = new ConcurrentSkipListMap<>();
@@ -59,9 +55,8 @@ final class LiveView implements NodeView {
       BridgeAddress key,
       ChainConnector chain,
       ChainStatus chainStatus,
-      NodeHealth runningHealth,
+      NodeHealth checks,
       GovernanceWatch governance,
-      FeeWatch fees,
       BridgeStore store,
       String version,
       long startedMillis) {
@@ -69,9 +64,8 @@ final class LiveView implements NodeView {
     this.key = key;
     this.chain = chain;
     this.chainStatus = chainStatus;
-    this.runningHealth = runningHealth;
+    this.checks = checks;
     this.governance = governance;
-    this.fees = fees;
     this.store = store;
     this.version = version;
     this.startedMillis = startedMillis;
@@ -86,13 +80,13 @@ final class LiveView implements NodeView {
    * ([EPOCH-9]).
    */
   void onRewinding() {
-    waitsFor = STARTING;
+    waitsFor = NodeHealth.STARTING;
     running = null;
   }
 
   /** Returns whether the node is still starting, and no attempt to start has failed yet. */
   boolean isStarting() {
-    return running == null && STARTING.equals(waitsFor);
+    return running == null && NodeHealth.STARTING.equals(waitsFor);
   }
 
   void onWaiting(String reason) {
@@ -121,46 +115,13 @@ final class LiveView implements NodeView {
         chainStatus.status(chain.health()),
         links.stream().map(link -> link.replica().source().status()).toList(),
         links.stream().map(link -> link.replica().destination().status()).toList(),
-        node == null ? List.of(storeHealth(), startHealth()) : health(node));
-  }
-
-  private Health startHealth() {
-    String remedy =
-        STARTING.equals(waitsFor)
-            ? "wait a moment"
-            : "fix the reported error; the node retries automatically";
-    return Health.failing("start", waitsFor, remedy);
-  }
-
-  private List<Health> health(RunningNode node) {
-    List<Health> health = new ArrayList<>(List.of(storeHealth()));
-    health.addAll(runningHealth.checks(node));
-    String remedy =
-        "fix the reported error; the node retries automatically, and other chains are unaffected";
-    unconnected.forEach((remote, reason) ->
-        health.add(Health.failing("chain " + remote, "not served yet: " + reason, remedy)));
-    governance().forEach(status -> health.add(GovernanceWatch.health(status)));
-    governance().forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
-    health.addAll(fees.health());
-    return health;
+        node == null ? checks.healthBeforeStart(waitsFor) : checks.health(node, unconnected));
   }
 
   private NodeStatus.Identity identity(StakeTable table) {
     int index = table.indexOf(key).orElse(-1);
     Stake stake = index < 0 ? Stake.ZERO : table.stakeOf(index);
     return new NodeStatus.Identity(rsm, index, key, stake, table.total(), table.epoch());
-  }
-
-  private Health storeHealth() {
-    Optional<StoreException> diskFailure = store.failure();
-    String remedy =
-        diskFailure.isPresent()
-            ? "repair the disk, then restart the node; everything that was acknowledged is on disk"
-            : "restart the node; no message is lost";
-    return diskFailure
-        .or(store::indexFailure)
-        .map(failure -> Health.failing("store", String.valueOf(failure.getMessage()), remedy))
-        .orElseGet(() -> Health.passing("store", "writes are durable"));
   }
 
   @Override

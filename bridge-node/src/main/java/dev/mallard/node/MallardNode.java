@@ -106,9 +106,8 @@ public final class MallardNode implements AutoCloseable {
             key.address(),
             chain,
             chainStatus,
-            new NodeHealth(chainStatus, provided),
+            new NodeHealth(chainStatus, provided, governance, fees, store),
             governance,
-            fees,
             store,
             Release.version(),
             System.currentTimeMillis());

@@ -5,25 +5,87 @@ import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.RemoteInboxCheck;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
 import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Collects the health checks of a running node. */
+/** Collects the health checks of a node, both while it starts and while it runs. */
 final class NodeHealth {
+  /** What a starting node waits for while no attempt to start has failed. */
+  static final String STARTING = "starting";
+
   private final ChainStatus chainStatus;
   private final ServicesView services;
+  private final GovernanceWatch governance;
+  private final FeeWatch fees;
+  private final BridgeStore store;
 
-  NodeHealth(ChainStatus chainStatus, ServicesView services) {
+  NodeHealth(
+      ChainStatus chainStatus,
+      ServicesView services,
+      GovernanceWatch governance,
+      FeeWatch fees,
+      BridgeStore store) {
     this.services = services;
     this.chainStatus = chainStatus;
+    this.governance = governance;
+    this.fees = fees;
+    this.store = store;
   }
 
-  List<Health> checks(RunningNode node) {
+  /** Returns the checks of a node that is not running yet, given what it is waiting for. */
+  List<Health> healthBeforeStart(String waitsFor) {
+    return List.of(storeHealth(), startHealth(waitsFor));
+  }
+
+  private static Health startHealth(String waitsFor) {
+    String remedy =
+        STARTING.equals(waitsFor)
+            ? "wait a moment"
+            : "fix the reported error; the node retries automatically";
+    return Health.failing("start", waitsFor, remedy);
+  }
+
+  /**
+   * Returns the checks of a running node.
+   *
+   * @param unconnected the remote chains that are not served yet, each with the reason
+   */
+  List<Health> health(RunningNode node, Map<RsmId, String> unconnected) {
+    List<Health> health = new ArrayList<>(List.of(storeHealth()));
+    health.addAll(checks(node));
+    String remedy =
+        "fix the reported error; the node retries automatically, and other chains are unaffected";
+    unconnected.forEach((remote, reason) ->
+        health.add(Health.failing("chain " + remote, "not served yet: " + reason, remedy)));
+    governance.statuses().forEach(status -> health.add(GovernanceWatch.health(status)));
+    governance.statuses().forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
+    health.addAll(fees.health());
+    return health;
+  }
+
+  private Health storeHealth() {
+    Optional<StoreException> diskFailure = store.failure();
+    String remedy =
+        diskFailure.isPresent()
+            ? "repair the disk, then restart the node; everything that was acknowledged is on disk"
+            : "restart the node; no message is lost";
+    return diskFailure
+        .or(store::indexFailure)
+        .map(failure -> Health.failing("store", String.valueOf(failure.getMessage()), remedy))
+        .orElseGet(() -> Health.passing("store", "writes are durable"));
+  }
+
+  /** Returns the checks to which the diagnosis of a restored ledger applies. */
+  private List<Health> checks(RunningNode node) {
     List<Health> checks = new ArrayList<>(node.monitor().health());
 
     node.key()

@@ -54,15 +54,20 @@ class LiveViewTest {
             new StoreIdentity(
                 Blocks.STREAM.source(), KEY, List.of(Blocks.STREAM, Blocks.STREAM.reverse())),
             StoreLimits.defaults());
+    GovernanceWatch governance = new GovernanceWatch(List.of());
     view =
         new LiveView(
             Blocks.STREAM.source(),
             KEY,
             new FakeChain(Blocks.STREAM.source()),
             ChainStatusTest.status(600, true),
-            new NodeHealth(ChainStatusTest.status(600, true), new ServicesView(List.of())),
-            new GovernanceWatch(List.of()),
-            new FeeWatch(List.of()),
+            new NodeHealth(
+                ChainStatusTest.status(600, true),
+                new ServicesView(List.of()),
+                governance,
+                new FeeWatch(List.of()),
+                store),
+            governance,
             store,
             "test",
             7);
