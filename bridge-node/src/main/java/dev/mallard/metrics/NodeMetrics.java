@@ -2,6 +2,7 @@ package dev.mallard.metrics;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
 import dev.mallard.guide.Governance;
 import dev.mallard.net.connection.PeerStatus;
@@ -28,8 +29,8 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
     NodeStatus status = view.status();
     writeNode(samples, status);
     writeChain(samples, status.chain());
-    WarningMetrics.writeEndpoints(samples, view.endpoints());
-    WarningMetrics.writeOverdue(samples, status, view.overdue());
+    writeEndpoints(samples, view.endpoints());
+    StreamMetrics.writeOverdue(samples, status, view.overdue());
     status.sources().forEach(source -> StreamMetrics.write(samples, source));
     status.destinations().forEach(destination -> StreamMetrics.write(samples, destination));
     view.waits().forEach(wait -> StreamMetrics.write(samples, wait));
@@ -104,6 +105,33 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
           rpc.failures(),
           "url",
           rpc.url());
+    }
+  }
+
+  /**
+   * Writes the state of each RPC endpoint. The {@code index} label distinguishes URLs that differ
+   * only in their credentials.
+   */
+  private static void writeEndpoints(Samples samples, List<EndpointStatus> endpoints) {
+    for (int i = 0; i < endpoints.size(); i++) {
+      EndpointStatus rpc = endpoints.get(i);
+      String index = Integer.toString(i);
+      samples.gauge(
+          "mallard_chain_endpoint_in_use",
+          "1 for the RPC URL that reads go to first.",
+          rpc.isInUse() ? 1 : 0,
+          "url",
+          rpc.url(),
+          "index",
+          index);
+      for (EndpointStatus.State state : EndpointStatus.State.values()) {
+        String[] labels = {"url", rpc.url(), "index", index, "state", Samples.label(state)};
+        samples.gauge(
+            "mallard_chain_endpoint_state",
+            "1 for the current state of an RPC URL, and 0 for its other states.",
+            rpc.state() == state ? 1 : 0,
+            labels);
+      }
     }
   }
 

@@ -12,6 +12,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -43,6 +44,11 @@ public final class Samples {
   /** Adds a gauge, a value that can rise and fall. Its name must not end in {@code _total}. */
   public Samples gauge(String name, String help, Number value, String... labels) {
     return add(name, !name.endsWith(TOTAL), help, value, labels);
+  }
+
+  /** Returns the label value that stands for an enum constant. */
+  static String label(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
   }
 
   private Samples add(

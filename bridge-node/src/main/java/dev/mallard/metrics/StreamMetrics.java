@@ -3,7 +3,12 @@ package dev.mallard.metrics;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
+import dev.mallard.status.Overdue;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Writes the metrics of each stream. Quacked, stored and executed bundles are separate series,
@@ -109,6 +114,38 @@ final class StreamMetrics {
           "mallard_destination_quiet_seconds",
           "Time since this node last saw the Inbox accept a message.",
           wait.quietMillis().getAsLong() / 1e3);
+    }
+  }
+
+  /**
+   * Writes which streams have an overdue message, and for how long. {@code mallard_stream_overdue}
+   * has no label for the cause, so that a changing cause does not restart an alert.
+   */
+  static void writeOverdue(Samples samples, NodeStatus status, List<Overdue> overdue) {
+    Set<StreamId> late = new HashSet<>();
+    for (Overdue warning : overdue) {
+      late.add(warning.stream());
+      samples.gauge(
+          "mallard_stream_overdue_seconds",
+          "How long an overdue message has waited, by cause and by the chain that it waits for.",
+          warning.waitedMillis() / 1e3,
+          "stream",
+          warning.stream().toString(),
+          "cause",
+          Samples.label(warning.cause()),
+          "rsm",
+          warning.chain().toString());
+    }
+    Set<StreamId> streams = new HashSet<>(late);
+    status.sources().forEach(source -> streams.add(source.stream()));
+    status.destinations().forEach(destination -> streams.add(destination.stream()));
+    for (StreamId stream : streams) {
+      samples.gauge(
+          "mallard_stream_overdue",
+          "1 while a message of the stream is overdue by a minute or more.",
+          late.contains(stream) ? 1 : 0,
+          "stream",
+          stream.toString());
     }
   }
 }
