@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDB;
 
-class MessageEvictionTest {
+class MessageTableTest {
   private static final int KEPT = 300;
   private static final int EACH_STREAM = 600;
 
