@@ -214,7 +214,7 @@ public final class MigrateCommand extends BaseCommand {
             + ".");
     List<Quote.Warning> warnings = new ArrayList<>(migration.warnings());
     warnings.addAll(streamWarnings(bridges));
-    if (!TransferCommand.printWarnings(warnings, out())) {
+    if (!TransferReport.printWarnings(warnings, out())) {
       return ExitCode.FAILED;
     }
     println(

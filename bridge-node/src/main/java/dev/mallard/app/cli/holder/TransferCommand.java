@@ -28,7 +28,6 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
@@ -305,12 +304,6 @@ public final class TransferCommand extends BaseCommand {
         destination,
         !source.isWrappedFrom(destination, sent),
         HaltReports.read(nodes, bridge.folder(), source.file(), destination));
-  }
-
-  /** Prints the warnings, and returns true if none of them is fatal. */
-  static boolean printWarnings(List<Quote.Warning> warnings, PrintWriter out) {
-    warnings.forEach(warning -> out.println("  " + warning.text() + " " + warning.remedy()));
-    return warnings.stream().noneMatch(Quote.Warning::isFatal);
   }
 
   /**

@@ -62,7 +62,13 @@ final class TransferReport {
   /** Records and prints the warnings, and returns true if none of them is fatal. */
   boolean warnings(List<Quote.Warning> found) {
     warnings.addAll(found);
-    return TransferCommand.printWarnings(found, out);
+    return printWarnings(found, out);
+  }
+
+  /** Prints the warnings, and returns true if none of them is fatal. */
+  static boolean printWarnings(List<Quote.Warning> warnings, PrintWriter out) {
+    warnings.forEach(warning -> out.println("  " + warning.text() + " " + warning.remedy()));
+    return warnings.stream().noneMatch(Quote.Warning::isFatal);
   }
 
   /** Records the planned calls for the JSON report, without printing them. */

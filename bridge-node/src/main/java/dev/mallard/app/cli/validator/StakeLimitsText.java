@@ -22,12 +22,21 @@ import java.util.Optional;
 final class StakeLimitsText {
   private static final MathContext DISPLAY_PRECISION = new MathContext(6, RoundingMode.DOWN);
 
+  /** Amounts are shown in wei if all stakes and bonds are below this value, as on test chains. */
+  private static final BigInteger WEI_DISPLAY_THRESHOLD = BigInteger.TEN.pow(12);
+
   private final EpochOutlook outlook;
   private final boolean isInWei;
 
   StakeLimitsText(EpochOutlook outlook) {
     this.outlook = outlook;
-    this.isInWei = ValidatorText.isInWei(outlook);
+    this.isInWei = isInWei(outlook);
+  }
+
+  static boolean isInWei(EpochOutlook outlook) {
+    return outlook.members().stream()
+        .allMatch(
+            member -> member.stake().max(member.bonded()).compareTo(WEI_DISPLAY_THRESHOLD) < 0);
   }
 
   /**

@@ -18,21 +18,12 @@ import java.util.stream.Stream;
  * operator.
  */
 final class ValidatorText {
-  /** Amounts are shown in wei if all stakes and bonds are below this value, as on test chains. */
-  private static final BigInteger WEI_DISPLAY_THRESHOLD = BigInteger.TEN.pow(12);
-
   private final EpochOutlook outlook;
   private final boolean isInWei;
 
   ValidatorText(EpochOutlook outlook) {
     this.outlook = outlook;
-    this.isInWei = isInWei(outlook);
-  }
-
-  static boolean isInWei(EpochOutlook outlook) {
-    return outlook.members().stream()
-        .allMatch(
-            member -> member.stake().max(member.bonded()).compareTo(WEI_DISPLAY_THRESHOLD) < 0);
+    this.isInWei = StakeLimitsText.isInWei(outlook);
   }
 
   /** Returns a warning for each known weakness of the contracts' version. */
