@@ -50,10 +50,15 @@
           <include>Inbox.bin</include>
           <include>Migrator.bin</include>
           <include>Outbox.bin</include>
+          <include>QbftContractStake.bin</include>
+          <include>QbftHeaderStake.bin</include>
           <include>RevertingReceiver.bin</include>
           <include>SharedKeys.bin</include>
+          <include>SonicStake.bin</include>
           <include>StakeRegistry.bin</include>
+          <include>StakeTrial.bin</include>
           <include>TestToken.bin</include>
+          <include>TestValidatorList.bin</include>
           <include>TokenBridge.bin</include>
         </includes>
       </resource>
@@ -362,6 +367,61 @@
             <configuration>
               <skip>${wrappers.areDone}</skip>
               <commandlineArgs>-a ${solidity.target}/TestToken.abi -b ${solidity.target}/TestToken.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-qbft-contract-stake</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/QbftContractStake.abi -b ${solidity.target}/QbftContractStake.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-qbft-header-stake</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/QbftHeaderStake.abi -b ${solidity.target}/QbftHeaderStake.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-sonic-stake</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/SonicStake.abi -b ${solidity.target}/SonicStake.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-stake-trial</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/StakeTrial.abi -b ${solidity.target}/StakeTrial.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-test-validator-list</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/TestValidatorList.abi -b ${solidity.target}/TestValidatorList.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
             </configuration>
           </execution>
           <execution>
