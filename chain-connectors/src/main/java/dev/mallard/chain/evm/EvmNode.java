@@ -3,6 +3,7 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.evm.internal.probe.ChainProbe;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
+import dev.mallard.chain.evm.internal.registry.QbftReader;
 import dev.mallard.chain.evm.internal.rpc.BatchingWeb3jService;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -139,6 +140,34 @@ public final class EvmNode {
     } catch (EndpointFaultException.BlockUnknown none) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the newest block's header, or empty if the chain does not run QBFT. */
+  public Optional<QbftHeader> qbftHeader() throws IOException {
+    return qbft().newestHeader();
+  }
+
+  /**
+   * Returns recent headers that prove a QBFT chain's validator list to Mallard's header adapter,
+   * oldest first. The result is empty until enough different validators have proposed consecutive
+   * blocks with that list.
+   *
+   * @param recordedCount the size of the list that the adapter holds now; 0 before its deployment
+   */
+  public List<QbftHeader> qbftProof(int recordedCount) throws IOException {
+    return qbft().proof(recordedCount);
+  }
+
+  /**
+   * Returns the QBFT validator contract that the node's configuration names. It is empty if there
+   * is none, or the node does not serve {@code admin_nodeInfo}.
+   */
+  public Optional<BridgeAddress> qbftValidatorContract() throws IOException {
+    return qbft().validatorContract();
+  }
+
+  private QbftReader qbft() {
+    return new QbftReader(call -> RpcRetry.send(endpoint, call));
   }
 
   /** Returns whether a contract is deployed at the address. */

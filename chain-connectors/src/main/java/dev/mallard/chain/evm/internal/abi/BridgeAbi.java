@@ -3,6 +3,7 @@ package dev.mallard.chain.evm.internal.abi;
 import dev.mallard.chain.TypedData;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -61,6 +62,10 @@ public final class BridgeAbi {
   public static final Inbox INBOX = Inbox.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
   public static final StakeRegistry REGISTRY =
       StakeRegistry.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+
+  /** Encodes calls of the QBFT header adapter, and {@code stakeOf} of any stake module. */
+  public static final QbftHeaderStake HEADER_STAKE =
+      QbftHeaderStake.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
   private BridgeAbi() {}
 

@@ -72,7 +72,11 @@ public final class RegistryCalls {
    * contract rejects the call.
    */
   OptionalLong estimateGas(String data) throws ChainUnavailableException {
-    RpcCall estimate = new RpcCall("eth_estimateGas", List.of(transaction(data), "latest"));
+    return estimateGas(registry, data);
+  }
+
+  private OptionalLong estimateGas(BridgeAddress to, String data) throws ChainUnavailableException {
+    RpcCall estimate = new RpcCall("eth_estimateGas", List.of(transaction(to, data), "latest"));
     return pool.read(
         "the result of a StakeRegistry call simulation",
         endpoint -> {
@@ -90,7 +94,7 @@ public final class RegistryCalls {
    * @param block a block tag, or an EIP-1898 block parameter
    */
   Optional<String> revertReason(String data, Object block) throws ChainUnavailableException {
-    RpcCall call = new RpcCall("eth_call", List.of(transaction(data), block));
+    RpcCall call = new RpcCall("eth_call", List.of(transaction(registry, data), block));
     return pool.read(
         "the result of a StakeRegistry call simulation",
         endpoint -> {
@@ -107,8 +111,8 @@ public final class RegistryCalls {
         });
   }
 
-  private Map<String, String> transaction(String data) {
-    return Map.of("from", key.toHex(), "to", registry.toHex(), "data", data);
+  private Map<String, String> transaction(BridgeAddress to, String data) {
+    return Map.of("from", key.toHex(), "to", to.toHex(), "data", data);
   }
 
   /**
@@ -117,9 +121,15 @@ public final class RegistryCalls {
    * @throws ChainUnavailableException if no endpoint responds, or the account's balance is too low
    */
   boolean send(String data, String description) throws ChainUnavailableException {
-    OptionalLong needed = estimateGas(data);
+    return send(registry, data, description);
+  }
+
+  /** Sends a call to the registry or its stake module, as {@link #send(String, String)} does. */
+  boolean send(BridgeAddress to, String data, String description) throws ChainUnavailableException {
+    String recipient = to.equals(registry) ? "StakeRegistry" : "stake module";
+    OptionalLong needed = estimateGas(to, data);
     if (needed.isEmpty()) {
-      LOG.debug("not sending {} to the StakeRegistry: gas estimation failed", description);
+      LOG.debug("not sending {} to the {}: gas estimation failed", description, recipient);
       return false;
     }
     // The gas limit is never below the estimate, even if that exceeds the configured maximum. With
@@ -128,17 +138,16 @@ public final class RegistryCalls {
         Math.max(
             needed.getAsLong(),
             Math.min(queue.gasMax(), needed.getAsLong() + needed.getAsLong() / MARGIN_DIVISOR));
-    NonceQueue.Attempt sent =
-        queue.send(new DeliveryCall(registry, Optional.empty(), 0, data, gas));
+    NonceQueue.Attempt sent = queue.send(new DeliveryCall(to, Optional.empty(), 0, data, gas));
     if (sent.submission().orElse(null) instanceof Submission.CannotPay cannotPay) {
       throw new ChainUnavailableException(cannotPay.reason());
     }
     if (sent.submission().orElse(null) instanceof Submission.Sent transaction) {
       pendingCall = Optional.of(transaction);
       LOG.info(
-          "sent {} to the StakeRegistry: transaction {}", description, transaction.transaction());
+          "sent {} to the {}: transaction {}", description, recipient, transaction.transaction());
     } else {
-      LOG.debug("postponed sending {} to the StakeRegistry: {}", description, sent);
+      LOG.debug("postponed sending {} to the {}: {}", description, recipient, sent);
     }
     return pendingCall.isPresent();
   }

@@ -16,6 +16,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.internal.Backoff;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Performs a validator's periodic calls of the StakeRegistry: it sends heartbeats, ends epochs, and
- * reports validators whose stake in the chain's staking module has decreased.
+ * records changes in the chain's stake module ({@link StakeDuties}).
  *
  * <p>A call is sent only if its simulation succeeds. Simulations use the newest block's timestamp,
  * which does not advance on an idle chain. So when a time at which the epoch may end has passed
@@ -53,14 +54,7 @@ public final class RegistryDuties implements ValidatorDuties {
 
   private static final long BACKOFF_SECONDS_MAX = TimeUnit.HOURS.toSeconds(1);
 
-  /**
-   * The number of validators whose stake one {@code noteLosses} call checks (the contract's {@code
-   * QUESTIONS_MAX}). The registry lists at most 700 validators.
-   */
-  private static final int SLICE_SIZE = 16;
-
-  private static final int SLICE_COUNT = 44;
-  private static final long SLICE_SECONDS = 60;
+  private static final int STAKE_BITS = 96;
 
   static final String HEARTBEAT = REGISTRY.awake().encodeFunctionCall();
   private static final String END_EPOCH = REGISTRY.endEpoch().encodeFunctionCall();
@@ -70,6 +64,7 @@ public final class RegistryDuties implements ValidatorDuties {
   private final RpcPool pool;
   private final RegistryCalls calls;
   private final ChainClock clock;
+  private final StakeDuties stake;
 
   /**
    * The chain time in seconds since which the epoch has been ready to end, or 0 if it is not ready.
@@ -83,10 +78,10 @@ public final class RegistryDuties implements ValidatorDuties {
     this.pool = pool;
     this.calls = calls;
     this.clock = clock;
+    this.stake = new StakeDuties(pool, calls);
   }
 
   private boolean isSlashingLogged;
-  private long lastCheckedMinute;
 
   /**
    * This validator's status in the registry at the newest block.
@@ -95,10 +90,20 @@ public final class RegistryDuties implements ValidatorDuties {
    * @param heartbeatAt the time of the node's last heartbeat, in Unix seconds
    * @param bondedAt the time at which the validator's stake last increased, in Unix seconds
    * @param isListed whether the validator is a candidate for future epochs
-   * @param isSlashed whether the validator has been slashed
+   * @param owner the account that registered the node's key; its operator in a stake module
+   * @param stake the stake that the registry has recorded for the key
    */
-  private record ValidatorStatus(
-      long seconds, long heartbeatAt, long bondedAt, boolean isListed, boolean isSlashed) {}
+  record ValidatorStatus(
+      long seconds,
+      long heartbeatAt,
+      long bondedAt,
+      boolean isListed,
+      BridgeAddress owner,
+      BigInteger stake) {
+    boolean isSlashed() {
+      return owner.equals(RegistryReader.NOBODY);
+    }
+  }
 
   @Override
   public synchronized void perform(int turnsAhead) throws ChainUnavailableException {
@@ -123,7 +128,7 @@ public final class RegistryDuties implements ValidatorDuties {
       boolean _ = calls.send(HEARTBEAT, "a heartbeat");
       return;
     }
-    if (recordLosses(now / SLICE_SECONDS, turnsAhead)) {
+    if (stake.perform(status, now, turnsAhead)) {
       return;
     }
     if (calls.estimateGas(END_EPOCH).isEmpty()) {
@@ -187,23 +192,6 @@ public final class RegistryDuties implements ValidatorDuties {
     }
   }
 
-  /**
-   * Asks the registry to record the validators whose stake in the chain's staking module has
-   * decreased, and returns whether a transaction was sent. The node checks one slice of the
-   * validator list per minute, and so covers the list within an hour; {@code turnsAhead} shifts the
-   * slice, to spread the nodes over the list. A transaction is sent only if the chain has a staking
-   * module and a validator in the slice has lost over 5% of its recorded stake.
-   */
-  private boolean recordLosses(long minute, int turnsAhead) throws ChainUnavailableException {
-    if (minute == lastCheckedMinute) {
-      return false;
-    }
-    lastCheckedMinute = minute;
-    long offset = (minute + turnsAhead) % SLICE_COUNT * SLICE_SIZE;
-    return calls.send(
-        REGISTRY.noteLosses(unsigned(offset)).encodeFunctionCall(), "a call to record lost stake");
-  }
-
   private ValidatorStatus readStatus(RpcEndpoint endpoint) throws EndpointFaultException {
     String key = calls.key().toHex();
     List<RpcResponse> responses =
@@ -218,7 +206,8 @@ public final class RegistryDuties implements ValidatorDuties {
         words(responses.get(1)).number(0),
         words(responses.get(1)).number(1),
         !words(responses.get(2)).address(0).equals(BridgeAddress.ZERO),
-        words(responses.getLast()).address(0).equals(RegistryReader.NOBODY));
+        words(responses.getLast()).address(0),
+        words(responses.get(2)).unsigned(1, STAKE_BITS));
   }
 
   private static AbiReader words(RpcResponse response) throws EndpointFaultException {

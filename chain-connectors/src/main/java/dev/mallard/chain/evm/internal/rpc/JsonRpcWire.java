@@ -42,7 +42,7 @@ public final class JsonRpcWire {
    * so they take no memory.
    */
   private static final Set<String> SKIPPED_FIELDS =
-      Set.of("transactions", "withdrawals", "uncles", "logs", "logsBloom");
+      Set.of("transactions", "withdrawals", "uncles", "logs");
 
   private static final Pattern REVERT_DATA = Pattern.compile("(?i)(?:reverted:? *)?(0x[0-9a-f]*)");
 

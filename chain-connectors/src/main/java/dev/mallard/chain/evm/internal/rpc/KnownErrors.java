@@ -6,8 +6,11 @@ import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.SharedKeys;
+import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.StakeTrial;
 import dev.mallard.contracts.TokenBridge;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +47,7 @@ public final class KnownErrors {
     outbox();
     tokens();
     validators();
+    stakeAdapters();
     applications();
     add(PANIC, "the contract reverted with Solidity panic code {0}");
   }
@@ -322,6 +326,36 @@ public final class KnownErrors {
     add(Council.NOTREADY_ERROR, "the proposal cannot be executed before {0 time}");
     add(Council.TOOLATE_ERROR, "the proposal expired at {0 time}: propose it again");
     add(Council.ROLESTAYS_ERROR, "the council cannot give its role away");
+  }
+
+  private static void stakeAdapters() {
+    add(
+        SonicStake.WRONGAUTHORIZATION_ERROR,
+        "the authorization is not signed by validator {0} for this chain, registry and owner");
+    add(
+        SonicStake.AUTHORIZATIONSUPERSEDED_ERROR,
+        "an authorization issued at {0 time} is in force, and only a later one replaces it");
+    add(
+        SonicStake.AUTHORIZATIONFROMFUTURE_ERROR,
+        "the authorization is dated {0 time}, over a day after the chain's newest block: check the"
+            + " clock of the machine that signed it");
+    add(
+        SonicStake.NOTAUTHORIZED_ERROR,
+        "validator {0} has not authorized {1} as its owner: see `mallard validator authorize`");
+    add(
+        SonicStake.UNKNOWNLAYOUT_ERROR,
+        "the SFC contract describes validator {0} in a format that the adapter does not know");
+    add(QbftHeaderStake.TOOFEWHEADERS_ERROR, "{0} headers were given, and {1} are needed");
+    add(
+        QbftHeaderStake.NOTARECENTHEADER_ERROR,
+        "the header is not that of block {0}, or that block is not among the last 256");
+    add(QbftHeaderStake.HEADERSNOTCONSECUTIVE_ERROR, "block {0} does not follow the header before");
+    add(QbftHeaderStake.PROPOSERREPEATED_ERROR, "{0} has proposed more than one of the headers");
+    add(QbftHeaderStake.LISTSDIFFER_ERROR, "block {0} lists other validators than the last header");
+    add(QbftHeaderStake.UNUSABLELIST_ERROR, "block {0} lists no validator, or one twice");
+    add(QbftHeaderStake.NEWERLISTRECORDED_ERROR, "the list of block {0} is already recorded");
+    add(QbftHeaderStake.MALFORMEDHEADER_ERROR, "a header is not an RLP-encoded QBFT header");
+    add(StakeTrial.MODULESILENT_ERROR, "it does not return one number within {0} gas");
   }
 
   private static void applications() {

@@ -1,0 +1,192 @@
+package dev.mallard.chain.evm.internal.registry;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.HEADER_STAKE;
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.evm.QbftHeader;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/**
+ * Keeps a StakeRegistry's records in step with the chain's stake module, if it has one. Once a
+ * minute the node checks whether a QBFT chain's validator list has changed, whether any validator
+ * has lost stake, and whether its own validator has gained some.
+ */
+final class StakeDuties {
+  /** The time between checks. Test networks with shorter epochs check more often. */
+  private static final long CHECK_SECONDS = 60;
+
+  /**
+   * The shortest time from a heartbeat to one that records more stake. It bounds the cost if the
+   * registry never records all of the stake, as happens above its cap.
+   */
+  private static final long GAIN_SECONDS = TimeUnit.HOURS.toSeconds(1);
+
+  /** A gain of up to one part in this many waits for the regular heartbeat. */
+  private static final BigInteger CHANGE_PARTS = BigInteger.valueOf(20);
+
+  /**
+   * The number of validators whose stake one {@code noteLosses} call checks (the contract's {@code
+   * QUESTIONS_MAX}). The registry lists at most 700 validators.
+   */
+  private static final int SLICE_SIZE = 16;
+
+  private static final int SLICE_COUNT = 44;
+  private static final int WORD_BYTES = 32;
+
+  private final RpcPool pool;
+  private final RegistryCalls calls;
+  private Optional<Settings> settings = Optional.empty();
+  private long lastCheck;
+
+  /** The number of checks in a row that have found a call due which any validator could make. */
+  private int dueChecks;
+
+  /** The registry's permanent settings. The module is zero if validators post bonds. */
+  private record Settings(BridgeAddress module, long epochSecondsMin) {}
+
+  private record Call(BridgeAddress to, String data, String description) {}
+
+  StakeDuties(RpcPool pool, RegistryCalls calls) {
+    this.pool = pool;
+    this.calls = calls;
+  }
+
+  /**
+   * Makes the next call that is due, and returns whether a transaction was sent.
+   *
+   * @param now the chain's time in Unix seconds
+   * @param turnsAhead how many validators precede this one. It waits that many checks before it
+   *     makes a call that any of them could make, so that only one pays
+   */
+  boolean perform(RegistryDuties.ValidatorStatus own, long now, int turnsAhead)
+      throws ChainUnavailableException {
+    if (settings.isEmpty()) {
+      settings = Optional.of(pool.read("the registry's stake module", this::readSettings));
+    }
+    Settings known = settings.get();
+    long check =
+        now / Math.clamp(known.epochSecondsMin(), RegistryDuties.TURN_SECONDS, CHECK_SECONDS);
+    if (known.module().equals(BridgeAddress.ZERO) || check == lastCheck) {
+      return false;
+    }
+    lastCheck = check;
+    Optional<Call> shared = sharedCall(known.module());
+    dueChecks = shared.isPresent() ? dueChecks + 1 : 0;
+    if (dueChecks > turnsAhead) {
+      dueChecks = 0;
+      Call call = shared.orElseThrow();
+      if (calls.send(call.to(), call.data(), call.description())) {
+        return true;
+      }
+    }
+    if (hasGained(own, now, known)) {
+      return calls.send(RegistryDuties.HEARTBEAT, "a heartbeat (to record more stake)");
+    }
+    // The rest of a long list is covered one slice at a time, within an hour.
+    long slice = (check + turnsAhead) % SLICE_COUNT;
+    return slice != 0 && calls.send(noteLosses(slice), "a call to record lost stake");
+  }
+
+  /**
+   * Returns a call that is due and that any validator could make: recording a changed QBFT
+   * validator list, or else lost stake in the first slice, which holds all validators of most
+   * chains.
+   */
+  private Optional<Call> sharedCall(BridgeAddress module) throws ChainUnavailableException {
+    List<QbftHeader> proof =
+        pool.read("the QBFT validator list", endpoint -> proofOfChange(endpoint, module));
+    if (!proof.isEmpty()) {
+      List<byte[]> headers = proof.stream().map(header -> header.encoded().toArray()).toList();
+      return Optional.of(
+          new Call(
+              module,
+              HEADER_STAKE.submit(headers).encodeFunctionCall(),
+              "the changed QBFT validator list"));
+    }
+    return calls.estimateGas(noteLosses(0)).isPresent()
+        ? Optional.of(new Call(calls.registry(), noteLosses(0), "a call to record lost stake"))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns headers that prove a validator list other than the recorded one. The result is empty if
+   * there are none, or the module is not a {@code QbftHeaderStake}.
+   */
+  private static List<QbftHeader> proofOfChange(RpcEndpoint endpoint, BridgeAddress module)
+      throws EndpointFaultException {
+    QbftReader chain = new QbftReader(endpoint::send);
+    Set<BridgeAddress> listed = chain.newestHeader().map(QbftHeader::validators).orElse(Set.of());
+    if (listed.isEmpty()
+        || optionalNumber(endpoint, module, HEADER_STAKE.recordedBlock()).isEmpty()) {
+      return List.of();
+    }
+    Set<BridgeAddress> recorded = new HashSet<>();
+    for (AbiReader validator : view(endpoint, module, HEADER_STAKE.getValidators()).array(0)) {
+      recorded.add(validator.address(0));
+    }
+    return recorded.equals(listed) ? List.of() : chain.proof(recorded.size());
+  }
+
+  /** Returns whether a heartbeat would now record notably more stake for this node's validator. */
+  private boolean hasGained(RegistryDuties.ValidatorStatus own, long now, Settings known)
+      throws ChainUnavailableException {
+    // The registry records no further gain until the last one has started to count.
+    if (!own.isListed()
+        || now < own.bondedAt() + known.epochSecondsMin()
+        || now < own.heartbeatAt() + Math.min(known.epochSecondsMin(), GAIN_SECONDS)) {
+      return false;
+    }
+    BigInteger notable = own.stake().add(own.stake().divide(CHANGE_PARTS));
+    return pool.read(
+            "this validator's stake",
+            endpoint ->
+                optionalNumber(endpoint, known.module(), HEADER_STAKE.stakeOf(own.owner().toHex())))
+        .filter(stake -> stake.compareTo(notable) > 0)
+        .isPresent();
+  }
+
+  private Settings readSettings(RpcEndpoint endpoint) throws EndpointFaultException {
+    return new Settings(
+        view(endpoint, calls.registry(), REGISTRY.stakeModule()).address(0),
+        view(endpoint, calls.registry(), REGISTRY.epochSecondsMin()).number(0));
+  }
+
+  private static String noteLosses(long slice) {
+    return REGISTRY.noteLosses(BigInteger.valueOf(slice * SLICE_SIZE)).encodeFunctionCall();
+  }
+
+  private static AbiReader view(
+      RpcEndpoint endpoint, BridgeAddress contract, RemoteFunctionCall<?> call)
+      throws EndpointFaultException {
+    return endpoint.send(RpcCall.view(contract, call, "latest")).abi("a view's return data");
+  }
+
+  /**
+   * Calls a view that returns one number, and returns empty if it fails. A stake module may lack
+   * the view or revert, which is no fault of the endpoint.
+   */
+  private static Optional<BigInteger> optionalNumber(
+      RpcEndpoint endpoint, BridgeAddress module, RemoteFunctionCall<?> call)
+      throws EndpointFaultException {
+    RpcResponse response = endpoint.send(RpcCall.view(module, call, "latest"));
+    if (response instanceof RpcResponse.Failure) {
+      return Optional.empty();
+    }
+    byte[] word = response.object("a view's return data").asData();
+    return word.length == WORD_BYTES ? Optional.of(new BigInteger(1, word)) : Optional.empty();
+  }
+}
