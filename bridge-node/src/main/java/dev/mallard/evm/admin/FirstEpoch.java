@@ -9,6 +9,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -153,10 +154,13 @@ public final class FirstEpoch {
         steps.add(planExclusion(candidate.key().toHex()));
       }
     }
-    if (isNonZero(callView(registry.stakeModule()))) {
+    Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
+    if (module.isPresent() && !candidates.isEmpty()) {
+      List<Step> refresh = module.get().planRefresh(deployment.wallet());
+      steps.addAll(refresh);
       int batchSize = callView(registry.QUESTIONS_MAX()).intValueExact();
       for (int offset = 0; offset < candidates.size(); offset += batchSize) {
-        steps.add(planNoteLosses(BigInteger.valueOf(offset)));
+        steps.add(planNoteLosses(BigInteger.valueOf(offset), refresh));
       }
     }
     int count = included().size();
@@ -174,14 +178,17 @@ public final class FirstEpoch {
    * Returns the step that makes the StakeRegistry record which candidates now have less stake in
    * the staking module, for one batch of candidates from index {@code offset} on. Without it, stake
    * that moved from one candidate to another could be counted twice.
+   *
+   * @param refresh earlier steps that update the module, and so may reveal a decrease
    */
-  private Step planNoteLosses(BigInteger offset) {
+  private Step planNoteLosses(BigInteger offset, List<Step> refresh) {
     RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(offset);
+    Step.Check isNothingLost = () -> deployment.wallet().revertReason(registry, call).isPresent();
     return new Step(
         "record stake decreases in the staking module",
         3_000_000,
-        () -> deployment.wallet().revertReason(registry, call).isPresent(),
-        deployment.transaction(registry, call));
+        () -> refresh.isEmpty() && isNothingLost.holds(),
+        deployment.transaction(registry, call).unlessPreempted(isNothingLost));
   }
 
   private Step planExclusion(String key) {

@@ -13,7 +13,11 @@ import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.evm.stake.CoverageReader;
+import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.evm.stake.StakeTrust;
 import dev.mallard.guide.EscrowCover;
+import dev.mallard.guide.StakeCoverage;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -79,6 +83,12 @@ public final class Audit {
     historyB.extend(cut.second());
     List<AuditReport.Chain> chains =
         List.of(summary(cut.first(), cut.second()), summary(cut.second(), cut.first()));
+    for (AuditReport.Chain chain : chains) {
+      StakeCoverage coverage = chain.validatorSource().coverage();
+      if (coverage.isBelowTwoThirds()) {
+        warnings.add("chain " + chain.id() + ": " + coverage.describe() + ", less than two thirds");
+      }
+    }
     Obligations obligations = Obligations.read(cut, historyA, historyB);
     List<StreamProgress> streams = obligations.streams();
     checkStream(streams.getFirst(), cut.first(), cut.second());
@@ -168,7 +178,18 @@ public final class Audit {
             .filter(end -> end.signum() != 0)
             .map(ChainTime::instant),
         roles(pinned),
-        GovernanceReader.read(pinned, List.of(other.id()), PROPOSALS_MAX));
+        GovernanceReader.read(pinned, List.of(other.id()), PROPOSALS_MAX),
+        validatorSource(pinned));
+  }
+
+  private static AuditReport.ValidatorSource validatorSource(PinnedChain pinned)
+      throws IOException {
+    Optional<StakeModule> module = StakeModule.of(pinned.chain(), pinned.registry());
+    return new AuditReport.ValidatorSource(
+        CoverageReader.ofRunningNodes(pinned),
+        module.isEmpty()
+            ? Optional.empty()
+            : Optional.of(StakeTrust.describe(module.get().source())));
   }
 
   private static List<AuditReport.Roles> roles(PinnedChain pinned) throws IOException {

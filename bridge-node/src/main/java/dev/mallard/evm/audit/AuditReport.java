@@ -5,6 +5,7 @@ import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;
+import dev.mallard.guide.StakeCoverage;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
@@ -70,11 +71,19 @@ public record AuditReport(
       Optional<BigInteger> stakeFloor,
       Optional<Instant> remoteSetExpiry,
       List<Roles> roles,
-      Governance governance) {
+      Governance governance,
+      ValidatorSource validatorSource) {
     public Chain {
       roles = List.copyOf(roles);
     }
   }
+
+  /**
+   * Where a chain's bridge validators get their weight.
+   *
+   * @param trust a sentence on who can change the weights; empty with bonds
+   */
+  public record ValidatorSource(StakeCoverage coverage, Optional<String> trust) {}
 
   /**
    * The administrator and the guardian of a contract. An address is zero if that role has ended.

@@ -204,6 +204,11 @@ public final class ChainClient implements AutoCloseable {
     return web3j;
   }
 
+  /** Returns the client for requests that web3j does not offer. */
+  public EvmNode node() {
+    return node;
+  }
+
   public long chainId() {
     return chainId;
   }

@@ -9,10 +9,15 @@ import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.QbftContractStake;
+import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.RevertingReceiver;
 import dev.mallard.contracts.SharedKeys;
+import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.StakeTrial;
 import dev.mallard.contracts.TestToken;
+import dev.mallard.contracts.TestValidatorList;
 import dev.mallard.contracts.TokenBridge;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,9 +39,14 @@ public final class ContractBuild {
           Map.entry(Inbox.BINARY, "Inbox"),
           Map.entry(Migrator.BINARY, "Migrator"),
           Map.entry(Outbox.BINARY, "Outbox"),
+          Map.entry(QbftContractStake.BINARY, "QbftContractStake"),
+          Map.entry(QbftHeaderStake.BINARY, "QbftHeaderStake"),
           Map.entry(RevertingReceiver.BINARY, "RevertingReceiver"),
           Map.entry(SharedKeys.BINARY, "SharedKeys"),
+          Map.entry(SonicStake.BINARY, "SonicStake"),
           Map.entry(StakeRegistry.BINARY, "StakeRegistry"),
+          Map.entry(StakeTrial.BINARY, "StakeTrial"),
+          Map.entry(TestValidatorList.BINARY, "TestValidatorList"),
           Map.entry(TestToken.BINARY, "TestToken"),
           Map.entry(TokenBridge.BINARY, "TokenBridge"));
 

@@ -3,17 +3,20 @@ package dev.mallard.evm.deploy;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
-import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Creation;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.stake.CosmosSource;
+import dev.mallard.evm.stake.CustomSource;
+import dev.mallard.evm.stake.Source;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -21,6 +24,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
@@ -36,12 +40,32 @@ import org.web3j.tx.Contract;
  *
  * @param deployment the chain and the deploying account, with a file that {@link #predictChainFile}
  *     made in this or an earlier run
- * @param guardian the address of the account that may pause the bridge temporarily
- * @param rules the permanent parameters of the StakeRegistry
+ * @param guardian the address of the account that may pause the bridge temporarily * @param rules
+ *     the permanent parameters of the StakeRegistry
+ * @param source the source of the validators' weights; empty if they post bonds
  */
 public record ContractDeployment(
-    WritableChain deployment, String guardian, RegistryRules rules, Safeguards safeguards) {
+    WritableChain deployment,
+    String guardian,
+    RegistryRules rules,
+    Safeguards safeguards,
+    Optional<Source> source) {
   private static final int CONTRACTS = 4;
+
+  /**
+   * Creates a deployment with bonds, or with the Cosmos staking module if the rules need a module.
+   */
+  public ContractDeployment(
+      WritableChain deployment, String guardian, RegistryRules rules, Safeguards safeguards) {
+    this(
+        deployment,
+        guardian,
+        rules,
+        safeguards,
+        rules.stakeLocation() == RegistryRules.StakeLocation.STAKING_MODULE
+            ? Optional.of(new CosmosSource(deployment.chain()))
+            : Optional.empty());
+  }
 
   /**
    * Returns a chain file with the addresses that the contracts will have if the account deploys
@@ -129,8 +153,7 @@ public record ContractDeployment(
               + " contracts unfinished, and versions cannot be mixed: deploy again with another"
               + " file");
     }
-    boolean usesStakingModule = rules.stakeLocation() == RegistryRules.StakeLocation.STAKING_MODULE;
-    BridgeAddress staking = usesStakingModule ? stakingContractAddress() : BridgeAddress.ZERO;
+    BridgeAddress staking = stakeModuleAddress();
     ChainFile file = deployment.file();
     Address outbox = new Address(file.outbox().toHex());
     Address inbox = new Address(file.inbox().toHex());
@@ -161,9 +184,7 @@ public record ContractDeployment(
                 file.bridge(),
                 TokenBridge.BINARY,
                 List.of(outbox, inbox, guardianAddress))));
-    if (usesStakingModule) {
-      steps.add(deploy("CosmosStaking", 250_000, staking, CosmosStaking.BINARY, List.of()));
-    }
+    source.flatMap(Source::adapter).ifPresent(adapter -> steps.add(deploy(adapter, staking)));
     if (!isVersion1(deployment)) {
       steps.addAll(settings());
     } else if (!safeguards.equals(Safeguards.DEFAULT)) {
@@ -244,10 +265,17 @@ public record ContractDeployment(
   }
 
   /**
-   * Returns the address of the CosmosStaking contract, which is deployed after the four contracts
-   * in the chain file. The address is derived from the nonce that created the Outbox.
+   * Returns the address of the stake module, or zero with bonds. An adapter is deployed after the
+   * four contracts in the chain file, so its address follows from the nonce that created the
+   * Outbox.
    */
-  private BridgeAddress stakingContractAddress() throws IOException {
+  private BridgeAddress stakeModuleAddress() throws IOException {
+    if (source.isEmpty()) {
+      return BridgeAddress.ZERO;
+    }
+    if (source.get() instanceof CustomSource custom) {
+      return custom.module();
+    }
     for (BigInteger nonce = deployment.wallet().nonce();
         nonce.signum() >= 0;
         nonce = nonce.subtract(BigInteger.ONE)) {
@@ -261,15 +289,22 @@ public record ContractDeployment(
   @SuppressWarnings("rawtypes") // web3j's encoder takes a list of raw Type.
   private Step deploy(
       String name, long gas, BridgeAddress address, String binary, List<Type> arguments) {
+    return deploy(new Creation(name, binary, gas, registry -> arguments), address);
+  }
+
+  private Step deploy(Creation contract, BridgeAddress address) {
     return new Step(
-        "deploy the " + name,
-        gas,
+        "deploy the " + contract.name(),
+        contract.gas(),
         () -> deployment.chain().hasCode(address.toHex()),
         () -> {
           if (!deployment.wallet().contractAt(deployment.wallet().nonce()).equals(address)) {
             throw wrongAccountError();
           }
-          deployment.chain().deploy(deployment.wallet(), binary, arguments);
+          Address registry = new Address(deployment.file().registry().toHex());
+          deployment
+              .chain()
+              .deploy(deployment.wallet(), contract.binary(), contract.arguments().apply(registry));
         });
   }
 

@@ -6,9 +6,14 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.stake.CustomSource;
+import dev.mallard.evm.stake.Source;
+import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Compares the options of a repeated {@code mallard deploy} with the values that earlier runs
@@ -42,17 +47,55 @@ public record DeployedSettings(DeployedChain deployment) {
   }
 
   /**
-   * Checks that the deployed StakeRegistry agrees with {@code rules} on whether a staking module
-   * holds the stake, and on the trusting period.
+   * Checks that the deployed StakeRegistry agrees with {@code rules} and {@code source} on where
+   * the stake is, and on the trusting period.
    */
-  public void requireStakeRules(RegistryRules rules) throws IOException {
+  public void requireStakeRules(RegistryRules rules, Optional<Source> source) throws IOException {
     if (deployment.isDeployed(deployment.registry())) {
-      boolean hasModule = isNonZero(callView(deployment.registry().stakeModule()));
+      Optional<StakeModule> module = StakeModule.of(deployment.chain(), deployment.registry());
       long trustingSeconds = callView(deployment.registry().tableSeconds()).longValueExact();
-      if (hasModule != (rules.stakeLocation() == RegistryRules.StakeLocation.STAKING_MODULE)
+      if (module.isPresent() != source.isPresent()
+          || (module.isPresent() && !reads(module.get(), source.orElseThrow()))
           || trustingSeconds != rules.trustingPeriod().toSeconds()) {
         throw new IOException(
-            "the StakeRegistry was deployed with another --stake or --unbonding-days" + REMEDY);
+            "the StakeRegistry was deployed with another --stake, --stake-module or"
+                + " --unbonding-days"
+                + REMEDY);
+      }
+    }
+  }
+
+  /**
+   * Returns whether the module reads the source, or is the adapter that is still to be deployed.
+   */
+  private boolean reads(StakeModule module, Source source) throws IOException {
+    return source instanceof CustomSource custom
+        ? custom.module().equals(module.address())
+        : source.equals(module.source()) || !deployment.chain().hasCode(module.address().toHex());
+  }
+
+  /** Checks that the StakeRegistry has the given minimum epoch length. */
+  public void requireEpochMin(Duration length) throws IOException {
+    if (deployment.isDeployed(deployment.registry())) {
+      BigInteger present = callView(deployment.registry().epochSecondsMin());
+      if (!present.equals(BigInteger.valueOf(length.toSeconds()))) {
+        throw new IOException(
+            "the StakeRegistry was deployed with epochs of at least " + present + " s" + REMEDY);
+      }
+    }
+  }
+
+  /**
+   * Checks that an interrupted run has not left a StakeRegistry without its adapter. A run that is
+   * not told the source would otherwise complete a deployment that no validator can ever join.
+   */
+  public void requireNoMissingAdapter() throws IOException {
+    if (deployment.isDeployed(deployment.registry())) {
+      String module = callView(deployment.registry().stakeModule());
+      if (isNonZero(module) && !deployment.chain().hasCode(module)) {
+        throw new IOException(
+            "an earlier run stopped before it deployed the stake adapter: repeat it with the same"
+                + " --stake options");
       }
     }
   }

@@ -76,6 +76,9 @@ public final class DeploymentCheck {
       if (version.protectsHolders()) {
         checkSafeguards();
       }
+      for (StakeModuleCheck.Warning warning : StakeModuleCheck.run(deployment)) {
+        add(Severity.WARNING, warning.detail(), warning.remedy());
+      }
     }
   }
 
@@ -196,7 +199,7 @@ public final class DeploymentCheck {
     }
   }
 
-  private static Duration seconds(BigInteger uint64) {
+  static Duration seconds(BigInteger uint64) {
     return Duration.ofSeconds(uint64.min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact());
   }
 

@@ -36,6 +36,9 @@ public record RegistryRules(
    */
   public static final Duration UNBONDING_MIN = Duration.ofDays(14);
 
+  /** The shortest unbonding period of a test network. */
+  private static final Duration TEST_UNBONDING_MIN = Duration.ofDays(1);
+
   /** The longest trusting period that the StakeRegistry accepts. */
   static final Duration TRUSTING_PERIOD_MAX = Duration.ofDays(30);
 
@@ -47,7 +50,7 @@ public record RegistryRules(
   public enum StakeLocation {
     /** Validators bond native tokens in the StakeRegistry. */
     REGISTRY,
-    /** The staking module of a Cosmos chain holds the stake. */
+    /** A stake module reports the validators' weights in the chain's own consensus. */
     STAKING_MODULE
   }
 
@@ -75,10 +78,31 @@ public record RegistryRules(
     if (unbonding.compareTo(UNBONDING_MIN) < 0) {
       throw new IllegalArgumentException(
           "an unbonding time of "
-              + unbonding.toDays()
-              + " days is too short for a usable trusting period; "
+              + Safeguards.formatDuration(unbonding)
+              + " is too short for a usable trusting period; "
               + UNBONDING_MIN.toDays()
-              + " days are needed, or use bonds in the StakeRegistry");
+              + " days are needed. Use bonds in the StakeRegistry, or --test-network if nothing of"
+              + " value will cross");
+    }
+    return forTestNetwork(bondMin, unbonding);
+  }
+
+  /**
+   * Returns the rules for a permissioned chain, on which nothing is staked. A validator that was
+   * removed has nothing to lose, so its key should stop being trusted as early as possible. The
+   * trusting period is therefore the shortest supported one.
+   */
+  public static RegistryRules permissioned(BigInteger bondMin) {
+    return withStakingModule(bondMin, UNBONDING_MIN);
+  }
+
+  /** Returns rules as {@link #withStakingModule} does, for an unbonding period of a day or more. */
+  public static RegistryRules forTestNetwork(BigInteger bondMin, Duration unbonding) {
+    if (unbonding.compareTo(TEST_UNBONDING_MIN) < 0) {
+      throw new IllegalArgumentException(
+          "an unbonding time of "
+              + Safeguards.formatDuration(unbonding)
+              + " is too short even for a test network, which needs 1 day");
     }
     Duration trustingPeriod =
         Collections.min(List.of(unbonding.multipliedBy(2).dividedBy(3), TRUSTING_PERIOD_MAX));
@@ -86,10 +110,16 @@ public record RegistryRules(
         StakeLocation.STAKING_MODULE,
         bondMin,
         VALIDATORS_MAX,
-        EPOCH_MIN,
+        Collections.min(List.of(EPOCH_MIN, trustingPeriod.dividedBy(7))),
         trustingPeriod.dividedBy(7),
         trustingPeriod,
         Collections.min(List.of(unbonding.dividedBy(4), EVIDENCE_MAX)));
+  }
+
+  /** Returns these rules with another minimum epoch length. */
+  public RegistryRules withEpochMin(Duration length) {
+    return new RegistryRules(
+        stakeLocation, bondMin, validatorsMax, length, epochMax, trustingPeriod, evidencePeriod);
   }
 
   /** Returns the rules as lines of text for the operator. */
@@ -97,7 +127,7 @@ public record RegistryRules(
     return List.of(
         (stakeLocation == StakeLocation.REGISTRY
                 ? "validators bond in the StakeRegistry"
-                : "the staking module holds the stake")
+                : "validators have their weight in the chain's consensus")
             + ", at least "
             + Amounts.ofWei(bondMin)
             + " each, with at most "
@@ -109,7 +139,9 @@ public record RegistryRules(
             + Safeguards.formatDuration(epochMax),
         "the trusting period is "
             + Safeguards.formatDuration(trustingPeriod)
-            + ", and a validator stays slashable for "
+            + (stakeLocation == StakeLocation.REGISTRY
+                ? ", and a validator stays slashable for "
+                : ", and a validator can be tombstoned for ")
             + Safeguards.formatDuration(evidencePeriod)
             + " more");
   }

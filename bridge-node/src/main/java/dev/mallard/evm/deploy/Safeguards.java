@@ -86,7 +86,8 @@ public record Safeguards(
   static String formatDuration(Duration time) {
     long days = time.toDays();
     if (days == 0 || !time.equals(Duration.ofDays(days))) {
-      return time.toSeconds() + " s";
+      boolean isLongAndWhole = days > 0 && time.equals(Duration.ofHours(time.toHours()));
+      return isLongAndWhole ? time.toHours() + " hours" : time.toSeconds() + " s";
     }
     return days == 1 ? "1 day" : days + " days";
   }

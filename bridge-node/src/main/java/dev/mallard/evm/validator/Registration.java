@@ -9,13 +9,13 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 import dev.mallard.chain.evm.KeyProof;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
@@ -24,6 +24,8 @@ import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
@@ -34,6 +36,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 public final class Registration {
   private final StakeRegistry registry;
   private final ChainClient chain;
+  private final Operator operator;
   private final Wallet owner;
   private final BridgeAddress key;
 
@@ -45,9 +48,15 @@ public final class Registration {
    * @param key the address of the node's bridge key
    */
   public Registration(BridgeAddress registry, Wallet owner, BridgeAddress key) {
+    this(registry, new Operator.Direct(owner), key);
+  }
+
+  /** Creates a registration whose calls reach the registry through the given operator. */
+  public Registration(BridgeAddress registry, Operator operator, BridgeAddress key) {
+    this.operator = operator;
+    this.owner = operator.wallet();
     this.chain = owner.chain();
     this.registry = chain.load(StakeRegistry::load, registry.toHex());
-    this.owner = owner;
     this.key = key;
   }
 
@@ -62,6 +71,9 @@ public final class Registration {
   public TransactionPlan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond)
       throws IOException {
     if (!isRegistered()) {
+      if (hasStakingModule()) {
+        requireJoinable();
+      }
       BigInteger paid = hasStakingModule() ? BigInteger.ZERO : bond;
       byte[] proof = proof(signer);
       Step register =
@@ -70,7 +82,7 @@ public final class Registration {
               400_000,
               this::isRegistered,
               transaction(paid, registry.register(key.toHex(), endpoint.toString(), proof, paid)));
-      return new TransactionPlan(owner, paid, List.of(register));
+      return plan(paid, afterRefresh(register));
     }
     if (isReplaced()) {
       throw replacedKeyError();
@@ -94,8 +106,55 @@ public final class Registration {
             "set the node's endpoint in the registry to " + endpoint,
             80_000,
             () -> hasEndpoint(endpoint),
-            owner.transaction(registry, registry.updateEndpoint(key.toHex(), endpoint.toString())));
-    return new TransactionPlan(owner, missing, List.of(add, updateEndpoint));
+            transaction(
+                BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
+    return plan(missing, afterRefresh(add, updateEndpoint));
+  }
+
+  /** Returns a plan of the steps, after those that the operator needs first. */
+  private TransactionPlan plan(BigInteger value, List<Step> steps) {
+    return new TransactionPlan(
+        owner, value, Stream.concat(operator.planSetup().stream(), steps.stream()).toList());
+  }
+
+  /** Returns the steps, after those that bring the stake module's copy of its source up to date. */
+  private List<Step> afterRefresh(Step... steps) throws IOException {
+    Optional<StakeModule> module = StakeModule.of(chain, registry);
+    List<Step> refresh = module.isEmpty() ? List.of() : module.get().planRefresh(owner);
+    return Stream.concat(refresh.stream(), Stream.of(steps)).toList();
+  }
+
+  /**
+   * Throws if the stake module would not let the operator register this key: it does not answer, it
+   * has too little stake for the operator, or the operator has another key or is tombstoned.
+   */
+  private void requireJoinable() throws IOException {
+    BridgeAddress bound = callAddressView(registry.keyOf(operator.address().toHex()));
+    if (bound.equals(RegistryReader.NOBODY)) {
+      throw new IOException(
+          "this validator is tombstoned (permanently excluded), because one of its bridge keys"
+              + " attested to a message that its chain never sent");
+    }
+    if (!bound.equals(BridgeAddress.ZERO)) {
+      throw new IOException(
+          "this validator already backs the bridge key "
+              + bound.toHex()
+              + ", and can back only one: replace it with `mallard validator rotate-key`");
+    }
+    // A validator that was just voted in has no weight until the refresh has run.
+    if (afterRefresh().isEmpty() && moduleStake().compareTo(bondMin()) < 0) {
+      throw new IOException(
+          (operator instanceof AuthorizedOperator account
+                  ? "validator " + account.validator().toHex()
+                  : "operator " + operator.address().toHex())
+              + " has a stake of "
+              + Amounts.ofWei(moduleStake())
+              + " in "
+              + StakeModule.of(chain, registry).orElseThrow().source().describe()
+              + ", and "
+              + Amounts.ofWei(bondMin())
+              + " is needed: only an active validator of the chain can join");
+    }
   }
 
   /**
@@ -121,13 +180,13 @@ public final class Registration {
     if (outlook.epoch() > 0
         && bringsStake
         && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
-        && !callView(registry.isAdmitted(owner.address()))) {
+        && !callView(registry.isAdmitted(operator.address().toHex()))) {
       throw new IOException(
           "chain "
               + chain.chainId()
               + " accepts only owners that its administrator has admitted: ask its validators for"
               + " `mallard council propose StakeRegistry.admit "
-              + owner.address()
+              + operator.address().toHex()
               + " true`, and repeat this command once that proposal is executed");
     }
     long validatorsMax = callView(registry.validatorsMax()).longValueExact();
@@ -153,8 +212,8 @@ public final class Registration {
             "remove " + key.toHex() + " from the next epoch",
             120_000,
             () -> !isListed(),
-            owner.transaction(registry, registry.resign(key.toHex())));
-    return owner.plan(List.of(leave));
+            transaction(BigInteger.ZERO, registry.resign(key.toHex())));
+    return plan(BigInteger.ZERO, List.of(leave));
   }
 
   /**
@@ -168,7 +227,7 @@ public final class Registration {
     String successor = next.address().toHex();
     Registration after =
         new Registration(
-            BridgeAddress.fromHex(registry.getContractAddress()), owner, next.address());
+            BridgeAddress.fromHex(registry.getContractAddress()), operator, next.address());
     if (after.isRegistered() && bonded().signum() > 0) {
       throw new IOException(
           successor + " is already registered: make a new key with `mallard init --dir FOLDER`");
@@ -185,8 +244,18 @@ public final class Registration {
             "replace " + key.toHex() + " with " + successor,
             350_000,
             after::isRegistered,
-            owner.transaction(registry, registry.replaceKey(key.toHex(), successor, proof)));
-    return owner.plan(List.of(heartbeat, replace));
+            transaction(BigInteger.ZERO, registry.replaceKey(key.toHex(), successor, proof)));
+    if (hasStakingModule() && !isListed() && !isReplaced()) {
+      // The registry replaces only a listed key, and a former owner may have made this one leave.
+      Step rejoin =
+          new Step(
+              "rejoin with " + key.toHex(),
+              200_000,
+              this::isListed,
+              transaction(BigInteger.ZERO, registry.addStake(key.toHex(), BigInteger.ZERO)));
+      return plan(BigInteger.ZERO, List.of(heartbeat, rejoin, replace));
+    }
+    return plan(BigInteger.ZERO, List.of(heartbeat, replace));
   }
 
   /** Returns a plan that pays the bond of a key that has left back to its owner. */
@@ -198,9 +267,9 @@ public final class Registration {
                 : "withdraw the bond of " + key.toHex(),
             100_000,
             () -> !isRegistered(),
-            owner.transaction(registry, registry.withdraw(key.toHex())));
+            transaction(BigInteger.ZERO, registry.withdraw(key.toHex())));
     Step block = ChainTime.planBlockAt(owner, callView(registry.bondFreeAt(key.toHex())));
-    return owner.plan(List.of(block, withdraw));
+    return plan(BigInteger.ZERO, List.of(block, withdraw));
   }
 
   /**
@@ -228,7 +297,7 @@ public final class Registration {
   }
 
   private Step.Task transaction(BigInteger value, RemoteFunctionCall<?> call) {
-    return () -> owner.send(registry, value, call);
+    return operator.transaction(registry, value, call);
   }
 
   /** Returns the registry's minimum bond, in wei. */
@@ -246,13 +315,21 @@ public final class Registration {
 
   /** Returns the owner's stake in the staking module, in wei. */
   private BigInteger moduleStake() throws IOException {
-    String module = callView(registry.stakeModule());
-    return callView(chain.load(CosmosStaking::load, module).stakeOf(owner.address()));
+    StakeModule module = StakeModule.of(chain, registry).orElseThrow();
+    return operator
+        .stakeIn(module)
+        .orElseThrow(() ->
+            new IOException(
+                "the registry reads stake from "
+                    + module.source().describe()
+                    + ", which does not answer on chain "
+                    + chain.chainId()
+                    + ": ask the chain's administrator to check the deployment"));
   }
 
   private boolean isReplaced() throws IOException {
     return hasStakingModule()
-        ? !isSame(callView(registry.keyOf(owner.address())), key.toHex())
+        ? !isSame(callView(registry.keyOf(operator.address().toHex())), key.toHex())
         : bonded().signum() == 0;
   }
 
@@ -274,7 +351,7 @@ public final class Registration {
         KeyProof.text(
             new RsmId(chain.chainId()),
             BridgeAddress.fromHex(registry.getContractAddress()),
-            BridgeAddress.fromHex(owner.address()),
+            operator.address(),
             signer.address());
     return signer.sign(text).compact().toArray();
   }
@@ -296,7 +373,7 @@ public final class Registration {
               + " chain never sent"
               + (hasStakingModule() ? "" : ": make a new key with `mallard init`"));
     }
-    if (!registrant.equals(BridgeAddress.fromHex(owner.address()))) {
+    if (!registrant.equals(operator.address())) {
       throw new IOException(
           "account "
               + registrant.toHex()

@@ -171,6 +171,7 @@ public final class ConnectCommand extends BaseCommand {
           "Chain "
               + ledger.id()
               + " pays no fees: this chain's validators pay the gas for all its messages.");
+      ValidatorSourceText.lines(here, excluded).forEach(this::println);
       TransactionOptions.Result end = options.execute(activations(List.of(here), excluded));
       if (end.isDone()) {
         awaitEpochs(List.of(here));
@@ -219,6 +220,9 @@ public final class ConnectCommand extends BaseCommand {
       side.connection()
           .checkTokens(side.there())
           .ifPresent(warning -> println("Warning: " + warning + "."));
+    }
+    for (WritableChain chain : List.of(left, right)) {
+      ValidatorSourceText.lines(chain, excluded).forEach(this::println);
     }
     TransactionOptions.Result end = options.execute(activations(administered, excluded));
     if (end.isDone() && !(left.hasEpoch() && right.hasEpoch())) {

@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.admin;
 
+import static dev.mallard.evm.client.ContractViews.callView;
+
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.Preflight;
@@ -12,6 +14,7 @@ import dev.mallard.config.input.Urls;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.chainfile.PrivateRpcFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
@@ -20,6 +23,7 @@ import dev.mallard.evm.deploy.DeployedSettings;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.gateway.GatewayContract;
+import dev.mallard.evm.stake.Source;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -100,21 +104,7 @@ public final class DeployCommand extends BaseCommand {
       description = "Minimum stake of a validator (default: ${DEFAULT-VALUE}).")
   private BigDecimal bondMin = BigDecimal.ONE;
 
-  @Option(
-      names = "--stake",
-      paramLabel = "PLACE",
-      description =
-          "Where the validators' stake is held: 'bonds' in the StakeRegistry (default), or the"
-              + " 'staking-module' of a Cosmos chain.")
-  private StakeLocation stakeLocation = StakeLocation.BONDS;
-
-  @Option(
-      names = "--unbonding-days",
-      paramLabel = "DAYS",
-      description =
-          "The staking module's unbonding period (default: 21); see the"
-              + " chain's parameter unbonding_time.")
-  private @Nullable Integer unbondingDays;
+  @Mixin private StakeOptions stake = new StakeOptions();
 
   @Option(
       names = "--admission",
@@ -160,17 +150,6 @@ public final class DeployCommand extends BaseCommand {
     }
   }
 
-  /** The holder of the validators' stake: the StakeRegistry, or the chain's staking module. */
-  private enum StakeLocation {
-    BONDS,
-    STAKING_MODULE;
-
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-  }
-
   @Mixin private ListingOptions listing = new ListingOptions();
   @Mixin private ProfileOptions profile = new ProfileOptions();
 
@@ -178,7 +157,8 @@ public final class DeployCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    RegistryRules rules = rules();
+    stake.validate();
+    BigInteger stakeMin = stakeMin();
     Safeguards safeguards = safeguards();
     Optional<ChainFile> existing =
         Files.exists(file) ? Optional.of(ChainFile.read(file)) : Optional.empty();
@@ -190,10 +170,19 @@ public final class DeployCommand extends BaseCommand {
       Wallet admin = Wallet.open(chain, options.open());
       ChainFile plan = plan(chain, admin, existing, overrides);
       WritableChain here = new WritableChain(plan, chain, admin);
+      Optional<Source> source = stake.source(admin);
+      if (!here.isDeployed(here.registry()) || isAdapterMissing(here, source)) {
+        stake.test(source, here, stakeMin);
+      }
+      RegistryRules rules = stake.rules(source, stakeMin);
       ContractDeployment deployment =
           new ContractDeployment(
-              here, guardian == null ? admin.address() : guardian.toHex(), rules, safeguards);
-      requireUnchangedSettings(new DeployedSettings(here), rules);
+              here,
+              guardian == null ? admin.address() : guardian.toHex(),
+              rules,
+              safeguards,
+              source);
+      requireUnchangedSettings(new DeployedSettings(here), rules, source);
       deployment.describePermanent().forEach(line -> println("Permanent: " + line + "."));
       deployment.describeSafeguards().forEach(line -> println("Safeguard: " + line + "."));
       List<Step> steps = new ArrayList<>(deployment.transactionPlan().steps());
@@ -233,9 +222,7 @@ public final class DeployCommand extends BaseCommand {
   }
 
   private Safeguards safeguards() {
-    require(
-        growthDays == null || stakeLocation == StakeLocation.BONDS,
-        "--growth-days requires --stake bonds");
+    require(growthDays == null || stake.usesBonds(), "--growth-days requires --stake bonds");
     require(
         stakeFloor.compareTo(STAKE_MAX) <= 0,
         "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
@@ -254,27 +241,22 @@ public final class DeployCommand extends BaseCommand {
         (long) Math.ceil(days.doubleValue() * Duration.ofDays(1).toSeconds()));
   }
 
-  private RegistryRules rules() {
+  private BigInteger stakeMin() {
     require(
         bondMin.signum() > 0 && bondMin.compareTo(STAKE_MAX) <= 0,
         "--bond-min " + bondMin + " must be greater than 0 and at most " + STAKE_MAX);
-    BigInteger bondMinWei = Amounts.toWei(bondMin);
-    if (stakeLocation == StakeLocation.BONDS) {
-      require(unbondingDays == null, "--unbonding-days requires --stake staking-module");
-      return RegistryRules.defaults(bondMinWei);
-    }
-    Duration unbonding =
-        unbondingDays == null ? RegistryRules.UNBONDING_USUAL : Duration.ofDays(unbondingDays);
-    try {
-      return RegistryRules.withStakingModule(bondMinWei, unbonding);
-    } catch (IllegalArgumentException tooShort) {
-      throw usageError("--unbonding-days: " + tooShort.getMessage());
-    }
+    return Amounts.toWei(bondMin);
+  }
+
+  /** Returns whether this run resumes one that deployed the StakeRegistry but not its adapter. */
+  private static boolean isAdapterMissing(DeployedChain here, Optional<Source> source)
+      throws IOException {
+    return source.isPresent() && !here.chain().hasCode(callView(here.registry().stakeModule()));
   }
 
   /** Fails if an option contradicts a setting that an earlier run has already deployed. */
-  private void requireUnchangedSettings(DeployedSettings deployed, RegistryRules rules)
-      throws IOException {
+  private void requireUnchangedSettings(
+      DeployedSettings deployed, RegistryRules rules, Optional<Source> source) throws IOException {
 
     if (guardian != null) {
       deployed.requireGuardian(guardian);
@@ -282,9 +264,7 @@ public final class DeployCommand extends BaseCommand {
     if (isGiven("--bond-min")) {
       deployed.requireBondMin(rules.bondMin());
     }
-    if (isGiven("--stake") || unbondingDays != null) {
-      deployed.requireStakeRules(rules);
-    }
+    stake.requireUnchanged(deployed, rules, source);
   }
 
   /**

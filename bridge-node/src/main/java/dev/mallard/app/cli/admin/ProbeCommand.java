@@ -11,6 +11,9 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.stake.Sources;
+import dev.mallard.guide.StakeSource;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -52,7 +55,8 @@ public final class ProbeCommand extends BaseCommand {
       BigInteger gasPrice,
       Map<String, Setting> profile,
       List<String> warnings,
-      List<String> problems) {}
+      List<String> problems,
+      Optional<String> validatorSource) {}
 
   record Setting(Optional<String> value, String evidence) {}
 
@@ -61,13 +65,17 @@ public final class ProbeCommand extends BaseCommand {
 
     EvmNode node = new EvmNode(rpc, overrides.applyTo(ChainProfile.NONE));
     try {
-      return show(node.chainId(), node.probe(true));
+      long chainId = node.chainId();
+      ProbeReport report = node.probe(true);
+      try (ChainClient chain = ChainClient.open(chainId, rpc.toString())) {
+        return show(chainId, report, Sources.detect(chain));
+      }
     } catch (IOException failed) {
       throw new IOException("could not probe " + node.name() + ": " + failed.getMessage(), failed);
     }
   }
 
-  private int show(long chainId, ProbeReport report) {
+  private int show(long chainId, ProbeReport report, Sources.Detection validators) {
     String gwei = Amounts.format(report.gasPrice(), GWEI_DECIMALS);
     json.printText(
         "Chain "
@@ -84,6 +92,7 @@ public final class ProbeCommand extends BaseCommand {
           String.format(Locale.ROOT, "  %-21s %-10s %s", key, value.orElse("-"), evidence));
       profile.put(key.toString(), new Setting(value, evidence));
     }
+    json.printText("Validators: " + validators.describe() + ".");
     List<String> problems = Preflight.problems(report);
     report.warnings().forEach(warning -> json.printText("Warning: " + warning + "."));
     problems.forEach(problem -> json.printText("Problem: " + problem + "."));
@@ -99,7 +108,8 @@ public final class ProbeCommand extends BaseCommand {
             report.gasPrice(),
             profile,
             report.warnings(),
-            problems));
+            problems,
+            validators.kind().map(StakeSource::label)));
     return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 }

@@ -6,6 +6,7 @@ import dev.mallard.evm.audit.Exposure;
 import dev.mallard.evm.message.StreamProgress;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.RsmId;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -36,7 +37,15 @@ public record AuditJson(
       Optional<BigInteger> stakeFloor,
       Optional<Instant> remoteSetExpiresAt,
       List<AuditReport.Roles> roles,
-      List<GovernanceJson.Notice> notices) {}
+      List<GovernanceJson.Notice> notices,
+      ValidatorSource validatorSource) {}
+
+  /**
+   * Where the validators get their weight.
+   *
+   * @param coverage the share of the chain's stake that runs a bridge node, from 0 to 1, if known
+   */
+  record ValidatorSource(String source, Optional<BigDecimal> coverage, Optional<String> trust) {}
 
   record Token(
       String symbol,
@@ -71,7 +80,11 @@ public record AuditJson(
         chain.stakeFloor(),
         chain.remoteSetExpiry(),
         chain.roles(),
-        GovernanceJson.notices(chain.governance().notices()));
+        GovernanceJson.notices(chain.governance().notices()),
+        new ValidatorSource(
+            chain.validatorSource().coverage().source().label(),
+            chain.validatorSource().coverage().share(),
+            chain.validatorSource().trust()));
   }
 
   private static Token token(AuditReport.Token token) {

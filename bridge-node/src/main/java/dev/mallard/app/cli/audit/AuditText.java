@@ -49,13 +49,15 @@ final class AuditText {
             + "), contracts version "
             + chain.governance().version());
     lines.add(
-        "  bonded stake "
+        (chain.validatorSource().trust().isEmpty() ? "  bonded stake " : "  stake ")
             + Amounts.rounded(chain.stake())
             + chain.stakeFloor().map(f -> ", floor " + Amounts.rounded(f)).orElse(", no floor")
             + "; validators in epoch "
             + chain.epoch()
             + ": "
             + chain.validators());
+    lines.add("  " + chain.validatorSource().coverage().describe());
+    chain.validatorSource().trust().ifPresent(trust -> lines.add("  " + trust));
     lines.add(
         chain
             .remoteSetExpiry()

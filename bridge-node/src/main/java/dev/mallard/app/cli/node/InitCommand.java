@@ -117,7 +117,9 @@ public final class InitCommand extends BaseCommand {
       printMissingRemotes(node, remoteChains);
     }
     println("Next: mallard validator join --bond AMOUNT --key OWNER.json");
-    println("      (without --bond where a staking module holds the stake)");
+    println(
+        "      (without --bond where the chain's own stake counts; on Sonic and QBFT chains with"
+            + " --authorization)");
     return ExitCode.OK;
   }
 

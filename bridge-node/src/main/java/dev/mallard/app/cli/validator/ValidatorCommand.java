@@ -12,9 +12,12 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.Authorization;
+import dev.mallard.evm.validator.AuthorizedOperator;
 import dev.mallard.evm.validator.BondPlan;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.KeyReuse;
+import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
@@ -52,6 +55,7 @@ public final class ValidatorCommand extends CommandGroup {
   @Override
   public CommandLine withSubcommands() {
     return new CommandLine(this)
+        .addSubcommand(new AuthorizeCommand())
         .addSubcommand(new ValidatorStatusCommand())
         .addSubcommand(new ValidatorFeesCommand());
   }
@@ -60,8 +64,9 @@ public final class ValidatorCommand extends CommandGroup {
       name = "join",
       description = {
         "Bond stake and add this node to its chain's validator set.",
-        "Where a staking module holds the stake, --key is the validator's operator account, and"
-            + " nothing is bonded.",
+        "Where the chain's own stake counts, nothing is bonded, and --key is the validator's"
+            + " operator account. On Sonic and QBFT chains it is the owner that `mallard validator"
+            + " authorize` has named.",
         "Run it again to top up the bond to --bond, or to update the node's endpoint in the"
             + " registry.",
         "A validator that has left rejoins with it."
@@ -93,11 +98,14 @@ public final class ValidatorCommand extends CommandGroup {
                       + " for deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
       @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
+      @Mixin AuthorizationOptions authorization,
       @Mixin TransactionOptions options)
       throws IOException {
     return change(
         config,
         options,
+        authorization.read(),
+        Optional.empty(),
         context -> {
           Preflight.require(context.chain(), out());
           Endpoint endpoint =
@@ -151,8 +159,8 @@ public final class ValidatorCommand extends CommandGroup {
     if (registration.hasStakingModule()) {
       if (chosen.isPresent()) {
         throw new IOException(
-            "--bond: this chain's staking module holds the stake; delegate to your validator there,"
-                + " and omit --bond");
+            "--bond: validators of this chain have their weight in its consensus, and post no bond:"
+                + " omit --bond");
       }
       return BigInteger.ZERO;
     }
@@ -181,6 +189,8 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
+        Optional.empty(),
+        Optional.empty(),
         context -> {
           TransactionPlan leaving = context.registration().planLeave();
           EpochOutlook outlook = context.outlook();
@@ -218,6 +228,14 @@ public final class ValidatorCommand extends CommandGroup {
                       + " .password, or prompted for.")
           Path keystore,
       @Option(
+              names = "--old-key",
+              paramLabel = "ADDRESS",
+              converter = Converters.Address.class,
+              description =
+                  "The bridge key to replace, if you do not have its node (default: the key of"
+                      + " --config).")
+          Optional<BridgeAddress> oldKey,
+      @Option(
               names = "--fund",
               paramLabel = "AMOUNT",
               converter = Converters.NativeAmount.class,
@@ -227,6 +245,7 @@ public final class ValidatorCommand extends CommandGroup {
                       + " deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
       @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
+      @Mixin AuthorizationOptions authorization,
       @Mixin TransactionOptions options)
       throws IOException {
     BridgeKey next = TransactionOptions.open(Terminal.ofProcess(), keystore, null);
@@ -234,6 +253,8 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
+        authorization.read(),
+        oldKey,
         context -> {
           if (fund.signum() == 0 && context.chain().balance(account).signum() == 0) {
             throw new IOException(
@@ -259,6 +280,8 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
+        Optional.empty(),
+        Optional.empty(),
         context -> {
           EpochOutlook outlook = context.outlook();
           EpochOutlook.Member own = outlook.member(context.key().address()).orElseThrow();
@@ -281,11 +304,18 @@ public final class ValidatorCommand extends CommandGroup {
   /**
    * A node's configuration and bridge key, a connection to its chain, and the account that owns its
    * bond.
+   *
+   * @param subject the bridge key whose membership changes; usually the node's own
    */
   private record ValidatorContext(
-      NodeConfig node, EvmChain contracts, ChainClient chain, Wallet owner, BridgeSigner key) {
+      NodeConfig node,
+      EvmChain contracts,
+      ChainClient chain,
+      Operator owner,
+      BridgeSigner key,
+      BridgeAddress subject) {
     Registration registration() {
-      return registration(key.address());
+      return registration(subject);
     }
 
     Registration registration(BridgeAddress bridgeKey) {
@@ -293,7 +323,7 @@ public final class ValidatorCommand extends CommandGroup {
     }
 
     EpochOutlook outlook() throws IOException {
-      return EpochOutlook.read(contracts.registry(), chain, Optional.of(key.address()));
+      return EpochOutlook.read(contracts.registry(), chain, Optional.of(subject));
     }
   }
 
@@ -307,10 +337,16 @@ public final class ValidatorCommand extends CommandGroup {
    * Executes the transactions that {@code change} plans, such as joining or leaving the validator
    * set, and returns the exit code. On success it prints advice for the node's operator.
    *
+   * @param otherKey the bridge key whose membership changes, if it is not the node's own
    * @param extraLines additional lines to print after a successful change
    */
   private int change(
-      ConfigOptions config, TransactionOptions options, Change change, String... extraLines)
+      ConfigOptions config,
+      TransactionOptions options,
+      Optional<Authorization> authorization,
+      Optional<BridgeAddress> otherKey,
+      Change change,
+      String... extraLines)
       throws IOException {
     Optional<NodeConfig> read = config.load();
     if (read.isEmpty()) {
@@ -322,14 +358,17 @@ public final class ValidatorCommand extends CommandGroup {
     try (ChainClient chain =
         ChainClient.connect(
             contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox())) {
-      ValidatorContext context =
-          new ValidatorContext(node, contracts, chain, Wallet.open(chain, options.open()), key);
+      BridgeAddress subject = otherKey.orElse(key.address());
+      Operator owner =
+          AuthorizedOperator.resolve(
+              contracts.registry(), Wallet.open(chain, options.open()), subject, authorization);
+      ValidatorContext context = new ValidatorContext(node, contracts, chain, owner, key, subject);
       TransactionOptions.Result result = options.execute(change.plans(context));
       if (result.isDone()) {
         EpochOutlook outlook = context.outlook();
-        new ValidatorText(outlook).advice(key.address(), 0).forEach(this::println);
-        if (outlook.member(key.address()).orElseThrow().isListed()) {
-          printBalance(chain, key.address());
+        new ValidatorText(outlook).advice(subject, 0).forEach(this::println);
+        if (outlook.member(subject).orElseThrow().isListed()) {
+          printBalance(chain, subject);
         }
         List.of(extraLines).forEach(this::println);
       }

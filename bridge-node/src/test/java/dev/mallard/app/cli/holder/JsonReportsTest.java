@@ -15,6 +15,8 @@ import dev.mallard.evm.message.StreamProgress;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Quote;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;
@@ -51,7 +53,11 @@ final class JsonReportsTest {
             Optional.of(TWO),
             Optional.empty(),
             List.of(new AuditReport.Roles("Inbox", ACCOUNT, true, ACCOUNT)),
-            new Governance("2.0", List.of()));
+            new Governance("2.0", List.of()),
+            new AuditReport.ValidatorSource(
+                new StakeCoverage(
+                    StakeSource.SONIC_SFC, Optional.of(new StakeCoverage.Amounts(TWO, TEN))),
+                Optional.of("its owner")));
     AuditReport.Token token =
         new AuditReport.Token(
             "T",

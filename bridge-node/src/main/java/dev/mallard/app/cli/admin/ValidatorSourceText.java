@@ -1,0 +1,58 @@
+package dev.mallard.app.cli.admin;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.stake.CoverageReader;
+import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.evm.stake.StakeTrust;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tells the administrator, before two chains are connected, what stands behind a validator set. */
+final class ValidatorSourceText {
+  private ValidatorSourceText() {}
+
+  /**
+   * Returns who is trusted for the validators' weights, and how much of the chain's stake they
+   * have.
+   *
+   * @param excluded the candidates that are left out of the first epoch, if it has not begun
+   */
+  static List<String> lines(WritableChain chain, Set<BridgeAddress> excluded) throws IOException {
+    String prefix = "Chain " + chain.id() + ": ";
+    List<String> keys = new ArrayList<>(CoverageReader.members(chain.registry()));
+    if (!chain.hasEpoch()) {
+      for (Object candidate : callView(chain.registry().candidates())) {
+        keys.add(((StakeRegistry.Validator) candidate).bridgeKey);
+      }
+      keys.removeIf(key -> excluded.contains(BridgeAddress.fromHex(key)));
+    }
+    StakeCoverage coverage = CoverageReader.ofKeys(chain, keys);
+    Optional<StakeModule> module = StakeModule.of(chain.chain(), chain.registry());
+    if (module.isEmpty()) {
+      return List.of(prefix + coverage.describe() + ".");
+    }
+    String share =
+        coverage
+            .percentage()
+            .map(percent -> "the bridge's validators have " + percent + " of the chain's stake")
+            .orElse(coverage.describe());
+    return List.of(
+        prefix + StakeTrust.describe(module.get().source()) + ".",
+        coverage.isBelowTwoThirds()
+            ? "Warning, chain "
+                + chain.id()
+                + ": "
+                + share
+                + ", less than two thirds, so the bridge is weaker than the chain. More validators"
+                + " should join first."
+            : prefix + share + ".");
+  }
+}

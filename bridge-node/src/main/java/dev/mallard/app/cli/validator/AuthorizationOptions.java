@@ -1,0 +1,36 @@
+package dev.mallard.app.cli.validator;
+
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.evm.validator.Authorization;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that give a command a chain validator's {@link Authorization}. */
+final class AuthorizationOptions extends CommandSupport {
+  @Option(
+      names = "--authorization",
+      paramLabel = "FILE",
+      description =
+          "On Sonic and QBFT chains: the file from `mallard validator authorize` that names --key"
+              + " as the validator's owner.")
+  private @Nullable Path file;
+
+  @Option(
+      names = "--signature",
+      paramLabel = "HEX",
+      description = "The validator's signature of an authorization that another tool has signed.")
+  private @Nullable String signature;
+
+  /** Returns the authorization, if one is given. */
+  Optional<Authorization> read() throws IOException {
+    require(signature == null || file != null, "--signature requires --authorization");
+    if (file == null) {
+      return Optional.empty();
+    }
+    Authorization authorization = Authorization.read(file);
+    return Optional.of(signature == null ? authorization : authorization.withSignature(signature));
+  }
+}

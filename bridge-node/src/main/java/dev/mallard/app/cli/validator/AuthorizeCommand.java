@@ -1,0 +1,136 @@
+package dev.mallard.app.cli.validator;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.Terminal;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.AtomicFile;
+import dev.mallard.chain.TextFile;
+import dev.mallard.config.input.PrivateKeys;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.validator.Authorization;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code mallard validator authorize}: signs an {@link Authorization}, without a network. */
+@Command(
+    name = "authorize",
+    description = {
+      "Let an owner account manage a chain validator's bridge membership, on Sonic or QBFT chains.",
+      "Run it where the validator's key is. It uses no network, and the file it writes holds no"
+          + " secret."
+    },
+    footer = {
+      "",
+      "The owner then runs `mallard validator join --authorization FILE`. A later",
+      "authorization replaces an earlier one, so a lost owner key can be replaced."
+    })
+final class AuthorizeCommand extends BaseCommand {
+  @Parameters(paramLabel = "CHAIN", description = "The chain file written by `mallard deploy`.")
+  private Path chainFile = Path.of("");
+
+  @Option(
+      names = "--owner",
+      paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
+      required = true,
+      description = "The account that will register the bridge key, and may replace it.")
+  private BridgeAddress owner = BridgeAddress.ZERO;
+
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      converter = Converters.SecretPath.class,
+      description =
+          "The validator's key, as a keystore or as 64 hex digits: on QBFT its node key, on Sonic"
+              + " the account that holds its self-stake.")
+  private @Nullable Path keyFile;
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description = "A one-line file with the keystore's password.")
+  private @Nullable Path passwordFile;
+
+  @Option(
+      names = "--validator",
+      paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
+      description =
+          "In place of --key: write unsigned EIP-712 typed data for this validator, to sign with"
+              + " another tool.")
+  private @Nullable BridgeAddress validator;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      required = true,
+      description = "The file to write. It must not exist.")
+  private Path file = Path.of("");
+
+  @Override
+  public Integer call() throws IOException {
+    require((keyFile == null) != (validator == null), "give either --key or --validator");
+    require(!owner.equals(BridgeAddress.ZERO), "--owner must not be the zero address");
+    // A mistyped --out must not overwrite a key.
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new IOException(file + " exists already: name another file");
+    }
+    ChainFile chain = ChainFile.read(chainFile);
+    Optional<BridgeKey> key = keyFile == null ? Optional.empty() : Optional.of(open(keyFile));
+    BridgeAddress signer =
+        key.map(BridgeKey::address).orElseGet(() -> Objects.requireNonNull(validator));
+    Authorization unsigned =
+        new Authorization(
+            chain.id(),
+            chain.registry(),
+            signer,
+            owner,
+            Instant.now().getEpochSecond(),
+            Optional.empty());
+    AtomicFile.write(file, key.map(unsigned::signedBy).orElse(unsigned).toJson());
+    return done(
+        file
+            + " lets "
+            + owner.toHex()
+            + " act for validator "
+            + signer.toHex()
+            + " in the registry "
+            + chain.registry().toHex()
+            + " of chain "
+            + chain.id()
+            + (key.isPresent() ? "." : ", once it is signed."),
+        "Next, on the bridge machine: mallard validator join --authorization "
+            + file
+            + (key.isPresent() ? "" : " --signature HEX")
+            + " --key OWNER.json");
+  }
+
+  private BridgeKey open(Path key) throws IOException {
+    if (Files.notExists(key)) {
+      throw new IOException(key + " does not exist");
+    }
+    String text = TextFile.read(key);
+    if (text.strip().startsWith("{")) {
+      return TransactionOptions.open(Terminal.ofProcess(), key, passwordFile);
+    }
+    try {
+      return PrivateKeys.parse(text, SignatureSchemes.fastest());
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(
+          key + " is neither a keystore nor a private key: " + invalid.getMessage(), invalid);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package dev.mallard.evm.stake;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Computes how much of a chain's consensus stake stands behind its bridge validators. */
+public final class CoverageReader {
+  /** How long the registry counts a node as running after a heartbeat. */
+  private static final BigInteger HEARTBEAT_SECONDS =
+      BigInteger.valueOf(Duration.ofDays(1).toSeconds());
+
+  private CoverageReader() {}
+
+  /**
+   * Returns the coverage of the current validator set's members whose nodes have sent a heartbeat
+   * in the last day. It makes up to three calls for each member.
+   */
+  public static StakeCoverage ofRunningNodes(DeployedChain deployment) throws IOException {
+    StakeRegistry registry = deployment.registry();
+    Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
+    List<String> running = new ArrayList<>();
+    if (module.isPresent()) {
+      BigInteger since = ChainTime.newest(deployment.chain()).subtract(HEARTBEAT_SECONDS);
+      for (String key : members(registry)) {
+        if (callView(registry.nodes(key)).component1().compareTo(since) >= 0) {
+          running.add(key);
+        }
+      }
+    }
+    return of(module, registry, running);
+  }
+
+  /** Returns the coverage that the given bridge keys have once all their nodes run. */
+  public static StakeCoverage ofKeys(DeployedChain deployment, List<String> keys)
+      throws IOException {
+    return of(
+        StakeModule.of(deployment.chain(), deployment.registry()), deployment.registry(), keys);
+  }
+
+  /** Returns the bridge keys of the current validator set; none before the first epoch. */
+  public static List<String> members(StakeRegistry registry) throws IOException {
+    BigInteger epoch = callView(registry.epoch());
+    return epoch.signum() == 0
+        ? List.of()
+        : callView(registry.table(epoch)).component1().stream()
+            .map(member -> member.bridgeKey)
+            .toList();
+  }
+
+  /**
+   * Sums the stake that the keys' operators have now, which may differ from their weight in the
+   * set.
+   */
+  private static StakeCoverage of(
+      Optional<StakeModule> module, StakeRegistry registry, List<String> keys) throws IOException {
+    if (module.isEmpty()) {
+      return new StakeCoverage(StakeSource.BONDS, Optional.empty());
+    }
+    Source source = module.get().source();
+    StakeCoverage unknown = new StakeCoverage(source.kind(), Optional.empty());
+    Optional<BigInteger> total = source.totalStake(module.get().address());
+    if (total.isEmpty() || total.get().signum() == 0) {
+      return unknown;
+    }
+    BigInteger covered = BigInteger.ZERO;
+    for (String key : keys) {
+      Optional<BigInteger> stake = module.get().stakeOf(callView(registry.ownerOf(key)));
+      if (stake.isEmpty()) {
+        return unknown;
+      }
+      covered = covered.add(stake.get());
+    }
+    // Stake may have been delegated between the calls, so the sum can exceed the total.
+    return new StakeCoverage(
+        source.kind(),
+        Optional.of(new StakeCoverage.Amounts(covered.min(total.get()), total.get())));
+  }
+}

@@ -1,0 +1,108 @@
+package dev.mallard.evm.stake;
+
+import dev.mallard.chain.TypedData;
+import dev.mallard.chain.evm.EvmVersion;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.contracts.StakeTrial;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ContractBuild;
+import dev.mallard.evm.client.Creation;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.DynamicBytes;
+import org.web3j.abi.datatypes.Function;
+import org.web3j.utils.Numeric;
+
+/**
+ * Tests a source before a StakeRegistry is bound to it for good. It runs the real adapter's code in
+ * a simulated call, with the gas that the registry would give it.
+ */
+public final class SourceTrial {
+  /** An address whose key nobody has, so that it cannot be a validator. */
+  private static final BridgeAddress STRANGER =
+      BridgeAddress.of(TypedData.hash("Mallard: not a validator").toBytes(), 0);
+
+  private SourceTrial() {}
+
+  /**
+   * Checks that the source answers, knows a validator with at least the minimum stake, and gives a
+   * stranger none.
+   *
+   * @param registry the address that the StakeRegistry will have
+   * @throws IOException if the source fails a check
+   */
+  public static void require(Source source, BridgeAddress registry, BigInteger stakeMin)
+      throws IOException {
+    if (weight(source, registry, STRANGER).signum() != 0) {
+      throw refusal(
+          source, "reports stake for an address that is no validator, so any account could join");
+    }
+    BigInteger largest = BigInteger.ZERO;
+    for (BridgeAddress validator : source.sampleValidators()) {
+      largest = largest.max(weight(source, registry, validator));
+    }
+    if (largest.signum() == 0) {
+      throw refusal(
+          source,
+          "knows no validator"
+              + (source instanceof CustomSource
+                  ? ": name one that has stake with --validator"
+                  : ""));
+    }
+    if (largest.compareTo(stakeMin) < 0) {
+      throw refusal(
+          source,
+          "gives the tested validators a stake of at most "
+              + Amounts.ofWei(largest)
+              + ", less than the minimum of "
+              + Amounts.ofWei(stakeMin)
+              + ": lower --bond-min");
+    }
+    Optional<String> discrepancy = source.discrepancy(BridgeAddress.ZERO);
+    if (discrepancy.isPresent()) {
+      throw refusal(source, "does not hold the chain's validators: " + discrepancy.get());
+    }
+  }
+
+  private static BigInteger weight(Source source, BridgeAddress registry, BridgeAddress validator)
+      throws IOException {
+    ChainClient chain = source.chain();
+    EvmVersion version = chain.profile().evmVersion();
+    String creation = "";
+    Optional<Creation> adapter = source.adapter();
+    if (adapter.isPresent()) {
+      creation =
+          ContractBuild.code(version, adapter.get().binary())
+              + FunctionEncoder.encodeConstructor(
+                  adapter.get().arguments().apply(new Address(registry.toHex())));
+    }
+    BridgeAddress module =
+        source instanceof CustomSource custom ? custom.module() : BridgeAddress.ZERO;
+    String query =
+        FunctionEncoder.encode(
+            new Function(source.weightView(), List.of(new Address(validator.toHex())), List.of()));
+    String arguments =
+        FunctionEncoder.encodeConstructor(
+            List.of(bytes(creation), new Address(module.toHex()), bytes(query)));
+    try {
+      return Numeric.toBigInt(
+          chain.simulateCreation(ContractBuild.code(version, StakeTrial.BINARY) + arguments));
+    } catch (RefusedException reverted) {
+      throw refusal(source, "does not answer on this chain (" + reverted.getMessage() + ")");
+    }
+  }
+
+  private static DynamicBytes bytes(String hex) {
+    return new DynamicBytes(Numeric.hexStringToByteArray(hex));
+  }
+
+  private static IOException refusal(Source source, String problem) {
+    return new IOException(source.describe() + " " + problem + ". Nothing was sent");
+  }
+}

@@ -1,0 +1,57 @@
+package dev.mallard.evm.stake;
+
+import dev.mallard.chain.evm.QbftHeader;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.guide.StakeSource;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Detects where a chain keeps its validators. */
+public final class Sources {
+  private Sources() {}
+
+  /**
+   * The result of a detection.
+   *
+   * @param kind empty if the chain has no source that Mallard has an adapter for
+   * @param source empty also if the kind is known, but not the address of its contract
+   */
+  public record Detection(Optional<StakeSource> kind, Optional<Source> source) {
+    private static Detection of(Optional<Source> source) {
+      return new Detection(source.map(Source::kind), source);
+    }
+
+    /** Returns a sentence on what was found, with the {@code deploy} options that select it. */
+    public String describe() {
+      if (kind.isEmpty()) {
+        return "no source of the chain's own validators was found; bridge validators post bonds,"
+            + " unless `deploy --stake-module` names an adapter";
+      }
+      return "the chain keeps its validators in "
+          + source
+              .map(Source::describe)
+              .orElse("a QBFT validator contract, whose address the RPC does not reveal")
+          + "; `deploy --stake chain"
+          + (source.isEmpty() ? " --validator-contract ADDRESS" : "")
+          + "` makes them the bridge's validators";
+    }
+  }
+
+  /** Looks for each known kind of source. It sends no transaction. */
+  public static Detection detect(ChainClient chain) throws IOException {
+    Optional<QbftHeader> header = chain.node().qbftHeader();
+    if (header.isEmpty()) {
+      Optional<Source> sonic = SonicSource.detect(chain);
+      return Detection.of(sonic.isPresent() ? sonic : CosmosSource.detect(chain));
+    }
+    if (!header.get().validators().isEmpty()) {
+      return Detection.of(Optional.of(new QbftHeaderSource(chain)));
+    }
+    return new Detection(
+        Optional.of(StakeSource.QBFT_CONTRACT),
+        chain
+            .node()
+            .qbftValidatorContract()
+            .map(contract -> new QbftContractSource(chain, contract)));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.mallard.evm.stake;
+
+import static dev.mallard.evm.client.ContractViews.callAddressView;
+import static dev.mallard.evm.client.ContractViews.callView;
+import static dev.mallard.evm.client.ContractViews.isSame;
+
+import dev.mallard.chain.evm.EvmVersion;
+import dev.mallard.contracts.CosmosStaking;
+import dev.mallard.contracts.QbftContractStake;
+import dev.mallard.contracts.QbftHeaderStake;
+import dev.mallard.contracts.SonicStake;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ContractBuild;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.utils.Numeric;
+
+/**
+ * The contract from which a deployed StakeRegistry reads stake.
+ *
+ * @param source what the contract reads, recognized by its runtime code
+ */
+public record StakeModule(BridgeAddress address, Source source) {
+  /** Returns the registry's stake module, or empty if its validators post bonds. */
+  public static Optional<StakeModule> of(ChainClient chain, StakeRegistry registry)
+      throws IOException {
+    BridgeAddress address = callAddressView(registry.stakeModule());
+    return address.equals(BridgeAddress.ZERO)
+        ? Optional.empty()
+        : Optional.of(
+            new StakeModule(address, recognize(chain, address, registry.getContractAddress())));
+  }
+
+  private static Source recognize(ChainClient chain, BridgeAddress module, String registry)
+      throws IOException {
+    String code = Numeric.cleanHexPrefix(chain.code(module.toHex()));
+    if (isRuntimeOf(code, CosmosStaking.BINARY)) {
+      return new CosmosSource(chain);
+    }
+    // An adapter that serves another registry would tombstone and limit keys there, not here.
+    QbftContractStake adapter = chain.load(QbftContractStake::load, module.toHex());
+    if (isRuntimeOf(code, SonicStake.BINARY) && isSame(callView(adapter.registry()), registry)) {
+      return new SonicSource(chain);
+    }
+    if (isRuntimeOf(code, QbftHeaderStake.BINARY)
+        && isSame(callView(adapter.registry()), registry)) {
+      return new QbftHeaderSource(chain);
+    }
+    if (isRuntimeOf(code, QbftContractStake.BINARY)
+        && isSame(callView(adapter.registry()), registry)) {
+      return new QbftContractSource(chain, callAddressView(adapter.validatorContract()));
+    }
+    return new CustomSource(chain, module, List.of());
+  }
+
+  /**
+   * Returns whether the code is what a build of an adapter deploys. Adapters have no immutable
+   * values, so that is the larger, last part of their creation code, after an INVALID opcode.
+   */
+  static boolean isRuntimeOf(String code, String binary) throws IOException {
+    for (EvmVersion version : List.of(EvmVersion.CANCUN, EvmVersion.ISTANBUL)) {
+      String creation = ContractBuild.code(version, binary);
+      if (code.length() > creation.length() / 2 && creation.endsWith("fe" + code)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns whether validators act through accounts that they authorize owners to control. This
+   * asks the contract, because a custom adapter can inherit those accounts too.
+   */
+  public boolean hasValidatorAccounts() throws IOException {
+    return ViewResult.call(source.chain(), address, "accountOf", Address.DEFAULT)
+        .flatMap(ViewResult::asNumber)
+        .filter(account -> account.signum() != 0)
+        .isPresent();
+  }
+
+  /** Returns an operator's stake, or empty if the module does not answer. */
+  public Optional<BigInteger> stakeOf(String operator) throws IOException {
+    return ViewResult.call(source.chain(), address, "stakeOf", new Address(operator))
+        .flatMap(ViewResult::asNumber);
+  }
+
+  /** Returns the steps that bring the module up to date, if it keeps a copy of its source. */
+  public List<Step> planRefresh(Wallet payer) throws IOException {
+    return source.planRefresh(address, payer);
+  }
+}

@@ -1,0 +1,30 @@
+package dev.mallard.guide;
+
+import java.util.Locale;
+
+/** The source of the weights of a chain's bridge validators. */
+public enum StakeSource {
+  BONDS("bonds in the StakeRegistry"),
+  COSMOS_STAKING("the Cosmos staking module"),
+  SONIC_SFC("Sonic's SFC contract"),
+  QBFT_CONTRACT("the QBFT validator contract"),
+  QBFT_HEADERS("the QBFT validator list in the block headers"),
+  /** A stake module whose code is not one of Mallard's adapters. */
+  CUSTOM("an unverified custom adapter");
+
+  private final String description;
+
+  StakeSource(String description) {
+    this.description = description;
+  }
+
+  /** Returns a noun phrase that names the source in a sentence. */
+  public String description() {
+    return description;
+  }
+
+  /** Returns the lower-case name that JSON and metrics use. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}
