@@ -46,7 +46,7 @@ final class SpecMapTest {
           Map.entry("GC", 3),
           Map.entry("CATCH", 3),
           Map.entry("DLV", 6),
-          Map.entry("EPOCH", 9),
+          Map.entry("EPOCH", 10),
           Map.entry("WIRE", 1));
 
   @Test
