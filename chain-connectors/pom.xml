@@ -39,6 +39,10 @@
       <artifactId>tuweni-bytes</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.consensys.tuweni</groupId>
+      <artifactId>tuweni-rlp</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
