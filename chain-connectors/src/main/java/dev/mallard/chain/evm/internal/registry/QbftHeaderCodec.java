@@ -104,7 +104,7 @@ final class QbftHeaderCodec {
           .filter(extra ->
               extra.validators().stream()
                   .allMatch(address -> address.size() == BridgeAddress.ADDRESS_BYTES));
-    } catch (RLPException | IndexOutOfBoundsException notQbft) {
+    } catch (RLPException | IllegalArgumentException | IndexOutOfBoundsException notQbft) {
       return Optional.empty();
     }
   }
