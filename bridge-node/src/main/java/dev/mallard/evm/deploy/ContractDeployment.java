@@ -40,8 +40,8 @@ import org.web3j.tx.Contract;
  *
  * @param deployment the chain and the deploying account, with a file that {@link #predictChainFile}
  *     made in this or an earlier run
- * @param guardian the address of the account that may pause the bridge temporarily * @param rules
- *     the permanent parameters of the StakeRegistry
+ * @param guardian the address of the account that may pause the bridge temporarily
+ * @param rules the permanent parameters of the StakeRegistry
  * @param source the source of the validators' weights; empty if they post bonds
  */
 public record ContractDeployment(

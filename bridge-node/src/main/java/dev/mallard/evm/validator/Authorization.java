@@ -42,28 +42,6 @@ public record Authorization(
   private static final Pattern SIGNATURE =
       Pattern.compile("(?:0x)?(\\p{XDigit}{128})(00|01|1[bcBC])?");
 
-  private static final String TYPED_DATA =
-      """
-      {
-        "types": {
-          "EIP712Domain": [
-            {"name": "name", "type": "string"},
-            {"name": "version", "type": "string"},
-            {"name": "chainId", "type": "uint256"},
-            {"name": "verifyingContract", "type": "address"}
-          ],
-          "Authorization": [
-            {"name": "validator", "type": "address"},
-            {"name": "owner", "type": "address"},
-            {"name": "issuedAt", "type": "uint64"}
-          ]
-        },
-        "primaryType": "Authorization",
-        "domain": {"name": "Mallard", "version": "1", "chainId": %s, "verifyingContract": "%s"},
-        "message": {"validator": "%s", "owner": "%s", "issuedAt": %s}%s
-      }
-      """;
-
   /** Returns this authorization signed with the validator's key. */
   public Authorization signedBy(BridgeSigner key) {
     return with(key.sign(text()));
@@ -115,7 +93,26 @@ public record Authorization(
   public String toJson() {
     return String.format(
         Locale.ROOT,
-        TYPED_DATA,
+        """
+        {
+          "types": {
+            "EIP712Domain": [
+              {"name": "name", "type": "string"},
+              {"name": "version", "type": "string"},
+              {"name": "chainId", "type": "uint256"},
+              {"name": "verifyingContract", "type": "address"}
+            ],
+            "Authorization": [
+              {"name": "validator", "type": "address"},
+              {"name": "owner", "type": "address"},
+              {"name": "issuedAt", "type": "uint64"}
+            ]
+          },
+          "primaryType": "Authorization",
+          "domain": {"name": "Mallard", "version": "1", "chainId": %s, "verifyingContract": "%s"},
+          "message": {"validator": "%s", "owner": "%s", "issuedAt": %s}%s
+        }
+        """,
         chain.value(),
         registry.toHex(),
         validator.toHex(),

@@ -107,7 +107,9 @@ final class StakeOptions extends CommandSupport {
         validatorContract == null || place == Place.CHAIN,
         "--validator-contract requires --stake chain");
     require(validator == null || module != null, "--validator requires --stake-module");
-    require(!BridgeAddress.ZERO.equals(module), "--stake-module must not be the zero address");
+    require(
+        module == null || !module.equals(BridgeAddress.ZERO),
+        "--stake-module must not be the zero address");
     require(epochSeconds == null || isTestNetwork, "--epoch-seconds requires --test-network");
     require(epochSeconds == null || epochSeconds > 0, "--epoch-seconds must be greater than 0");
     if (unbondingDays != null) {
