@@ -107,7 +107,8 @@ final class ConflictDetector {
   /**
    * Handles one or two attestations by {@code signer} that a peer relayed ([CERT-5]). A single one
    * is compared with the signer's earlier attestations, and is kept for later comparisons if its
-   * bundle is in memory or within the window.
+   * bundle is in memory or within the window. A pair is reported if it is new evidence of
+   * equivocation.
    */
   void onConflict(
       ReplicaId signer, List<SignedAttestation> statements, Consumer<CertifyEffect> out) {

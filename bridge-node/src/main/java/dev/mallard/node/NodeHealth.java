@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** Collects the health checks of a node, both while it starts and while it runs. */
 final class NodeHealth {
-  /** What a starting node waits for while no attempt to start has failed. */
+  /** The wait reason that is reported until an attempt to start fails. */
   static final String STARTING = "starting";
 
   private final ChainStatus chainStatus;
@@ -84,7 +84,10 @@ final class NodeHealth {
         .orElseGet(() -> Health.passing("store", "writes are durable"));
   }
 
-  /** Returns the checks to which the diagnosis of a restored ledger applies. */
+  /**
+   * Returns the chain, stream, signer, peer and service checks, with the diagnosis of a restored
+   * ledger applied.
+   */
   private List<Health> checks(RunningNode node) {
     List<Health> checks = new ArrayList<>(node.monitor().health());
 

@@ -36,11 +36,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the running node up and keeps it current. A background thread loads what a node cannot
- * learn from its own files: the validator sets of the local and connected chains, and the
- * validators' addresses. It also rewinds streams and performs the node's periodic duties, such as
- * heartbeats. Its steps block. An {@code IOException} of a step says what is missing and how to fix
- * it, and a retry may succeed.
+ * Starts the {@link RunningNode}, retries until that succeeds, and restarts it after a rewind. A
+ * background thread loads what a node cannot learn from its own files: the validator sets of the
+ * local and connected chains, and the validators' addresses. It also rewinds streams and performs
+ * the node's periodic duties, such as heartbeats. These steps block the thread. An {@code
+ * IOException} of a step says what is missing and how to fix it, and a retry may succeed.
  */
 final class NodeUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(NodeUpkeep.class);

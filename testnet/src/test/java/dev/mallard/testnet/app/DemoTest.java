@@ -203,7 +203,7 @@ final class DemoTest {
     waitForProcess(
         () ->
             "a healthy status after the chain resumes\n"
-                + run(0, "testnet", "status", "--dir", dir),
+                + TestCli.output("testnet", "status", "--dir", dir),
         Duration.ofMinutes(1),
         EXPENSIVE_POLL_INTERVAL,
         () -> execute(new StringWriter(), "testnet", "status", "--dir", dir) == 0);

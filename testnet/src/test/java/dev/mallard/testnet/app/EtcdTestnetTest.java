@@ -65,7 +65,9 @@ final class EtcdTestnetTest {
     onNetwork(0, "testnet resume 2");
     assertIsMirrored(etcdctl, "after");
     waitForProcess(
-        () -> "a healthy status\n" + onNetwork(0, "testnet status"),
+        () ->
+            "a healthy status\n"
+                + TestCli.output("testnet", "status", "--dir", folder().toString()),
         TIMEOUT,
         EXPENSIVE_POLL_INTERVAL,
         () -> execute("testnet status --dir " + folder(), new StringWriter()) == 0);
