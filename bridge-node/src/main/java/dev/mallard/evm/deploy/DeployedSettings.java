@@ -46,22 +46,24 @@ public record DeployedSettings(DeployedChain deployment) {
     }
   }
 
-  /**
-   * Checks that the deployed StakeRegistry agrees with {@code rules} and {@code source} on where
-   * the stake is, and on the trusting period.
-   */
-  public void requireStakeRules(RegistryRules rules, Optional<Source> source) throws IOException {
+  /** Checks that the StakeRegistry reads stake from the given source; empty stands for bonds. */
+  public void requireSource(Optional<Source> source) throws IOException {
     if (deployment.isDeployed(deployment.registry())) {
       Optional<StakeModule> module = StakeModule.of(deployment.chain(), deployment.registry());
-      long trustingSeconds = callView(deployment.registry().tableSeconds()).longValueExact();
       if (module.isPresent() != source.isPresent()
-          || (module.isPresent() && !reads(module.get(), source.orElseThrow()))
-          || trustingSeconds != rules.trustingPeriod().toSeconds()) {
+          || (module.isPresent() && !reads(module.get(), source.orElseThrow()))) {
         throw new IOException(
-            "the StakeRegistry was deployed with another --stake, --stake-module or"
-                + " --unbonding-days"
-                + REMEDY);
+            "the StakeRegistry was deployed with another --stake or --stake-module" + REMEDY);
       }
+    }
+  }
+
+  /** Checks that the StakeRegistry has the given trusting period. */
+  public void requireTrustingPeriod(Duration period) throws IOException {
+    if (deployment.isDeployed(deployment.registry())
+        && callView(deployment.registry().tableSeconds()).longValueExact() != period.toSeconds()) {
+      throw new IOException(
+          "the StakeRegistry was deployed with another --unbonding-days" + REMEDY);
     }
   }
 

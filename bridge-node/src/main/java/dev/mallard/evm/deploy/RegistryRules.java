@@ -37,7 +37,7 @@ public record RegistryRules(
   public static final Duration UNBONDING_MIN = Duration.ofDays(14);
 
   /** The shortest unbonding period of a test network. */
-  private static final Duration TEST_UNBONDING_MIN = Duration.ofDays(1);
+  public static final Duration TEST_UNBONDING_MIN = Duration.ofDays(1);
 
   /** The longest trusting period that the StakeRegistry accepts. */
   static final Duration TRUSTING_PERIOD_MAX = Duration.ofDays(30);

@@ -1,5 +1,6 @@
 package dev.mallard.evm.deploy;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,6 +35,22 @@ final class RegistryRulesTest {
     assertTrue(rules.epochMin().compareTo(rules.epochMax()) < 0, rules::toString);
     assertTrue(
         rules.trustingPeriod().compareTo(RegistryRules.TRUSTING_PERIOD_MAX) <= 0, rules::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 7, 13})
+  void aTestNetworksSetsAlsoExpireBeforeUnbondingEnds(int days) {
+    Duration unbonding = Duration.ofDays(days);
+    RegistryRules rules = RegistryRules.forTestNetwork(BigInteger.ONE, unbonding);
+    assertEquals(Duration.ofHours(16L * days), rules.trustingPeriod());
+    assertEquals(Duration.ofHours(6L * days), rules.evidencePeriod());
+    assertTrue(rules.epochMin().compareTo(rules.epochMax()) <= 0, rules::toString);
+  }
+
+  @Test
+  void aPermissionedChainHasTheShortestTrustingPeriod() {
+    assertEquals(
+        Duration.ofHours(224), RegistryRules.permissioned(BigInteger.ONE).trustingPeriod());
   }
 
   @Test

@@ -171,10 +171,11 @@ public final class DeployCommand extends BaseCommand {
       ChainFile plan = plan(chain, admin, existing, overrides);
       WritableChain here = new WritableChain(plan, chain, admin);
       Optional<Source> source = stake.source(admin);
-      if (!here.isDeployed(here.registry()) || isAdapterMissing(here, source)) {
+      boolean hasRegistry = here.isDeployed(here.registry());
+      if (!hasRegistry || isAdapterMissing(here, source)) {
         stake.test(source, here, stakeMin);
       }
-      RegistryRules rules = stake.rules(source, stakeMin);
+      RegistryRules rules = stake.rules(source, stakeMin, hasRegistry);
       ContractDeployment deployment =
           new ContractDeployment(
               here,
@@ -257,7 +258,6 @@ public final class DeployCommand extends BaseCommand {
   /** Fails if an option contradicts a setting that an earlier run has already deployed. */
   private void requireUnchangedSettings(
       DeployedSettings deployed, RegistryRules rules, Optional<Source> source) throws IOException {
-
     if (guardian != null) {
       deployed.requireGuardian(guardian);
     }

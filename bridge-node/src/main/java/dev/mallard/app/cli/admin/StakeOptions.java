@@ -20,6 +20,7 @@ import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,9 +29,6 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code mallard deploy} that choose the source of the validators' weights. */
 final class StakeOptions extends CommandSupport {
-  private static final List<String> SOURCE_OPTIONS =
-      List.of("--stake", "--stake-module", "--unbonding-days");
-
   @Option(
       names = "--stake",
       paramLabel = "PLACE",
@@ -75,8 +73,8 @@ final class StakeOptions extends CommandSupport {
   @Option(
       names = "--test-network",
       description =
-          "Allow an unbonding period under 14 days, and --epoch-seconds. `check --live` and `audit`"
-              + " report both.")
+          "Allow an unbonding period under 14 days or longer than the chain's, and --epoch-seconds."
+              + " `check --live` and `audit` report them.")
   private boolean isTestNetwork;
 
   @Option(
@@ -172,10 +170,27 @@ final class StakeOptions extends CommandSupport {
     }
   }
 
-  /** Returns the registry's rules, with a trusting period that suits the source. */
-  RegistryRules rules(Optional<Source> source, BigInteger stakeMin) throws IOException {
-    RegistryRules rules =
-        source.isEmpty() ? RegistryRules.defaults(stakeMin) : rules(source.get(), stakeMin);
+  /**
+   * Returns the registry's rules, with a trusting period that suits the source.
+   *
+   * @param isDeployed whether the registry exists. Its periods are then fixed, so the chain's
+   *     unbonding period, which may have changed since, is not read
+   */
+  RegistryRules rules(Optional<Source> source, BigInteger stakeMin, boolean isDeployed)
+      throws IOException {
+    RegistryRules rules;
+    if (source.isEmpty()) {
+      rules = RegistryRules.defaults(stakeMin);
+    } else if (isDeployed) {
+      rules =
+          rulesFor(
+              stakeMin,
+              unbondingDays == null
+                  ? RegistryRules.UNBONDING_USUAL
+                  : Duration.ofDays(unbondingDays));
+    } else {
+      rules = rules(source.get(), stakeMin);
+    }
     if (epochSeconds == null) {
       return rules;
     }
@@ -196,7 +211,7 @@ final class StakeOptions extends CommandSupport {
     Duration unbonding;
     if (unbondingDays != null) {
       unbonding = Duration.ofDays(unbondingDays);
-      if (real.isPresent() && real.get().compareTo(unbonding) < 0) {
+      if (!isTestNetwork && real.isPresent() && real.get().compareTo(unbonding) < 0) {
         throw new IOException(
             "--unbonding-days "
                 + unbondingDays
@@ -205,7 +220,11 @@ final class StakeOptions extends CommandSupport {
                 + " hours: leave the option out");
       }
     } else if (real.isPresent()) {
-      unbonding = real.get();
+      // Some test networks unbond in minutes, which is too short for any trusting period.
+      unbonding =
+          isTestNetwork
+              ? Collections.max(List.of(real.get(), RegistryRules.TEST_UNBONDING_MIN))
+              : real.get();
     } else if (source.kind() == StakeSource.COSMOS_STAKING) {
       unbonding = RegistryRules.UNBONDING_USUAL;
       warn(
@@ -232,10 +251,13 @@ final class StakeOptions extends CommandSupport {
   /** Fails if these options contradict a StakeRegistry that an earlier run has deployed. */
   void requireUnchanged(DeployedSettings deployed, RegistryRules rules, Optional<Source> source)
       throws IOException {
-    if (SOURCE_OPTIONS.stream().anyMatch(this::isGiven)) {
-      deployed.requireStakeRules(rules, source);
+    if (isGiven("--stake") || module != null) {
+      deployed.requireSource(source);
     } else {
       deployed.requireNoMissingAdapter();
+    }
+    if (unbondingDays != null) {
+      deployed.requireTrustingPeriod(rules.trustingPeriod());
     }
     if (epochSeconds != null) {
       deployed.requireEpochMin(rules.epochMin());

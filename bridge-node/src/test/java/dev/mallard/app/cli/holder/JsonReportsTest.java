@@ -57,7 +57,7 @@ final class JsonReportsTest {
             new AuditReport.ValidatorSource(
                 new StakeCoverage(
                     StakeSource.SONIC_SFC, Optional.of(new StakeCoverage.Amounts(TWO, TEN))),
-                Optional.of("its owner")));
+                Optional.of("owner")));
     AuditReport.Token token =
         new AuditReport.Token(
             "T",
@@ -81,7 +81,8 @@ final class JsonReportsTest {
          'chains': [{'chain': 1, 'block': 7, 'blockAt': '1970-01-01T00:00:00Z',
            'contractsVersion': '2.0', 'epoch': 3, 'validators': 4, 'stake': '10', 'stakeFloor': '2',
            'roles': [{'contract': 'Inbox', 'admin': '@', 'isCouncil': true, 'guardian': '@'}],
-           'notices': []}],
+           'notices': [],
+           'validatorSource': {'source': 'sonic_sfc', 'coverage': 0.2, 'trust': 'owner'}}],
          'streams': [{'source': 1, 'destination': 2, 'sent': 5, 'executed': 4, 'isGenuine': true}],
          'tokens': [{'symbol': 'T', 'decimals': 6,
            'origin': {'chain': 1, 'address': '@', 'escrow': '10', 'voidPayouts': '0', 'delayed': '1',

@@ -8,14 +8,22 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.evm.stake.CosmosSource;
+import dev.mallard.evm.stake.CoverageReader;
+import dev.mallard.evm.stake.Source;
+import dev.mallard.evm.stake.SourceTrial;
+import dev.mallard.evm.stake.Sources;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
@@ -114,6 +122,7 @@ final class StakingModuleTest {
     }
     execute(FirstEpoch.read(new WritableChain(file, client, admin), Set.of()).plan());
     assertEquals(List.of(votes(5), votes(2)), stakes(file, client));
+    assertSourceIsRead(new DeployedChain(file, client), keys.getFirst().address());
 
     operators.getFirst().undelegate(votes(2));
     call(client, admin, registry, registry.noteLosses(BigInteger.ZERO));
@@ -132,6 +141,18 @@ final class StakingModuleTest {
           call(client, admin, registry, registry.endEpoch());
           return stakes(file, client).equals(changed);
         });
+  }
+
+  /** Checks what commands read from the module. The given key's operator has 5 of 7 votes. */
+  private static void assertSourceIsRead(DeployedChain deployment, String key) throws IOException {
+    Source source = Sources.detect(deployment.chain()).source().orElseThrow();
+    assertEquals(new CosmosSource(deployment.chain()), source);
+    assertEquals(Optional.of(Duration.ofMinutes(1)), source.unbonding());
+    SourceTrial.require(source, deployment.file().registry(), votes(5));
+    assertEquals(
+        new StakeCoverage(
+            StakeSource.COSMOS_STAKING, Optional.of(new StakeCoverage.Amounts(votes(5), votes(7)))),
+        CoverageReader.ofKeys(deployment, List.of(key)));
   }
 
   private static BigInteger votes(long count) {

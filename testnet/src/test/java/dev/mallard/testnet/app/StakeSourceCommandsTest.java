@@ -1,0 +1,312 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.CosmosStaking;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.stake.CosmosSource;
+import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.evm.validator.Authorization;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.localnet.ReleasedContracts;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.generated.Uint256;
+import org.web3j.crypto.ECKeyPair;
+import org.web3j.crypto.Keys;
+import org.web3j.crypto.Sign;
+import org.web3j.utils.Numeric;
+
+/** Tests the commands that use a chain's own validators, against stubs of the chain's contracts. */
+@Tag("system")
+@Tag("EPOCH-10")
+final class StakeSourceCommandsTest {
+  private static final BridgeAddress SFC = BridgeAddress.fromHex("0xfc00face" + "0".repeat(32));
+  private static final BridgeAddress STUB = BridgeAddress.fromHex("0x" + "77".repeat(20));
+  private static final String CUSTOM = "--stake-module=" + STUB.toHex();
+
+  /** Validators' keys. Their accounts have no funds, so they cannot send a transaction. */
+  private static final List<ECKeyPair> VALIDATORS =
+      List.of(ECKeyPair.create(BigInteger.valueOf(501)), ECKeyPair.create(BigInteger.valueOf(502)));
+
+  @TempDir private Path folder = Path.of("");
+  private SetupChain chain;
+
+  @BeforeEach
+  void start() throws IOException {
+    chain = new SetupChain(folder, 31_481, 0);
+  }
+
+  @AfterEach
+  void stop() {
+    chain.close();
+  }
+
+  @Test
+  void anUnusableSourceIsRefusedBeforeAnythingIsSent() throws IOException {
+    assertRefused("no source of the chain's own validators", "--stake=chain");
+    assertRefused("does not answer", "--stake=staking-module");
+    assertRefused("does not answer", "--stake=chain", "--validator-contract=" + STUB.toHex());
+    assertRefused("there is no contract at", CUSTOM);
+    chain.rpc.order("anvil_setCode", STUB.toHex(), "0x5f5ffd"); // Reverts.
+    assertRefused("does not answer", CUSTOM);
+    chain.rpc.order("anvil_setCode", STUB.toHex(), "0x60645f5260205ff3"); // Returns 100.
+    assertRefused("so any account could join", CUSTOM);
+    StubContract module = StubContract.install(chain.rpc, STUB);
+    assertRefused("knows no validator", CUSTOM);
+    module.answer("stakeOf", new Address(chain.admin().address()), ONE);
+    assertRefused("lower --bond-min", CUSTOM);
+
+    installSonic(Duration.ofDays(7));
+    assertRefused("does not answer", "--stake=staking-module");
+    assertRefused("--test-network", "--stake=chain");
+    assertRefused("longer than the chain's", "--stake=chain", "--unbonding-days=14");
+  }
+
+  @Test
+  void theTrustingPeriodFollowsTheChainAndThenStays() throws Exception {
+    StubContract constants = installSonic(Duration.ofDays(30));
+    JsonReport.assertHas(
+        JsonReport.of(0, "probe", chain.deployCommand()[1]), "/validatorSource='sonic_sfc'");
+    assertContains(TestCli.run(chain.deployCommand("--stake=chain")), "take the escrow");
+    assertEquals(seconds(Duration.ofDays(20)), chain.registry().tableSeconds().send());
+
+    constants.answer("withdrawalPeriodTime", seconds(Duration.ofDays(7)));
+    TestCli.run(chain.deployCommand("--stake=chain"));
+    TestCli.run(chain.deployCommand("--stake=chain", "--unbonding-days=30"));
+    assertContains(
+        TestCli.runFailing(chain.deployCommand("--stake=chain", "--unbonding-days=21")),
+        "another --unbonding-days");
+    assertContains(TestCli.runFailing(chain.deployCommand("--stake=bonds")), "another --stake");
+
+    chain.reset();
+    constants.answer("withdrawalPeriodTime", seconds(Duration.ofMinutes(1)));
+    TestCli.run(chain.deployCommand("--stake=chain", "--test-network"));
+    assertEquals(seconds(Duration.ofHours(16)), chain.registry().tableSeconds().send());
+  }
+
+  @Test
+  void aValidatorBacksOneBridgeKeyThroughItsNewestOwner() throws Exception {
+    installSonic(Duration.ofDays(21));
+    TestCli.run(chain.deployCommand("--stake=chain"));
+    String owner = TestCli.account(folder, "owner", 1);
+    Home node = node();
+    assertContains(TestCli.runFailing(join(node, owner)), "mallard validator authorize");
+    String first = authorize(0, Wallet.open(chain.client, 1).address(), "first.json");
+    assertContains(TestCli.runFailing(join(node, chain.key, first)), "names the owner");
+    TestCli.run(join(node, owner, first));
+    assertEquals(Map.of(node.key(), coins(60)), stakes());
+
+    // Authorizations are ordered by the second in which they were made, so this one is postdated.
+    Path unsigned = folder.resolve("second.json");
+    TestCli.run(
+        "validator",
+        "authorize",
+        chain.path.toString(),
+        "--owner=" + chain.admin().address(),
+        "--validator=" + address(0),
+        "--out=" + unsigned);
+    long later = Authorization.read(unsigned).issuedAt() + 60;
+    String typedData =
+        Files.readString(unsigned).replaceFirst("(\"issuedAt\": )\\d+", "$1" + later);
+    String second = "--authorization=" + Files.writeString(unsigned, typedData);
+    Home spare = node();
+    assertContains(TestCli.runFailing(join(spare, chain.key, second)), "is not signed");
+    assertContains(
+        TestCli.runFailing(join(spare, chain.key, second, sign(typedData, 1))),
+        "not signed by its validator");
+    assertContains(
+        TestCli.runFailing(join(spare, chain.key, second, sign(typedData, 0))), "rotate-key");
+    TestCli.run(
+        "validator",
+        "rotate-key",
+        "--config=" + spare.config(),
+        "--old-key=" + node.key(),
+        "--new-key=" + spare.keystore(),
+        "--key=" + chain.key,
+        "--fund=1",
+        "--yes",
+        second,
+        sign(typedData, 0));
+    assertEquals(Map.of(spare.key(), coins(60)), stakes());
+    assertContains(TestCli.runFailing(join(node(), owner, first)), "has since authorized");
+  }
+
+  @Test
+  void connectAuditAndCheckReportTrustAndCoverage() throws Exception {
+    installSonic(Duration.ofDays(7));
+    TestCli.run(chain.deployCommand("--stake=chain", "--test-network", "--epoch-seconds=10"));
+    try (SetupChain other = new SetupChain(folder, 31_482, 0)) {
+      StubContract.install(other.rpc, STUB)
+          .answer("stakeOf", new Address(other.admin().address()), coins(5));
+      other.deploy(2, CUSTOM);
+      Home node = Home.create(folder).configure(chain.file(), other.file());
+      TestCli.run(join(node, chain.key, authorize(0, chain.admin().address(), "first.json")));
+
+      String a = chain.path.toString();
+      String b = other.path.toString();
+      assertContains(
+          TestCli.run("connect", a, b, "--key", chain.key, "--yes"),
+          "60 % of the chain's stake, less than two thirds",
+          "the owners of the SFC",
+          "unverified custom adapter",
+          "is unknown");
+      assertContains(
+          TestCli.output("check", "--live", "--config=" + node.config()),
+          "the trusting period is only");
+      assertContains(
+          TestCli.run("audit", a, b), "the trusting period is only", "unverified custom adapter");
+      JsonReport.assertHas(
+          JsonReport.of(0, "audit", a, b), "/chains/0/validatorSource/coverage=0.0");
+
+      sendHeartbeat(node);
+      JsonReport.assertHas(
+          JsonReport.of(0, "audit", a, b),
+          "/chains/0/validatorSource/source='sonic_sfc'",
+          "/chains/0/validatorSource/coverage=0.6",
+          "/chains/1/validatorSource/coverage=");
+
+      chain.advanceTime(Duration.ofHours(25));
+      assertContains(TestCli.output("audit", a, b), " 0 % of the chain's stake runs a bridge node");
+    }
+  }
+
+  @Test
+  void releasedCosmosAdaptersAreNotCalledUnverified() throws Exception {
+    StubContract module = StubContract.install(chain.rpc, STUB);
+    module.answer("stakeOf", new Address(chain.admin().address()), COIN);
+    TestCli.run(chain.deployCommand(CUSTOM));
+    for (String binary :
+        List.of(
+            ReleasedContracts.binary(ContractsVersion.UNVERSIONED, CosmosStaking.class),
+            ReleasedContracts.binary(ReleasedContracts.VERSION_2_0, CosmosStaking.class),
+            ReleasedContracts.istanbulBinaryOf20(CosmosStaking.class))) {
+      String released = chain.client.deploy(chain.admin(), binary, List.of());
+      chain.rpc.order("anvil_setCode", STUB.toHex(), chain.client.code(released));
+      assertEquals(
+          new CosmosSource(chain.client),
+          StakeModule.of(chain.client, chain.registry()).orElseThrow().source());
+    }
+  }
+
+  /** Installs an SFC whose validators have 60 and 40 tokens, and returns its constants contract. */
+  private StubContract installSonic(Duration unbonding) throws IOException {
+    StubContract sfc = StubContract.install(chain.rpc, SFC);
+    sfc.answer("totalActiveStake", coins(100));
+    sfc.answer("constsAddress", Numeric.toBigInt(STUB.toHex()));
+    sfc.answer("getEpochValidatorIDs", new Uint256(0), BigInteger.valueOf(32), ONE, ONE);
+    for (int i = 0; i < VALIDATORS.size(); i++) {
+      Uint256 id = new Uint256(i + 1L);
+      sfc.answer("getValidatorID", new Address(address(i)), id.getValue());
+      sfc.answer("getValidator", id, ZERO, coins(i == 0 ? 60 : 40), Numeric.toBigInt(address(i)));
+    }
+    StubContract constants = StubContract.install(chain.rpc, STUB);
+    constants.answer("withdrawalPeriodTime", seconds(unbonding));
+    return constants;
+  }
+
+  private void assertRefused(String reason, String... options) throws IOException {
+    BigInteger balance = chain.client.balance(chain.admin().address());
+    assertContains(TestCli.runFailing(chain.deployCommand(options)), reason);
+    assertEquals(balance, chain.client.balance(chain.admin().address()));
+    assertFalse(Files.exists(chain.path));
+  }
+
+  /** Signs an authorization with a validator's key file, and returns the option that gives it. */
+  private String authorize(int validator, String owner, String name) throws IOException {
+    String hex =
+        Numeric.toHexStringNoPrefixZeroPadded(VALIDATORS.get(validator).getPrivateKey(), 64);
+    Path key = Files.writeString(folder.resolve("nodekey"), hex);
+    Path file = folder.resolve(name);
+    TestCli.run(
+        "validator",
+        "authorize",
+        chain.path.toString(),
+        "--owner=" + owner,
+        "--key=" + key,
+        "--out=" + file);
+    return "--authorization=" + file;
+  }
+
+  /** Signs typed data as another tool would, and returns the option that gives the signature. */
+  private static String sign(String typedData, int validator) throws IOException {
+    Sign.SignatureData signature = Sign.signTypedData(typedData, VALIDATORS.get(validator));
+    return Stream.of(signature.getR(), signature.getS(), signature.getV())
+        .map(Numeric::toHexStringNoPrefix)
+        .collect(Collectors.joining("", "--signature=0x", ""));
+  }
+
+  private void sendHeartbeat(Home node) throws IOException {
+    chain.rpc.order("anvil_setBalance", node.key(), Numeric.encodeQuantity(COIN));
+    chain.rpc.order("anvil_impersonateAccount", node.key());
+    String data = chain.registry().awake().encodeFunctionCall();
+    Map<String, String> transaction =
+        Map.of("from", node.key(), "to", chain.file().registry().toHex(), "data", data);
+    chain.client.awaitReceipt(chain.rpc.ask("eth_sendTransaction", transaction));
+  }
+
+  private Home node() throws IOException {
+    ChainFile local = chain.file();
+    ChainFile remote =
+        new ChainFile(
+            new RsmId(7),
+            local.rpc(),
+            local.outbox(),
+            local.inbox(),
+            local.registry(),
+            local.bridge(),
+            1,
+            List.of());
+    return Home.create(folder).configure(local, remote);
+  }
+
+  private static String[] join(Home node, String key, String... options) {
+    return Stream.concat(
+            Stream.of("validator", "join", "--config=" + node.config(), "--key=" + key, "--yes"),
+            Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  /** Returns the stake of each candidate, by bridge key. */
+  private Map<String, BigInteger> stakes() throws Exception {
+    List<?> candidates = chain.registry().candidates().send();
+    return candidates.stream()
+        .map(StakeRegistry.Validator.class::cast)
+        .collect(Collectors.toMap(each -> each.bridgeKey, each -> each.stake));
+  }
+
+  private static String address(int validator) {
+    return "0x" + Keys.getAddress(VALIDATORS.get(validator));
+  }
+
+  private static BigInteger coins(long count) {
+    return COIN.multiply(BigInteger.valueOf(count));
+  }
+
+  private static BigInteger seconds(Duration time) {
+    return BigInteger.valueOf(time.toSeconds());
+  }
+}
