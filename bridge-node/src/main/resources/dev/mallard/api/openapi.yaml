@@ -10,7 +10,7 @@ info:
     The API is read-only. Every response is this node's own view: another node of the same chain may be slightly ahead or
     behind.
 
-    * Times are given twice: `…At` in ISO 8601 UTC and `…Millis` in milliseconds since 1970. Both use this node's clock,
+    * Most times are given twice: `…At` in ISO 8601 UTC and `…Millis` in milliseconds since 1970. Both use this node's clock,
       unless the field's description names a chain's clock.
     * Stakes and other numbers that may exceed 2^53 are decimal strings.
     * A field that has no value is absent, never null.
@@ -263,7 +263,7 @@ paths:
           schema: { type: integer, minimum: 10000, maximum: 2000000 }
         - name: flags
           in: query
-          description: The message's flags. Requesting a response raises the fee.
+          description: The message's flags, as for `Outbox.send`. Requesting a response raises the fee.
           schema: { type: integer, minimum: 0, maximum: 16, default: 0 }
         - name: payloadBytes
           in: query
@@ -287,7 +287,7 @@ paths:
       parameters:
         - name: tx
           in: query
-          description: Hash of a transaction on either chain that sent, delivered or returned the receipt of a message.
+          description: The hash of a transaction that sent a message, delivered it, or delivered its receipt.
           schema: { type: string, pattern: "^0x[0-9a-fA-F]{64}$" }
         - name: sender
           in: query
@@ -720,7 +720,7 @@ components:
     MessageState:
       type: string
       description: |
-        The latest state that this node knows of. Held, quacked and executed are distinct states [G-7]: only `executed`,
+        The latest state that this node knows of. A stored message is not necessarily executed [G-7]: only `executed`,
         `delayed`, `failed`, `expired` and `receipt` imply that the Inbox has processed the message.
 
         * `sent`: the message is in a block of the source chain, which a reorg may still remove.
@@ -728,12 +728,13 @@ components:
         * `certified`: its bundle has a certificate from the source's validators, which any party can verify.
         * `crossed`: its bundle was sent to the destination's nodes, or received from the source's. Storage is not guaranteed yet.
         * `held`: this destination node has its bundle on disk. **Not executed.**
-        * `quacked`: at least one correct destination node has its bundle on disk. **Not executed.**
+        * `quacked` (acknowledged by a quorum): at least one correct destination node has its bundle on disk. **Not executed.**
         * `executed`: the destination chain's Inbox accepted it and its recipient ran and returned.
         * `delayed`: like `executed`, but the payout of its tokens is delayed by a rate limit or a pause (`transfer.waits`).
           Once the delay ends, any account can release the tokens. The state then becomes `executed`, or `receipt` if the
           receipt has arrived.
-        * `failed`: the Inbox accepted it and its recipient reverted, ran out of gas or has no code.
+        * `failed`: the Inbox accepted it and its recipient reverted, ran out of gas or has no code. Or its delayed payout
+          was cancelled as forged; `error.name` is then `Cancelled`.
         * `expired`: the Inbox accepted it after its deadline; the recipient was not called.
         * `receipt`: the outcome is also known on the source chain; see `outcome`. The tokens of a failed transfer have been
           refunded, unless `transfer.waits` reports a delay.
@@ -771,7 +772,8 @@ components:
           type: boolean
           description: |
             Whether this node expects no further updates. The node requests facts from the other chain's nodes only when a
-            client reads the message by its id, so in listings this field may stay false indefinitely.
+            client reads the message by its id, so in listings this field may stay false indefinitely. It also stays false
+            for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`.
         outcome: { $ref: "#/components/schemas/Outcome" }
         reason: { type: string, description: "Why the message failed, as a sentence." }
         error:
@@ -995,8 +997,8 @@ components:
       type: object
       required: [id, rsm, index, key, stake, totalStake, epoch]
       properties:
-        id: { type: string, description: "RSM/INDEX." }
-        rsm: { type: integer }
+        id: { type: string, description: "The source chain's id and the message's index, such as `31337/2`." }
+        rsm: { type: integer, description: "The chain's id." }
         index: { type: integer }
         key: { type: string, description: The address of the node's bridge key. }
         stake: { type: string }
@@ -1115,7 +1117,7 @@ components:
             type: object
             required: [rsm, isLocal, peers, connected, stake, connectedStake, connectedShare, isEnough]
             properties:
-              rsm: { type: integer }
+              rsm: { type: integer, description: "The chain's id." }
               isLocal: { type: boolean }
               peers: { type: integer, description: "The number of that chain's nodes, excluding this node." }
               connected: { type: integer }
@@ -1131,7 +1133,7 @@ components:
       required: [id, rsm, index, endpoint, connected, stake, share, queuedBytes, dropped, faults, faultsTotal, lastError]
       properties:
         id: { type: string }
-        rsm: { type: integer }
+        rsm: { type: integer, description: "The chain's id." }
         index: { type: integer }
         endpoint: { type: string }
         connected: { type: boolean }

@@ -206,7 +206,8 @@ final class BenchCommand {
   @Command(
       name = "parts",
       description =
-          "Run microbenchmarks: codec, hash chain, quacks, schedule, journal. Takes five minutes.")
+          "Run microbenchmarks: encode, decode, hashChain, keccak, sign, recover, quack, schedule,"
+              + " journal. Each takes about ten seconds.")
   static final class Parts extends DevCommand {
     @Parameters(
         arity = "0..1",

@@ -36,6 +36,12 @@ final class MallardTestnetTest {
   }
 
   @Test
+  void anUnknownMicrobenchmarkIsNamedInTheError() {
+    TestCli.assertContains(
+        TestCli.runFailing("bench", "parts", "codec"), "no benchmark's name contains 'codec'");
+  }
+
+  @Test
   void helpNamesEveryCommand() {
     assertEquals(0, run("--help"));
     for (String command :

@@ -169,7 +169,7 @@ final class LiveCheck {
               remedy(
                   unreadable,
                   EvmChain.of(config.chain()).isEmpty()
-                      ? "fix the reported error, or the address below [chain]"
+                      ? "fix the reported error, or the settings in [chain]"
                       : "see the rpc checks above; if they are ok, correct chain.registry")));
       return Optional.empty();
     }

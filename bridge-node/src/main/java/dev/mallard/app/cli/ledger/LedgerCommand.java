@@ -103,7 +103,7 @@ public final class LedgerCommand extends CommandGroup {
       return done(
           "Chain "
               + id
-              + " has these "
+              + " has "
               + nodes.size()
               + " members in epoch "
               + client.table().table().epoch()

@@ -96,7 +96,7 @@ final class LedgerInitCommand extends BaseCommand {
                 : " already exists and was not changed. It must contain:\n" + remoteSections),
         "Next: mallard run --config "
             + node.config()
-            + ", and the same beside every other member.");
+            + ". Repeat these steps beside every other member.");
   }
 
   private String remoteSection(String text) throws IOException {

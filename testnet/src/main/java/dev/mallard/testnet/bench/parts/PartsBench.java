@@ -53,6 +53,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.runner.NoBenchmarksException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
@@ -99,6 +100,9 @@ public class PartsBench {
                       .include(PartsBench.class.getSimpleName() + "\\..*" + part)
                       .build())
               .run();
+    } catch (NoBenchmarksException none) {
+      throw new IOException(
+          "no benchmark's name contains '" + part + "': see `mallard bench parts --help`", none);
     } catch (RunnerException e) {
       throw new IOException(e.getMessage(), e);
     }

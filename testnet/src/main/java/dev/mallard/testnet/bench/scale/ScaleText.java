@@ -29,6 +29,10 @@ public final class ScaleText {
     text.append(table(report.phases()));
     text.append(
         format(
+            "%nLatency runs from a final block until every correct destination node holds its"
+                + " bundle.%n"));
+    text.append(
+        format(
             "%nThe isolated node runs in its own process, with %d peers and the shipped JVM"
                 + " options.%s%n",
             report.alone().peers(),
