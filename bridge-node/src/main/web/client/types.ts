@@ -6,6 +6,7 @@ type Schemas = components['schemas'];
 export type Status = Schemas['Status'];
 export type Stream = Schemas['Stream'];
 export type Health = Schemas['Health'];
+export type Coverage = Schemas['Coverage'];
 export type Overdue = Schemas['Overdue'];
 export type Endpoint = Schemas['Chain']['endpoints'][number];
 export type Peers = Schemas['Peers'];

@@ -1,4 +1,4 @@
-import type { Deployment, Health, Overdue, Peers, Status, Stream } from '../client/index.js';
+import type { Coverage, Deployment, Health, Overdue, Peers, Status, Stream } from '../client/index.js';
 import { nativeTokenOf } from '../client/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
@@ -156,7 +156,20 @@ function ChainPanel(props: { side: Peers['sides'][number]; status: Status; peers
         ))}
       </ul>
       {validators.length > VALIDATORS_SHOWN && <p class="soft">{`and ${validators.length - VALIDATORS_SHOWN} more`}</p>}
+      {side.isLocal && status.coverage && <CoverageNote coverage={status.coverage} />}
     </section>
+  );
+}
+
+/** Shows how much of the chain's own stake stands behind its bridge validators. */
+function CoverageNote({ coverage }: { coverage: Coverage }) {
+  const { summary, isBelowTwoThirds, source } = coverage;
+  return (
+    <p class={`coverage ${isBelowTwoThirds ? 'notice waits' : 'soft'}`}>
+      {sentence(summary)}
+      {isBelowTwoThirds && ' That is less than two thirds, so the bridge is weaker than its chain.'}
+      {source === 'custom' && ' The weights come from an unverified custom adapter.'}
+    </p>
   );
 }
 

@@ -124,6 +124,26 @@ test('the network view shows an overdue message and each endpoint’s state', as
   await close(page);
 });
 
+test('the network view shows the coverage of the node’s own chain', async () => {
+  const page = await open('#/network');
+  const note = page.getByRole('region', { name: 'Northchain' }).locator('.coverage');
+  const shows = (text) => note.and(page.getByText(text, { exact: true })).waitFor(PATIENCE);
+  await shows("The validators post separate bonds, so the set is independent of the chain's consensus.");
+  assert.equal(await page.locator('.coverage').count(), 1);
+  const status = await (await fetch(`${node.url}/v1/status`)).json();
+  await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
+
+  const half = "50 % of the chain's stake runs a bridge node";
+  status.coverage = { state: 'known', source: 'sonic_sfc', share: 0.5, isBelowTwoThirds: true, summary: half };
+  await shows(`${half}. That is less than two thirds, so the bridge is weaker than its chain.`);
+  await page.getByRole('heading', { name: 'All is well' }).waitFor(PATIENCE);
+
+  const unknown = "share of the chain's stake that runs a bridge node is unknown: the last read failed";
+  status.coverage = { state: 'unknown', source: 'custom', isBelowTwoThirds: false, summary: `the ${unknown}` };
+  await shows(`The ${unknown}. The weights come from an unverified custom adapter.`);
+  await close(page);
+});
+
 test('the form promises no time while a message is overdue, and adds a rate limit’s wait', async (t) => {
   t.after(() => (node.settings.isOverdue = false));
   const page = await open('#/transfer?amount=1200');

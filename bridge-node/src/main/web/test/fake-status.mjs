@@ -90,6 +90,12 @@ export function statusOf(chains, isHalfAway, began) {
       suspectReads: 0,
       endpoints: [{ url: 'http://127.0.0.1:8545/', active: true, failures: 0, lastError: '' }],
     },
+    coverage: {
+      state: 'independent',
+      source: 'bonds',
+      isBelowTwoThirds: false,
+      summary: "the validators post separate bonds, so the set is independent of the chain's consensus",
+    },
     streams: chains.map(({ id }, i) => ({
       id: `${id}-${chains[1 - i].id}`,
       source: id,

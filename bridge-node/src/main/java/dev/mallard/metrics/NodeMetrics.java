@@ -6,6 +6,7 @@ import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
 import dev.mallard.guide.Governance;
 import dev.mallard.net.connection.PeerStatus;
+import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
@@ -44,6 +45,7 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
     }
     view.peers().forEach(peer -> writePeer(samples, peer.name(), peer.status()));
     view.governance().forEach(chain -> writeGovernance(samples, chain));
+    writeCoverage(samples, view.coverage());
     ProcessMetrics.write(samples);
     sources.forEach(source -> source.writeTo(samples));
     return samples.toString();
@@ -159,6 +161,32 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
               count,
               labels);
         });
+  }
+
+  private static void writeCoverage(Samples samples, CoverageStatus coverage) {
+    for (CoverageStatus.State state : CoverageStatus.State.values()) {
+      samples.gauge(
+          "mallard_stake_coverage_state",
+          "1 for the current state of the coverage: known, unknown, or independent (the validators"
+              + " post bonds, so the set is independent of the chain's consensus).",
+          coverage.state() == state ? 1 : 0,
+          "state",
+          Samples.label(state));
+    }
+    if (coverage.share().isPresent()) {
+      samples.gauge(
+          "mallard_stake_coverage_ratio",
+          "Share of the local chain's stake that runs a bridge node, 0 to 1; absent unless known.",
+          coverage.share().get().doubleValue());
+    }
+    if (coverage.source().isPresent()) {
+      samples.gauge(
+          "mallard_stake_source_info",
+          "Always 1; the label gives the source of the local validators' weights.",
+          1,
+          "source",
+          Samples.label(coverage.source().get()));
+    }
   }
 
   private static void writeGovernance(Samples samples, GovernanceStatus status) {

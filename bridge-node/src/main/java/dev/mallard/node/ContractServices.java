@@ -4,18 +4,20 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.guide.Governance;
+import dev.mallard.guide.StakeCoverage;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
  * Reads auxiliary data from the contracts of the local and remote chains: fee quotes, governance
- * state and peer addresses. The implementation is found by {@link ServiceLoader}, not through the
- * local chain's connector, because even a node of a chain without contracts may serve a remote
- * chain that has them.
+ * state, stake coverage and peer addresses. The implementation is found by {@link ServiceLoader},
+ * not through the local chain's connector, because even a node of a chain without contracts may
+ * serve a remote chain that has them.
  */
 public interface ContractServices {
   /**
@@ -35,6 +37,12 @@ public interface ContractServices {
    * messages pay fees.
    */
   List<FeeFeed> fees(NodeConfig config) throws IOException;
+
+  /**
+   * Returns a reader of the share of the local chain's stake that runs a bridge node; empty if that
+   * chain has no StakeRegistry.
+   */
+  Optional<CoverageFeed> coverage(NodeConfig config);
 
   /**
    * Reads a remote chain's validator registry. Only the endpoints are used, because the remote RPC
@@ -66,4 +74,13 @@ public interface ContractServices {
 
   /** The fee reader of one stream. A single thread uses it, and runs {@code closer} when done. */
   record FeeFeed(StreamId stream, FeeFeedReader reader, Runnable closer) {}
+
+  /** A blocking reader of the share of the local chain's stake that runs a bridge node. */
+  interface CoverageFeedReader {
+    /** Reads the coverage at the newest block, and fails if that is before {@code blockMin}. */
+    StakeCoverage read(long blockMin) throws IOException;
+  }
+
+  /** The coverage reader. A single thread uses it, and runs {@code closer} when done. */
+  record CoverageFeed(CoverageFeedReader reader, Runnable closer) {}
 }

@@ -12,6 +12,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
@@ -41,6 +42,7 @@ final class LiveView implements NodeView {
   private final ChainStatus chainStatus;
   private final NodeHealth checks;
   private final GovernanceWatch governance;
+  private final CoverageWatch coverage;
   private final BridgeStore store;
   private final String version;
   private final long startedMillis;
@@ -57,6 +59,7 @@ final class LiveView implements NodeView {
       ChainStatus chainStatus,
       NodeHealth checks,
       GovernanceWatch governance,
+      CoverageWatch coverage,
       BridgeStore store,
       String version,
       long startedMillis) {
@@ -66,6 +69,7 @@ final class LiveView implements NodeView {
     this.chainStatus = chainStatus;
     this.checks = checks;
     this.governance = governance;
+    this.coverage = coverage;
     this.store = store;
     this.version = version;
     this.startedMillis = startedMillis;
@@ -107,9 +111,7 @@ final class LiveView implements NodeView {
     RunningNode node = running;
     List<ChainLink> links = node == null ? List.of() : node.links();
     return new NodeStatus(
-        node == null
-            ? new NodeStatus.Identity(rsm, -1, key, Stake.ZERO, Stake.ZERO, Epoch.FIRST)
-            : identity(node.validators()),
+        identity(node),
         version,
         startedMillis,
         chainStatus.status(chain.health()),
@@ -118,7 +120,20 @@ final class LiveView implements NodeView {
         node == null ? checks.healthBeforeStart(waitsFor) : checks.health(node, unconnected));
   }
 
-  private NodeStatus.Identity identity(StakeTable table) {
+  /** Returns the number of the local chain's finalized block, or 0 if it is not known yet. */
+  long finalizedBlock() {
+    return chainStatus.status(chain.health()).finalized().map(h -> h.ref().number()).orElse(0L);
+  }
+
+  NodeStatus.Identity identity() {
+    return identity(running);
+  }
+
+  private NodeStatus.Identity identity(@Nullable RunningNode node) {
+    if (node == null) {
+      return new NodeStatus.Identity(rsm, -1, key, Stake.ZERO, Stake.ZERO, Epoch.FIRST);
+    }
+    StakeTable table = node.validators();
     int index = table.indexOf(key).orElse(-1);
     Stake stake = index < 0 ? Stake.ZERO : table.stakeOf(index);
     return new NodeStatus.Identity(rsm, index, key, stake, table.total(), table.epoch());
@@ -162,6 +177,11 @@ final class LiveView implements NodeView {
   @Override
   public List<GovernanceStatus> governance() {
     return governance.statuses();
+  }
+
+  @Override
+  public CoverageStatus coverage() {
+    return coverage.status(identity());
   }
 
   @Override

@@ -26,6 +26,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public final class MallardNode implements AutoCloseable {
   private final Vertx vertx;
   private final GovernanceWatch governance;
   private final FeeWatch fees;
+  private final CoverageWatch coverage;
   private final LiveView view;
   private final ApiServer api;
   private final NodeUpkeep upkeep;
@@ -60,6 +62,7 @@ public final class MallardNode implements AutoCloseable {
     BridgeGuide guide = contracts.guide(config);
     this.governance = new GovernanceWatch(contracts.governance(config));
     this.fees = new FeeWatch(contracts.fees(config));
+    this.coverage = new CoverageWatch(contracts.coverage(config), InstantSource.system());
     BridgeSigner key = environment.key(config, scheme);
     this.store =
         BridgeStore.open(
@@ -92,14 +95,7 @@ public final class MallardNode implements AutoCloseable {
             config.chain().familyConfig().isLedger()
                 ? new RestoreDiagnosis(Optional.of(config.chain().id()))
                 : RestoreDiagnosis.NONE);
-    this.vertx =
-        Vertx.vertx(
-            new VertxOptions()
-                .setEventLoopPoolSize(EVENT_LOOPS)
-                .setWorkerPoolSize(EVENT_LOOPS)
-                .setInternalBlockingPoolSize(EVENT_LOOPS)
-                .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
-                .setPreferNativeTransport(true));
+    this.vertx = startVertx();
     this.view =
         new LiveView(
             config.chain().id(),
@@ -108,6 +104,7 @@ public final class MallardNode implements AutoCloseable {
             chainStatus,
             new NodeHealth(chainStatus, provided, governance, fees, store),
             governance,
+            coverage,
             store,
             Release.version(),
             System.currentTimeMillis());
@@ -132,6 +129,16 @@ public final class MallardNode implements AutoCloseable {
     HealthLog healthLog = new HealthLog();
     long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> logHealth(healthLog));
     HeapTrimmer.startIfEnabled();
+  }
+
+  private static Vertx startVertx() {
+    return Vertx.vertx(
+        new VertxOptions()
+            .setEventLoopPoolSize(EVENT_LOOPS)
+            .setWorkerPoolSize(EVENT_LOOPS)
+            .setInternalBlockingPoolSize(EVENT_LOOPS)
+            .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
+            .setPreferNativeTransport(true));
   }
 
   private static List<StreamId> streams(NodeConfig config) {
@@ -193,6 +200,7 @@ public final class MallardNode implements AutoCloseable {
     node.upkeep.startThread();
     node.governance.start();
     node.fees.start();
+    node.coverage.start(node.view::identity, node.view::finalizedBlock);
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.upkeep.checkSignerAndRewinds());
     return node;
   }
@@ -232,6 +240,7 @@ public final class MallardNode implements AutoCloseable {
     upkeep.requestStop();
     governance.close();
     fees.close();
+    coverage.close();
     upkeep.awaitStop();
     closeQuietly(api::close);
     upkeep.closeRunning();

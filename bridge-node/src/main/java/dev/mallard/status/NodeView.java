@@ -51,6 +51,13 @@ public interface NodeView {
    */
   List<GovernanceStatus> governance();
 
+  /**
+   * Returns the share of the local chain's stake that runs a bridge node, as far as it is known.
+   */
+  default CoverageStatus coverage() {
+    return CoverageStatus.UNREAD;
+  }
+
   /** Returns the index of each message's progress. Its reads block. */
   MessageIndex messages();
 

@@ -63,6 +63,11 @@ public record RedactedView(NodeView view) implements NodeView {
   }
 
   @Override
+  public CoverageStatus coverage() {
+    return view.coverage();
+  }
+
+  @Override
   public MessageIndex messages() {
     return view.messages();
   }

@@ -968,6 +968,7 @@ components:
         uptimeSeconds: { type: integer }
         ready: { type: boolean, description: Whether every check in `health` is ok. }
         chain: { $ref: "#/components/schemas/Chain" }
+        coverage: { $ref: "#/components/schemas/Coverage" }
         streams:
           type: array
           items: { $ref: "#/components/schemas/Stream" }
@@ -978,6 +979,24 @@ components:
         health:
           type: array
           items: { $ref: "#/components/schemas/Health" }
+    Coverage:
+      type: object
+      description: The share of the local chain's stake that runs a bridge node. It does not affect `ready`. Absent on nodes up to version 0.2.0.
+      required: [state, isBelowTwoThirds, summary]
+      properties:
+        state:
+          type: string
+          description: "`independent` means that the validators post bonds, so the set is independent of the chain's consensus."
+          enum: [known, unknown, independent]
+        source:
+          type: string
+          description: The source of the validators' weights. Absent before the first read, and on a chain without a stake registry. Later versions may add sources.
+          enum: [bonds, cosmos_staking, sonic_sfc, qbft_contract, qbft_headers, custom]
+        share: { type: number, description: "From 0 to 1, rounded down to four decimals. Present only if `state` is `known`." }
+        isBelowTwoThirds: { type: boolean, description: Whether the share is known to be less than two thirds. }
+        summary: { type: string, description: "The coverage in words, or why it is unknown, without URLs or quoted errors." }
+        readAt: { type: string, description: When the last successful read began. }
+        failure: { type: string, description: "Present if the last read failed; may quote RPC URLs and errors." }
     Overdue:
       type: object
       description: A stream whose oldest message has waited at least a minute longer than its messages usually do.

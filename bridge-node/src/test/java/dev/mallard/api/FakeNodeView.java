@@ -10,6 +10,8 @@ import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.guide.Governance;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
@@ -20,6 +22,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
@@ -62,6 +65,7 @@ public final class FakeNodeView implements NodeView {
   private volatile List<EndpointStatus> endpoints =
       List.of(new EndpointStatus(RPC, EndpointStatus.State.HEALTHY, true, ""));
   private final FakeMessageIndex index = new FakeMessageIndex();
+  private volatile CoverageStatus coverage = coverageOf(3, 4);
   private volatile boolean isUnhealthy;
   private volatile boolean isStatusFailing;
   private volatile String outgoingHalt = "";
@@ -72,6 +76,22 @@ public final class FakeNodeView implements NodeView {
     outgoingHalt = outgoing;
     incomingHalt = incoming;
     isUnhealthy = !outgoing.isEmpty() || !incoming.isEmpty();
+  }
+
+  /** Returns the status of a Sonic chain on which the given stake runs bridge nodes. */
+  public static CoverageStatus coverageOf(long covered, long total) {
+    var amounts = new StakeCoverage.Amounts(BigInteger.valueOf(covered), BigInteger.valueOf(total));
+    return CoverageStatus.of(new StakeCoverage(StakeSource.SONIC_SFC, Optional.of(amounts)), 1_000);
+  }
+
+  /** Replaces the coverage, which is 75 % at first. */
+  public void setCoverage(CoverageStatus status) {
+    coverage = status;
+  }
+
+  @Override
+  public CoverageStatus coverage() {
+    return coverage;
   }
 
   /** Makes one health check fail. */

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
 import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.status.CoverageStatus;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -22,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how a node with {@code api.public} reports overdue messages, halted streams and the states
- * of its RPC endpoints.
+ * Tests how a node with {@code api.public} reports overdue messages, halted streams, coverage and
+ * the states of its RPC endpoints.
  */
 final class WarningRoutesTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";
@@ -55,6 +58,45 @@ final class WarningRoutesTest {
     return quote.getJsonArray("warnings").stream()
         .map(warning -> ((JsonObject) warning).getString("code"))
         .toList();
+  }
+
+  @Test
+  void theStatusGivesTheCoverageOrSaysWhyThereIsNone() throws Exception {
+    CoverageStatus low = FakeNodeView.coverageOf(1, 3);
+    assertCoverage(
+        low,
+        """
+        {"state": "known", "source": "sonic_sfc", "share": 0.3333, "isBelowTwoThirds": true,
+         "summary": "33.3 % of the chain's stake runs a bridge node",
+         "readAt": "1970-01-01T00:00:01Z"}
+        """);
+    String text = rest.get("/v1/status", "Authorization", BEARER, "Accept", "text/plain").body();
+    assertTrue(
+        text.contains(
+            "\ncoverage: 33.3 % of the chain's stake runs a bridge node, which is less than two"
+                + " thirds\n"),
+        text);
+    assertCoverage(
+        low.outdated("the last read failed", "timeout"),
+        """
+        {"state": "unknown", "source": "sonic_sfc", "isBelowTwoThirds": false,
+         "summary": "the share of the chain's stake that runs a bridge node is unknown: \
+        the last read failed", "readAt": "1970-01-01T00:00:01Z", "failure": "timeout"}
+        """);
+    assertCoverage(
+        CoverageStatus.of(new StakeCoverage(StakeSource.BONDS, Optional.empty()), 1_000),
+        """
+        {"state": "independent", "source": "bonds", "isBelowTwoThirds": false,
+         "summary": "the validators post separate bonds, so the set is independent of the \
+        chain's consensus", "readAt": "1970-01-01T00:00:01Z"}
+        """);
+  }
+
+  private void assertCoverage(CoverageStatus coverage, String json) throws Exception {
+    rest.view().setCoverage(coverage);
+    JsonObject status = status();
+    assertEquals(new JsonObject(json), status.getJsonObject("coverage"));
+    assertTrue(status.getBoolean("ready"));
   }
 
   @Test

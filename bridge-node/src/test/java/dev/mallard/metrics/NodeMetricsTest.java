@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.FakeNodeView;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
+import dev.mallard.status.CoverageStatus;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +52,41 @@ final class NodeMetricsTest {
     assertFalse(
         text.lines().anyMatch(line -> line.matches("mallard_governance_notices.*rsm=\"2\".*")),
         text);
+  }
+
+  @Test
+  void theCoverageRatioIsPublishedOnlyWhileItIsKnown() {
+    assertEquals(
+        List.of(
+            "mallard_stake_coverage_ratio 0.75",
+            "mallard_stake_coverage_state{state=\"known\"} 1.0",
+            "mallard_stake_source_info{source=\"sonic_sfc\"} 1"),
+        coverageSamples(view.coverage()));
+    assertEquals(
+        List.of(
+            "mallard_stake_coverage_state{state=\"unknown\"} 1.0",
+            "mallard_stake_source_info{source=\"sonic_sfc\"} 1"),
+        coverageSamples(view.coverage().outdated("the last read failed", "timeout")));
+    assertEquals(
+        List.of(
+            "mallard_stake_coverage_state{state=\"independent\"} 1.0",
+            "mallard_stake_source_info{source=\"bonds\"} 1"),
+        coverageSamples(
+            CoverageStatus.of(new StakeCoverage(StakeSource.BONDS, Optional.empty()), 1)));
+    assertEquals(
+        List.of("mallard_stake_coverage_state{state=\"unknown\"} 1.0"),
+        coverageSamples(CoverageStatus.NO_REGISTRY));
+  }
+
+  /** Returns the samples that the coverage causes, without the states that do not apply. */
+  private List<String> coverageSamples(CoverageStatus coverage) {
+    view.setCoverage(coverage);
+    return metrics
+        .scrape()
+        .lines()
+        .filter(line -> line.startsWith("mallard_stake_") && !line.endsWith("\"} 0.0"))
+        .sorted()
+        .toList();
   }
 
   @Test

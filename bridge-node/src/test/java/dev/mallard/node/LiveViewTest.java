@@ -31,8 +31,10 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,7 @@ class LiveViewTest {
                 new FeeWatch(List.of()),
                 store),
             governance,
+            new CoverageWatch(Optional.empty(), InstantSource.system()),
             store,
             "test",
             7);
@@ -78,6 +81,15 @@ class LiveViewTest {
         .filter(check -> check.component().equals(component))
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void aChainWithoutARegistryHasUnknownCoverage() {
+    assertEquals(
+        "the share of the chain's stake that runs a bridge node is unknown: the chain has no stake"
+            + " registry",
+        view.coverage().describe());
+    assertEquals(Optional.empty(), view.coverage().source());
   }
 
   @Test

@@ -19,6 +19,7 @@ public record StatusJson(
     long uptimeSeconds,
     boolean ready,
     @JsonProperty(required = true) Chain chain,
+    Optional<CoverageJson> coverage,
     List<StreamJson> streams,
     List<OverdueJson> overdue,
     List<NodeStatus.Health> health) {
@@ -74,6 +75,7 @@ public record StatusJson(
         Math.max(0, nowMillis - status.startedMillis()) / 1_000,
         view.unhealthy().isEmpty(),
         chain(self.rsm(), status.chain(), view.endpoints(), nowMillis),
+        Optional.of(CoverageJson.of(view.coverage())),
         StreamJson.all(status, view.waits()),
         view.overdue().stream().map(OverdueJson::of).toList(),
         status.health());

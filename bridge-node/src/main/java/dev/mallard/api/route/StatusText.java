@@ -1,5 +1,6 @@
 package dev.mallard.api.route;
 
+import dev.mallard.api.json.CoverageJson;
 import dev.mallard.api.json.EndpointJson;
 import dev.mallard.api.json.PeersJson;
 import dev.mallard.api.json.StatusJson;
@@ -28,7 +29,7 @@ final class StatusText {
         head(status),
         chain(status.chain()) + endpoints(status.chain()),
         streams(status),
-        sides(peers),
+        sides(peers) + status.coverage().map(StatusText::coverage).orElse(""),
         health(status));
   }
 
@@ -137,6 +138,14 @@ final class StatusText {
           String.format(Locale.ROOT, "%.1f %%", 100 * side.connectedShare()));
     }
     return table.toString();
+  }
+
+  private static String coverage(CoverageJson coverage) {
+    return "\ncoverage: "
+        + coverage.summary()
+        + (coverage.isBelowTwoThirds() ? ", which is less than two thirds" : "")
+        + coverage.failure().map(error -> " (" + Printable.of(error) + ")").orElse("")
+        + "\n";
   }
 
   private static String health(StatusJson status) {

@@ -8,14 +8,16 @@ import dev.mallard.evm.chainfile.ChainFiles;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.node.ContractServices;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The {@code ContractServices} for EVM chains, which read quotes, governance, fees and remote
- * validator sets from the contracts.
+ * The {@code ContractServices} for EVM chains, which read quotes, governance, fees, coverage and
+ * remote validator sets from the contracts.
  */
 public final class EvmServices implements ContractServices {
   @Override
@@ -35,6 +37,13 @@ public final class EvmServices implements ContractServices {
     return FeeSource.of(config, ChainFiles.read(config)).stream()
         .map(source -> new FeeFeed(source.stream(), source::read, source::close))
         .toList();
+  }
+
+  @Override
+  public Optional<CoverageFeed> coverage(NodeConfig config) {
+    return EvmChain.of(config.chain())
+        .map(chain -> new CoverageSource(config.chain().id(), chain.rpcUrls(), chain.inbox()))
+        .map(source -> new CoverageFeed(source::read, source::close));
   }
 
   @Override

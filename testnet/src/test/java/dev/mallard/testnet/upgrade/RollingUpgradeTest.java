@@ -126,6 +126,9 @@ final class RollingUpgradeTest {
           get(node, "/v1/status").path("version").asString());
       if (isUpgraded) {
         await(
+            "the node reports the released registry's bonds",
+            () -> get(node, "/v1/status").at("/coverage/state").asString("").equals("independent"));
+        await(
             "versions agree with upgraded peers",
             () ->
                 countPeersRunning(node, Release.version(), WireFormat.VERSION_MAX)

@@ -1,0 +1,140 @@
+package dev.mallard.node;
+
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.node.ContractServices.CoverageFeed;
+import dev.mallard.status.CoverageStatus;
+import dev.mallard.status.NodeStatus.Identity;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads on its own thread the share of the local chain's stake that runs a bridge node. It reads
+ * whenever the validator set changes, and at least every five minutes. No health check depends on
+ * the result.
+ */
+final class CoverageWatch implements AutoCloseable {
+  /**
+   * The first interval after a start, a new validator set or a failure. It is short because new
+   * members may not have sent their first heartbeat yet. Each later interval is twice as long.
+   */
+  private static final Duration INTERVAL_MIN = Duration.ofSeconds(15);
+
+  private static final Duration INTERVAL_MAX = Duration.ofMinutes(5);
+
+  /** The age at which a share is withdrawn, in case the next read hangs. */
+  private static final Duration AGE_MAX = Duration.ofMinutes(10);
+
+  private static final long TICK_MILLIS = 1_000;
+
+  private final Optional<CoverageFeed> feed;
+  private final InstantSource clock;
+  private final Semaphore stop = new Semaphore(0);
+  private volatile @Nullable Reading last;
+
+  /**
+   * The result of one read.
+   *
+   * @param identity the node's place in the validator set when the read began; it changes with
+   *     every epoch
+   * @param millis the time at which the read began
+   * @param intervalMillis the time from then until the next read
+   */
+  private record Reading(
+      CoverageStatus status, Identity identity, long millis, long intervalMillis) {
+    /** Also returns true if the clock was set back, because the age is then unknown. */
+    boolean hasAge(long ageMillis, long nowMillis) {
+      return nowMillis < millis || nowMillis - millis >= ageMillis;
+    }
+  }
+
+  /**
+   * Creates a watch that has not started.
+   *
+   * @param feed empty if the chain has no StakeRegistry
+   */
+  CoverageWatch(Optional<CoverageFeed> feed, InstantSource clock) {
+    this.feed = feed;
+    this.clock = clock;
+  }
+
+  void start(Supplier<Identity> identity, LongSupplier finalizedBlock) {
+    if (feed.isPresent()) {
+      Thread.ofPlatform().daemon().name("coverage").start(() -> run(identity, finalizedBlock));
+    }
+  }
+
+  private void run(Supplier<Identity> identity, LongSupplier finalizedBlock) {
+    try {
+      do {
+        readIfDue(identity.get(), finalizedBlock);
+      } while (!stop.tryAcquire(TICK_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } finally {
+      feed.orElseThrow().closer().run();
+    }
+  }
+
+  /** Reads the coverage if the validator set has changed or the interval has passed. Blocks. */
+  void readIfDue(Identity identity, LongSupplier finalizedBlock) {
+    Reading previous = last;
+    long now = clock.millis();
+    boolean isSameSet = previous != null && previous.identity().equals(identity);
+    if (previous != null && isSameSet && !previous.hasAge(previous.intervalMillis(), now)) {
+      return;
+    }
+    CoverageStatus before = previous == null ? CoverageStatus.UNREAD : previous.status();
+    CoverageStatus status = read(before, finalizedBlock, now);
+    boolean hasBegunToFail = before.failure().isEmpty() && !status.failure().isEmpty();
+    long interval = INTERVAL_MIN.toMillis();
+    if (status.state() == CoverageStatus.State.INDEPENDENT) {
+      interval = INTERVAL_MAX.toMillis();
+    } else if (previous != null && isSameSet && !hasBegunToFail) {
+      interval = Math.min(2 * previous.intervalMillis(), INTERVAL_MAX.toMillis());
+    }
+    last = new Reading(status, identity, now, interval);
+  }
+
+  private CoverageStatus read(CoverageStatus before, LongSupplier finalizedBlock, long nowMillis) {
+    try {
+      StakeCoverage coverage = feed.orElseThrow().reader().read(finalizedBlock.getAsLong());
+      return CoverageStatus.of(coverage, nowMillis);
+    } catch (IOException | RuntimeException failed) {
+      String message = failed.getMessage();
+      return before.outdated(
+          "the last read failed",
+          message == null || message.isEmpty() ? failed.toString() : message);
+    }
+  }
+
+  /** Returns the coverage for the node's present validator set. It never blocks. */
+  CoverageStatus status(Identity identity) {
+    Reading reading = last;
+    if (reading == null) {
+      return feed.isPresent() ? CoverageStatus.UNREAD : CoverageStatus.NO_REGISTRY;
+    }
+    CoverageStatus status = reading.status();
+    if (status.share().isEmpty()) {
+      return status;
+    }
+    if (!reading.identity().equals(identity)) {
+      return status.outdated("the validator set has changed since the last read", "");
+    }
+    return reading.hasAge(AGE_MAX.toMillis(), clock.millis())
+        ? status.outdated("the last read is too old", "")
+        : status;
+  }
+
+  /** Stops reading, without waiting for a read in progress. */
+  @Override
+  public void close() {
+    stop.release();
+  }
+}

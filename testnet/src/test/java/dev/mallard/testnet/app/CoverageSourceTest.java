@@ -1,0 +1,43 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.node.CoverageSource;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how a node reads coverage from a chain. */
+@Tag("system")
+final class CoverageSourceTest {
+  @Test
+  void onlyAnUpToDateRpcOfTheRightChainIsRead(@TempDir Path folder) throws Exception {
+    try (SetupChain chain = new SetupChain(folder, 31_491, 0)) {
+      chain.deploy(1);
+      ChainFile file = chain.file();
+      long newest = chain.client.web3j().ethBlockNumber().send().getBlockNumber().longValueExact();
+      try (var source = new CoverageSource(file.id(), List.of(file.rpc()), file.inbox());
+          var other = new CoverageSource(new RsmId(7), List.of(file.rpc()), file.inbox())) {
+        assertEquals(new StakeCoverage(StakeSource.BONDS, Optional.empty()), source.read(newest));
+        long ahead = newest + 1_000;
+        assertEquals(
+            "behind the finalized block " + ahead,
+            assertThrows(IOException.class, () -> source.read(ahead))
+                .getMessage()
+                .replaceFirst("^the RPC is at block \\d+, ", ""));
+        assertEquals(
+            "the RPC serves chain 31491, not 7",
+            assertThrows(IOException.class, () -> other.read(0)).getMessage());
+      }
+    }
+  }
+}
