@@ -1,10 +1,13 @@
 package dev.mallard.evm.deploy;
 
+import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.Source;
+import dev.mallard.evm.stake.SourceTrial;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
@@ -18,6 +21,7 @@ import java.util.Optional;
 /** Warns of a deployed stake module that is unverified, stale, or trusted for too long. */
 final class StakeModuleCheck {
   private static final String AVOID = "do not bridge assets of value";
+  private static final int SAMPLES = 4;
 
   private StakeModuleCheck() {}
 
@@ -39,21 +43,6 @@ final class StakeModuleCheck {
               "the validators' weights come from " + source.describe(),
               "read its source code, and find out who can change it"));
     }
-    if (module.get().stakeOf(BridgeAddress.ZERO.toHex()).isEmpty()
-        && source.sampleValidators().isEmpty()) {
-      warnings.add(
-          new Warning(
-              source.describe() + " does not answer",
-              "if that lasts, deploy again with another file"));
-    }
-    source
-        .discrepancy(module.get().address())
-        .ifPresent(problem ->
-            warnings.add(
-                new Warning(
-                    problem,
-                    "if that lasts for more than a few blocks, the bridge no longer follows the"
-                        + " chain's validators: see docs/STAKE.md")));
     Duration trusting = DeploymentCheck.seconds(callView(registry.tableSeconds()));
     Duration evidence = DeploymentCheck.seconds(callView(registry.evidenceSeconds()));
     if (trusting.compareTo(RegistryRules.permissioned(BigInteger.ONE).trustingPeriod()) < 0) {
@@ -67,17 +56,77 @@ final class StakeModuleCheck {
                   + Safeguards.TESTS_ONLY,
               AVOID));
     }
-    source
-        .unbonding()
-        .filter(period -> !period.isZero() && period.minus(evidence).compareTo(trusting) <= 0)
-        .ifPresent(period ->
-            warnings.add(
-                new Warning(
-                    "the chain's unbonding period, "
-                        + Safeguards.formatDuration(period)
-                        + ", is not longer than the trusting and evidence periods, so a trusted"
-                        + " validator may have withdrawn its stake",
-                    AVOID)));
+    try {
+      silence(module.get(), registry).ifPresent(warnings::add);
+      staleness(module.get()).ifPresent(warnings::add);
+      source
+          .unbonding()
+          .flatMap(period -> shortUnbonding(period, trusting.plus(evidence)))
+          .ifPresent(warnings::add);
+    } catch (IOException failed) {
+      // These checks only advise, so they must not stop the commands that run them.
+      warnings.add(
+          new Warning(
+              "could not check " + source.describe() + ": " + failed.getMessage(),
+              "try again, or with another RPC"));
+    }
     return warnings;
+  }
+
+  /**
+   * Queries the module for a few members' stake. Real operators are needed, because an adapter
+   * answers for an unknown one without reading its source.
+   */
+  private static Optional<Warning> silence(StakeModule module, StakeRegistry registry)
+      throws IOException {
+    List<BridgeAddress> operators = new ArrayList<>();
+    for (String key : CoverageReader.members(registry).stream().limit(SAMPLES).toList()) {
+      operators.add(callAddressView(registry.ownerOf(key)));
+    }
+    for (BridgeAddress operator : operators.isEmpty() ? List.of(BridgeAddress.ZERO) : operators) {
+      Optional<String> failure = SourceTrial.failureOf(module, operator);
+      if (failure.isPresent()) {
+        return Optional.of(
+            new Warning(
+                module.source().describe()
+                    + " does not answer ("
+                    + failure.get()
+                    + "), so validators keep their last recorded weight",
+                "if that lasts, deploy again with another file"));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Warning> staleness(StakeModule module) throws IOException {
+    return module
+        .source()
+        .discrepancy(module.address())
+        .map(problem ->
+            new Warning(
+                problem,
+                "if that lasts for more than a few blocks, the bridge no longer follows the"
+                    + " chain's validators: see docs/STAKE.md"));
+  }
+
+  /**
+   * Warns of an unbonding period that is too short. A period of zero means that nothing is staked.
+   *
+   * @param liable the sum of the trusting and evidence periods
+   */
+  private static Optional<Warning> shortUnbonding(Duration period, Duration liable) {
+    boolean endsEarly = period.compareTo(liable) <= 0;
+    if (period.isZero() || (!endsEarly && period.compareTo(RegistryRules.UNBONDING_MIN) >= 0)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Warning(
+            "the chain's unbonding period is only "
+                + Safeguards.formatDuration(period)
+                + (endsEarly
+                    ? ", no longer than the trusting and evidence periods, so a trusted validator"
+                        + " may have withdrawn its stake"
+                    : Safeguards.TESTS_ONLY),
+            AVOID));
   }
 }

@@ -20,6 +20,9 @@ public final class CoverageReader {
   private static final BigInteger HEARTBEAT_SECONDS =
       BigInteger.valueOf(Duration.ofDays(1).toSeconds());
 
+  /** The members' stake may exceed the total by one part in this many. */
+  private static final BigInteger EXCESS_PARTS = BigInteger.valueOf(20);
+
   private CoverageReader() {}
 
   /**
@@ -69,7 +72,13 @@ public final class CoverageReader {
     }
     Source source = module.get().source();
     StakeCoverage unknown = new StakeCoverage(source.kind(), Optional.empty());
-    Optional<BigInteger> total = source.totalStake(module.get().address());
+    Optional<BigInteger> total;
+    try {
+      total = source.totalStake(module.get().address());
+    } catch (IOException unreadable) {
+      // Some chains' precompiles fail in ways that look like a failure of the RPC.
+      return unknown;
+    }
     if (total.isEmpty() || total.get().signum() == 0) {
       return unknown;
     }
@@ -81,7 +90,11 @@ public final class CoverageReader {
       }
       covered = covered.add(stake.get());
     }
-    // Stake may have been delegated between the calls, so the sum can exceed the total.
+    // Stake may have been delegated between the calls, so the sum can exceed the total slightly. A
+    // larger excess means that one of the figures is wrong.
+    if (covered.subtract(total.get()).multiply(EXCESS_PARTS).compareTo(total.get()) > 0) {
+      return unknown;
+    }
     return new StakeCoverage(
         source.kind(),
         Optional.of(new StakeCoverage.Amounts(covered.min(total.get()), total.get())));

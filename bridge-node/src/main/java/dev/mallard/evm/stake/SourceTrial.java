@@ -70,6 +70,20 @@ public final class SourceTrial {
     }
   }
 
+  /**
+   * Queries a deployed module for an operator's stake, as the registry would. Returns why the
+   * module does not answer, or empty if it does.
+   */
+  public static Optional<String> failureOf(StakeModule module, BridgeAddress operator)
+      throws IOException {
+    try {
+      BigInteger _ = query(module.source().chain(), "", module.address(), "stakeOf", operator);
+      return Optional.empty();
+    } catch (RefusedException reverted) {
+      return Optional.of(String.valueOf(reverted.getMessage()));
+    }
+  }
+
   private static BigInteger weight(Source source, BridgeAddress registry, BridgeAddress validator)
       throws IOException {
     ChainClient chain = source.chain();
@@ -84,18 +98,28 @@ public final class SourceTrial {
     }
     BridgeAddress module =
         source instanceof CustomSource custom ? custom.module() : BridgeAddress.ZERO;
-    String query =
-        FunctionEncoder.encode(
-            new Function(source.weightView(), List.of(new Address(validator.toHex())), List.of()));
-    String arguments =
-        FunctionEncoder.encodeConstructor(
-            List.of(bytes(creation), new Address(module.toHex()), bytes(query)));
     try {
-      return Numeric.toBigInt(
-          chain.simulateCreation(ContractBuild.code(version, StakeTrial.BINARY) + arguments));
+      return query(chain, creation, module, source.weightView(), validator);
     } catch (RefusedException reverted) {
       throw refusal(source, "does not answer on this chain (" + reverted.getMessage() + ")");
     }
+  }
+
+  /**
+   * Calls a view of the contract that {@code creation} makes, or of {@code module} if that is
+   * empty.
+   */
+  private static BigInteger query(
+      ChainClient chain, String creation, BridgeAddress module, String view, BridgeAddress subject)
+      throws IOException {
+    String call =
+        FunctionEncoder.encode(
+            new Function(view, List.of(new Address(subject.toHex())), List.of()));
+    String arguments =
+        FunctionEncoder.encodeConstructor(
+            List.of(bytes(creation), new Address(module.toHex()), bytes(call)));
+    String trial = ContractBuild.code(chain.profile().evmVersion(), StakeTrial.BINARY);
+    return Numeric.toBigInt(chain.simulateCreation(trial + arguments));
   }
 
   private static DynamicBytes bytes(String hex) {

@@ -15,14 +15,19 @@ public final class Sources {
    *
    * @param kind empty if the chain has no source that Mallard has an adapter for
    * @param source empty also if the kind is known, but not the address of its contract
+   * @param failure the error, if the detection could not be completed
    */
-  public record Detection(Optional<StakeSource> kind, Optional<Source> source) {
+  public record Detection(
+      Optional<StakeSource> kind, Optional<Source> source, Optional<String> failure) {
     private static Detection of(Optional<Source> source) {
-      return new Detection(source.map(Source::kind), source);
+      return new Detection(source.map(Source::kind), source, Optional.empty());
     }
 
     /** Returns a sentence on what was found, with the {@code deploy} options that select it. */
     public String describe() {
+      if (failure.isPresent()) {
+        return "could not tell where the chain keeps its validators: " + failure.get();
+      }
       if (kind.isEmpty()) {
         return "no source of the chain's own validators was found; bridge validators post bonds,"
             + " unless `deploy --stake-module` names an adapter";
@@ -37,8 +42,20 @@ public final class Sources {
     }
   }
 
-  /** Looks for each known kind of source. It sends no transaction. */
-  public static Detection detect(ChainClient chain) throws IOException {
+  /**
+   * Looks for each known kind of source. It sends no transaction. A failure is part of the result,
+   * because another chain may have anything at the addresses that are tried.
+   */
+  public static Detection detect(ChainClient chain) {
+    try {
+      return search(chain);
+    } catch (IOException failed) {
+      return new Detection(
+          Optional.empty(), Optional.empty(), Optional.of(String.valueOf(failed.getMessage())));
+    }
+  }
+
+  private static Detection search(ChainClient chain) throws IOException {
     Optional<QbftHeader> header = chain.node().qbftHeader();
     if (header.isEmpty()) {
       Optional<Source> sonic = SonicSource.detect(chain);
@@ -52,6 +69,7 @@ public final class Sources {
         chain
             .node()
             .qbftValidatorContract()
-            .map(contract -> new QbftContractSource(chain, contract)));
+            .map(contract -> new QbftContractSource(chain, contract)),
+        Optional.empty());
   }
 }

@@ -82,25 +82,29 @@ public final class Registration {
               400_000,
               this::isRegistered,
               transaction(paid, registry.register(key.toHex(), endpoint.toString(), proof, paid)));
-      return plan(paid, afterRefresh(register));
+      return plan(paid, after(planRefresh(), register));
     }
     if (isReplaced()) {
       throw replacedKeyError();
     }
-    BigInteger wanted = hasStakingModule() ? moduleStake() : bond;
+    List<Step> refresh = planRefresh();
     BigInteger missing =
         hasStakingModule() ? BigInteger.ZERO : bond.subtract(bonded()).max(BigInteger.ZERO);
+    Step.Check hasStake =
+        () ->
+            isListed()
+                && (hasStakingModule()
+                    ? bonded().equals(moduleStake())
+                    : bonded().compareTo(bond) >= 0);
     Step add =
         new Step(
             (isListed() ? "update the stake of " + key.toHex() : "rejoin with " + key.toHex())
                 + describeBond(missing),
             200_000,
-            () ->
-                isListed()
-                    && (hasStakingModule()
-                        ? bonded().equals(wanted)
-                        : bonded().compareTo(wanted) >= 0),
-            transaction(missing, registry.addStake(key.toHex(), missing)));
+            // The refresh may change the stake, so until it has run the update counts as needed.
+            () -> refresh.isEmpty() && hasStake.holds(),
+            transaction(missing, registry.addStake(key.toHex(), missing))
+                .unlessPreempted(hasStake));
     Step updateEndpoint =
         new Step(
             "set the node's endpoint in the registry to " + endpoint,
@@ -108,7 +112,11 @@ public final class Registration {
             () -> hasEndpoint(endpoint),
             transaction(
                 BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
-    return plan(missing, afterRefresh(add, updateEndpoint));
+    return plan(missing, after(refresh, add, updateEndpoint));
+  }
+
+  private static List<Step> after(List<Step> first, Step... steps) {
+    return Stream.concat(first.stream(), Stream.of(steps)).toList();
   }
 
   /** Returns a plan of the steps, after those that the operator needs first. */
@@ -117,11 +125,10 @@ public final class Registration {
         owner, value, Stream.concat(operator.planSetup().stream(), steps.stream()).toList());
   }
 
-  /** Returns the steps, after those that bring the stake module's copy of its source up to date. */
-  private List<Step> afterRefresh(Step... steps) throws IOException {
+  /** Returns the steps that bring the stake module's copy of its source up to date. */
+  private List<Step> planRefresh() throws IOException {
     Optional<StakeModule> module = StakeModule.of(chain, registry);
-    List<Step> refresh = module.isEmpty() ? List.of() : module.get().planRefresh(owner);
-    return Stream.concat(refresh.stream(), Stream.of(steps)).toList();
+    return module.isEmpty() ? List.of() : module.get().planRefresh(owner);
   }
 
   /**
@@ -142,7 +149,7 @@ public final class Registration {
               + ", and can back only one: replace it with `mallard validator rotate-key`");
     }
     // A validator that was just voted in has no weight until the refresh has run.
-    if (afterRefresh().isEmpty() && moduleStake().compareTo(bondMin()) < 0) {
+    if (planRefresh().isEmpty() && moduleStake().compareTo(bondMin()) < 0) {
       throw new IOException(
           (operator instanceof AuthorizedOperator account
                   ? "validator " + account.validator().toHex()

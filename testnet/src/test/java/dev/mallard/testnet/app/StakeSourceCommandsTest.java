@@ -12,6 +12,7 @@ import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.stake.CosmosSource;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.validator.Authorization;
@@ -191,7 +192,31 @@ final class StakeSourceCommandsTest {
 
       chain.advanceTime(Duration.ofHours(25));
       assertContains(TestCli.output("audit", a, b), " 0 % of the chain's stake runs a bridge node");
+
+      StubContract sfc = new StubContract(chain.rpc, SFC);
+      sendHeartbeat(node);
+      sfc.answer("totalActiveStake", coins(30));
+      JsonReport.assertHas(JsonReport.of(0, "audit", a, b), "/chains/0/validatorSource/coverage=");
+      sfc.answer("getValidator", new Uint256(1), ZERO, coins(60), ONE); // Another layout.
+      assertContains(TestCli.output("audit", a, b), "does not answer");
     }
+  }
+
+  @Test
+  void aShortUnbondingPeriodIsReportedWhateverTheTrustingPeriod() throws Exception {
+    installSonic(Duration.ofDays(13));
+    TestCli.run(chain.deployCommand("--stake=chain", "--test-network", "--unbonding-days=14"));
+    assertContains(
+        DeploymentCheck.run(chain.deployed()).toString(), "unbonding period is only 13 days");
+  }
+
+  @Test
+  void aFailedDetectionStopsOnlyADeploymentThatNeedsIt() throws IOException {
+    // Some other precompile returns this number where the Cosmos one returns a list.
+    chain.rpc.order("anvil_setCode", "0x" + "0".repeat(36) + "0800", "0x60645f5260205ff3");
+    assertRefused("could not tell", "--stake=chain");
+    assertContains(TestCli.run("probe", chain.deployCommand()[1]), "could not tell");
+    TestCli.run(chain.deployCommand());
   }
 
   @Test

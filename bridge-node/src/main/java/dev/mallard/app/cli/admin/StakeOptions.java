@@ -201,7 +201,7 @@ final class StakeOptions extends CommandSupport {
   }
 
   private RegistryRules rules(Source source, BigInteger stakeMin) throws IOException {
-    Optional<Duration> real = source.unbonding();
+    Optional<Duration> real = unbondingOf(source);
     if (real.filter(Duration::isZero).isPresent()) {
       require(
           unbondingDays == null,
@@ -239,6 +239,20 @@ final class StakeOptions extends CommandSupport {
     } catch (IllegalArgumentException tooShort) {
       throw new IOException(
           "chain " + source.chain().chainId() + ": " + tooShort.getMessage(), tooShort);
+    }
+  }
+
+  /** Reads the chain's unbonding period. If the read fails, the user must give the period. */
+  private Optional<Duration> unbondingOf(Source source) throws IOException {
+    try {
+      return source.unbonding();
+    } catch (IOException failed) {
+      String problem = "could not read the chain's unbonding period (" + failed.getMessage() + ")";
+      if (unbondingDays == null) {
+        throw new IOException(problem + ": try again, or give --unbonding-days", failed);
+      }
+      warn(problem + ", so --unbonding-days is not checked");
+      return Optional.empty();
     }
   }
 

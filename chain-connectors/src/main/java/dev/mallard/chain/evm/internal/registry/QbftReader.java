@@ -86,12 +86,18 @@ public final class QbftReader {
    * It is empty if there is none, or the endpoint does not serve {@code admin_nodeInfo}.
    */
   public Optional<BridgeAddress> validatorContract() throws EndpointFaultException {
-    if (!(requests.send(new RpcCall("admin_nodeInfo", List.of()))
-        instanceof RpcResponse.Result info)) {
+    long newest = requests.send(RpcCall.block("latest")).object("block latest").number("number");
+    JsonNode config;
+    try {
+      config =
+          requests
+              .send(new RpcCall("admin_nodeInfo", List.of()))
+              .value()
+              .at("/protocols/eth/config");
+    } catch (EndpointFaultException notServed) {
+      // The endpoint has just answered, so it or its proxy refuses this method.
       return Optional.empty();
     }
-    long newest = requests.send(RpcCall.block("latest")).object("block latest").number("number");
-    JsonNode config = info.value().at("/protocols/eth/config");
     List<JsonNode> settings = new ArrayList<>(List.of(config.path("qbft")));
     config
         .path("transitions")

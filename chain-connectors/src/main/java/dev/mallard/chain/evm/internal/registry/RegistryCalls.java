@@ -75,7 +75,8 @@ public final class RegistryCalls {
     return estimateGas(registry, data);
   }
 
-  private OptionalLong estimateGas(BridgeAddress to, String data) throws ChainUnavailableException {
+  /** Estimates the gas of a call to another contract, such as the stake module. */
+  OptionalLong estimateGas(BridgeAddress to, String data) throws ChainUnavailableException {
     RpcCall estimate = new RpcCall("eth_estimateGas", List.of(transaction(to, data), "latest"));
     return pool.read(
         "the result of a StakeRegistry call simulation",

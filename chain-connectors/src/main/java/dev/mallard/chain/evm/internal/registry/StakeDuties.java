@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
@@ -47,6 +48,10 @@ final class StakeDuties {
   private static final int SLICE_COUNT = 44;
   private static final int WORD_BYTES = 32;
 
+  /** Matches the error messages for an execution that fails without a revert. */
+  private static final Pattern EVM_FAILURE =
+      Pattern.compile("(?i)out ?of ?gas|invalid ?(fe)?opcode|invalid ?jump");
+
   private final RpcPool pool;
   private final RegistryCalls calls;
   private Optional<Settings> settings = Optional.empty();
@@ -54,6 +59,9 @@ final class StakeDuties {
 
   /** The number of checks in a row that have found a call due which any validator could make. */
   private int dueChecks;
+
+  /** The contract that the due call goes to. */
+  private Optional<BridgeAddress> dueAt = Optional.empty();
 
   /** The registry's permanent settings. The module is zero if validators post bonds. */
   private record Settings(BridgeAddress module, long epochSecondsMin) {}
@@ -85,6 +93,11 @@ final class StakeDuties {
     }
     lastCheck = check;
     Optional<Call> shared = sharedCall(known.module());
+    // One call often makes the next one due. The turns then start again from the first validator.
+    if (!shared.map(Call::to).equals(dueAt)) {
+      dueAt = shared.map(Call::to);
+      dueChecks = 0;
+    }
     dueChecks = shared.isPresent() ? dueChecks + 1 : 0;
     if (dueChecks > turnsAhead) {
       dueChecks = 0;
@@ -111,11 +124,11 @@ final class StakeDuties {
         pool.read("the QBFT validator list", endpoint -> proofOfChange(endpoint, module));
     if (!proof.isEmpty()) {
       List<byte[]> headers = proof.stream().map(header -> header.encoded().toArray()).toList();
-      return Optional.of(
-          new Call(
-              module,
-              HEADER_STAKE.submit(headers).encodeFunctionCall(),
-              "the changed QBFT validator list"));
+      String submission = HEADER_STAKE.submit(headers).encodeFunctionCall();
+      // A faulty proposer's header can make the adapter reject the proof.
+      if (calls.estimateGas(module, submission).isPresent()) {
+        return Optional.of(new Call(module, submission, "the changed QBFT validator list"));
+      }
     }
     return calls.estimateGas(noteLosses(0)).isPresent()
         ? Optional.of(new Call(calls.registry(), noteLosses(0), "a call to record lost stake"))
@@ -134,11 +147,24 @@ final class StakeDuties {
         || optionalNumber(endpoint, module, HEADER_STAKE.recordedBlock()).isEmpty()) {
       return List.of();
     }
-    Set<BridgeAddress> recorded = new HashSet<>();
-    for (AbiReader validator : view(endpoint, module, HEADER_STAKE.getValidators()).array(0)) {
-      recorded.add(validator.address(0));
+    Optional<Set<BridgeAddress>> recorded =
+        optionalView(endpoint, module, HEADER_STAKE.getValidators())
+            .flatMap(StakeDuties::addresses)
+            .filter(validators -> !validators.equals(listed));
+    return recorded.isEmpty() ? List.of() : chain.proof(recorded.get().size());
+  }
+
+  /** Decodes an array of addresses, and returns empty if the data is something else. */
+  private static Optional<Set<BridgeAddress>> addresses(byte[] data) {
+    try {
+      Set<BridgeAddress> addresses = new HashSet<>();
+      for (AbiReader element : new AbiReader(data).array(0)) {
+        addresses.add(element.address(0));
+      }
+      return Optional.of(addresses);
+    } catch (EndpointFaultException malformed) {
+      return Optional.empty();
     }
-    return recorded.equals(listed) ? List.of() : chain.proof(recorded.size());
   }
 
   /** Returns whether a heartbeat would now record notably more stake for this node's validator. */
@@ -175,18 +201,26 @@ final class StakeDuties {
     return endpoint.send(RpcCall.view(contract, call, "latest")).abi("a view's return data");
   }
 
-  /**
-   * Calls a view that returns one number, and returns empty if it fails. A stake module may lack
-   * the view or revert, which is no fault of the endpoint.
-   */
+  /** Calls a module's view, and returns empty unless it returns one number. */
   private static Optional<BigInteger> optionalNumber(
       RpcEndpoint endpoint, BridgeAddress module, RemoteFunctionCall<?> call)
       throws EndpointFaultException {
+    return optionalView(endpoint, module, call)
+        .filter(word -> word.length == WORD_BYTES)
+        .map(word -> new BigInteger(1, word));
+  }
+
+  /**
+   * Calls a module's view, and returns empty if its execution fails. A stake module may lack the
+   * view or revert, which is no fault of the endpoint.
+   */
+  private static Optional<byte[]> optionalView(
+      RpcEndpoint endpoint, BridgeAddress module, RemoteFunctionCall<?> call)
+      throws EndpointFaultException {
     RpcResponse response = endpoint.send(RpcCall.view(module, call, "latest"));
-    if (response instanceof RpcResponse.Failure) {
-      return Optional.empty();
-    }
-    byte[] word = response.object("a view's return data").asData();
-    return word.length == WORD_BYTES ? Optional.of(new BigInteger(1, word)) : Optional.empty();
+    return response instanceof RpcResponse.Failure failure
+            && (failure.isRevert() || EVM_FAILURE.matcher(failure.message()).find())
+        ? Optional.empty()
+        : Optional.of(response.object("a view's return data").asData());
   }
 }

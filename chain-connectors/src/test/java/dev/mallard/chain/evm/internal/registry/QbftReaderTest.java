@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -72,6 +73,18 @@ final class QbftReaderTest {
     info.putObject("protocols").putObject("eth").set("config", config);
     nodeInfo = new RpcResponse.Result(info);
     return config;
+  }
+
+  @Test
+  void aProxyThatRefusesTheAdminMethodRevealsNoContract() throws Exception {
+    QbftReader proxied =
+        new QbftReader(call -> {
+          if (call.method().equals("admin_nodeInfo")) {
+            throw new EndpointFaultException("HTTP 403");
+          }
+          return new RpcResponse.Result(JsonNodeFactory.instance.objectNode().put("number", "0x1"));
+        });
+    assertEquals(Optional.empty(), proxied.validatorContract());
   }
 
   @Test

@@ -5,9 +5,11 @@ import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
 import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.evm.Anvil;
 import dev.mallard.chain.evm.EvmOptions;
@@ -66,7 +68,7 @@ final class StakeDutiesTest {
   /** The number of validators in the block headers, or 0 if the chain does not run QBFT. */
   private volatile int listedCount;
 
-  /** The number of validators that the module reports as recorded. */
+  /** The number of validators that the module reports as recorded, or -1 for no list. */
   private volatile int recordedCount;
 
   private record Sent(BridgeAddress to, String data) {}
@@ -128,7 +130,7 @@ final class StakeDutiesTest {
         && response.get("result") instanceof ObjectNode block) {
       convert(block);
     }
-    if (data.equals(GET_VALIDATORS) && response.has("result")) {
+    if (data.equals(GET_VALIDATORS) && recordedCount >= 0 && response.has("result")) {
       String addresses =
           IntStream.rangeClosed(1, recordedCount)
               .mapToObj("%064x"::formatted)
@@ -262,6 +264,60 @@ final class StakeDutiesTest {
       assertTrue(simulated.containsAll(List.of(RECORDED_BLOCK, STAKE_OF, NOTE_LOSSES)), code);
       assertEquals(100, recordedStake(), code);
     }
+  }
+
+  @Test
+  void aFailedReadOfTheModuleIsAnEndpointFault() {
+    proxy.inject((method, params, response) -> {
+      if (params.at("/0/data").asString("").startsWith(STAKE_OF)) {
+        response.remove("result");
+        response.putObject("error").put("code", -32_000).put("message", "header not found");
+      }
+    });
+    passMinutes(EPOCH_MINUTES);
+    assertThrows(ChainUnavailableException.class, () -> chain.duties().perform(0));
+  }
+
+  @Test
+  void aModuleThatAnswersEveryCallIsNoHeaderAdapter() throws Exception {
+    listedCount = 4;
+    recordedCount = -1;
+    setStake(60);
+    passMinutes(1);
+    assertEquals(
+        List.of(new Sent(registry, NOTE_LOSSES + "0".repeat(64))), perform(chain.duties(), 0));
+  }
+
+  @Test
+  void aRejectedListDoesNotKeepLostStakeFromBeingRecorded() throws Exception {
+    listedCount = 3;
+    recordedCount = 4;
+    setStake(60);
+    proxy.inject((method, params, response) -> {
+      rewrite(method, params, response);
+      if (params.at("/0/data").asString("").startsWith(Selectors.of("submit(bytes[])"))) {
+        response.remove("result");
+        response.putObject("error").put("code", 3).put("message", "execution reverted");
+      }
+    });
+    passMinutes(1);
+    assertEquals(
+        List.of(new Sent(registry, NOTE_LOSSES + "0".repeat(64))), perform(chain.duties(), 0));
+  }
+
+  @Test
+  void theTurnsStartAgainForTheLossThatFollowsAChangedList() throws Exception {
+    ValidatorDuties second = chain.duties();
+    listedCount = 3;
+    recordedCount = 4;
+    passMinutes(1);
+    assertEquals(List.of(), perform(second, 1));
+    recordedCount = 3;
+    setStake(60);
+    passMinutes(1);
+    assertEquals(List.of(), perform(second, 1));
+    passMinutes(1);
+    assertEquals(List.of(new Sent(registry, NOTE_LOSSES + "0".repeat(64))), perform(second, 1));
   }
 
   @Test
