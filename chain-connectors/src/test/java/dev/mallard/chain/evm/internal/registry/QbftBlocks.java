@@ -5,6 +5,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.stake.BridgeAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,7 +34,7 @@ final class QbftBlocks {
 
   /** Returns the address of a generated block's validator. The numbers start at 1. */
   static BridgeAddress validator(int number) {
-    return BridgeAddress.fromHex("0x%040x".formatted(number));
+    return BridgeAddress.fromHex(String.format(Locale.ROOT, "0x%040x", number));
   }
 
   static Set<BridgeAddress> validators(int count) {

@@ -17,6 +17,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcObject;
 import dev.mallard.stake.BridgeAddress;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import net.jqwik.api.ForAll;
@@ -164,7 +165,9 @@ final class QbftHeaderCodecTest {
     List<String> lengths = List.of("7fffffff", "7ffffffb", "80000000", "ffffffff", "ff".repeat(8));
     for (String length : lengths) {
       for (int base : List.of(0xb7, 0xf7)) {
-        Bytes item = Bytes.fromHexString("%02x%s".formatted(base + length.length() / 2, length));
+        Bytes item =
+            Bytes.fromHexString(
+                String.format(Locale.ROOT, "%02x%s", base + length.length() / 2, length));
         Bytes secondField = list(Bytes.of(0x80), item);
         for (Bytes data :
             List.of(item, list(item), secondField, list(Bytes.of(0x80), list(item)))) {

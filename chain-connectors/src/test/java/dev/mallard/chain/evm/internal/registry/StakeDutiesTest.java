@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -117,7 +118,10 @@ final class StakeDutiesTest {
 
   /** Makes the module answer every call with this number. */
   private void setStake(int stake) {
-    anvil.rpc("anvil_setCode", MODULE.toHex(), "0x60%02x60005260206000f3".formatted(stake));
+    anvil.rpc(
+        "anvil_setCode",
+        MODULE.toHex(),
+        String.format(Locale.ROOT, "0x60%02x60005260206000f3", stake));
   }
 
   private void rewrite(String method, JsonNode params, ObjectNode response) {
@@ -133,9 +137,10 @@ final class StakeDutiesTest {
     if (data.equals(GET_VALIDATORS) && recordedCount >= 0 && response.has("result")) {
       String addresses =
           IntStream.rangeClosed(1, recordedCount)
-              .mapToObj("%064x"::formatted)
+              .mapToObj(number -> String.format(Locale.ROOT, "%064x", number))
               .collect(Collectors.joining());
-      response.put("result", "0x%064x%064x%s".formatted(32, recordedCount, addresses));
+      response.put(
+          "result", String.format(Locale.ROOT, "0x%064x%064x%s", 32, recordedCount, addresses));
     }
   }
 
