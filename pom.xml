@@ -482,7 +482,7 @@
             <execution>
               <id>default-test</id>
               <configuration>
-                <excludedGroups>system,long,compute</excludedGroups>
+                <excludedGroups>system,long,compute,clients</excludedGroups>
                 <forkCount>${tests.forks}</forkCount>
               </configuration>
             </execution>
@@ -793,6 +793,29 @@
                 <configuration>
                   <groups>long</groups>
                   <argLine>${tests.jvm}</argLine>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Adds GoQuorum and Sonic, whose clients must be on the PATH. -->
+      <id>clients</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>clients-test</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>clients</groups>
                 </configuration>
               </execution>
             </executions>
