@@ -82,7 +82,7 @@ final class JsonReportsTest {
            'contractsVersion': '2.0', 'epoch': 3, 'validators': 4, 'stake': '10', 'stakeFloor': '2',
            'roles': [{'contract': 'Inbox', 'admin': '@', 'isCouncil': true, 'guardian': '@'}],
            'notices': [],
-           'validatorSource': {'source': 'sonic_sfc', 'coverage': 0.2, 'trust': 'owner'}}],
+           'validatorSource': {'source': 'sonic_sfc', 'coverage': 0.2000, 'trust': 'owner'}}],
          'streams': [{'source': 1, 'destination': 2, 'sent': 5, 'executed': 4, 'isGenuine': true}],
          'tokens': [{'symbol': 'T', 'decimals': 6,
            'origin': {'chain': 1, 'address': '@', 'escrow': '10', 'voidPayouts': '0', 'delayed': '1',
