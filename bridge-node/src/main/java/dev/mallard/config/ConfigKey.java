@@ -62,6 +62,7 @@ final class ConfigKey {
   static final String DELIVERY_GAS_MAX = key("delivery.gas-max");
   static final String DELIVERY_RETENTION_BUNDLES = key("delivery.retention-bundles");
   static final String DELIVERY_WAIT_SECONDS_MAX = key("delivery.wait-seconds-max");
+  static final String DELIVERY_TRUST_HOURS_MIN = key("delivery.trust-hours-min");
 
   /**
    * The key for the URL of the local ledger. The ledger connector reads its value, but the common

@@ -33,6 +33,7 @@ final class ConfigReader {
 
   static final int RETENTION_BUNDLES = 10_000;
   static final int WAIT_SECONDS_MAX = 1_800;
+  private static final int TRUST_HOURS_MIN = 7 * 24;
 
   private static final int PORT_MAX = 65_535;
   private static final int ORIGINS_MAX = 32;
@@ -210,7 +211,8 @@ final class ConfigReader {
         fields.integer(ConfigKey.DELIVERY_TAKEOVER_BLOCKS, 1, 10_000, TAKEOVER_BLOCKS),
         fields.number(ConfigKey.DELIVERY_GAS_MAX, GAS_MAX_MIN, 1_000_000_000, GAS_MAX),
         fields.integer(ConfigKey.DELIVERY_RETENTION_BUNDLES, 0, 10_000_000, RETENTION_BUNDLES),
-        fields.integer(ConfigKey.DELIVERY_WAIT_SECONDS_MAX, 10, 1_000_000, WAIT_SECONDS_MAX));
+        fields.integer(ConfigKey.DELIVERY_WAIT_SECONDS_MAX, 10, 1_000_000, WAIT_SECONDS_MAX),
+        fields.integer(ConfigKey.DELIVERY_TRUST_HOURS_MIN, 1, 720, TRUST_HOURS_MIN));
   }
 
   private void checkRelations() {

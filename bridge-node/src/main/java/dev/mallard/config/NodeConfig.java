@@ -189,7 +189,13 @@ public record NodeConfig(
    * @param retentionBundles the number of finally executed bundles kept for peers that were offline
    * @param waitSecondsMax the longest time that a message may wait for its next step, such as
    *     certification or delivery, before the node becomes unhealthy
+   * @param trustHoursMin the node becomes unhealthy when less than this much of a remote validator
+   *     set's trusting period is left
    */
   public record Delivery(
-      int takeoverBlocks, long gasMax, int retentionBundles, int waitSecondsMax) {}
+      int takeoverBlocks,
+      long gasMax,
+      int retentionBundles,
+      int waitSecondsMax,
+      int trustHoursMin) {}
 }

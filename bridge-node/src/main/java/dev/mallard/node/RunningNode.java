@@ -173,7 +173,8 @@ final class RunningNode implements AutoCloseable {
         key.address(),
         config.chain().pollMillis(),
         config.chain().headAgeSecondsMax(),
-        config.delivery().waitSecondsMax());
+        config.delivery().waitSecondsMax(),
+        config.delivery().trustHoursMin());
   }
 
   private static Optional<Endpoint> endpoint(Registry local, BridgeAddress key) {

@@ -86,8 +86,8 @@ public record Safeguards(
   static String formatDuration(Duration time) {
     long days = time.toDays();
     if (days == 0 || !time.equals(Duration.ofDays(days))) {
-      boolean isLongAndWhole = days > 0 && time.equals(Duration.ofHours(time.toHours()));
-      return isLongAndWhole ? time.toHours() + " hours" : time.toSeconds() + " s";
+      boolean isWholeHours = time.toHours() > 1 && time.equals(Duration.ofHours(time.toHours()));
+      return isWholeHours ? time.toHours() + " hours" : time.toSeconds() + " s";
     }
     return days == 1 ? "1 day" : days + " days";
   }

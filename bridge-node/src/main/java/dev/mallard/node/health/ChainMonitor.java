@@ -58,7 +58,11 @@ public final class ChainMonitor implements ChainListener {
    * @param account the account that pays for deliveries
    */
   public record Settings(
-      BridgeAddress account, int pollMillis, int headAgeSecondsMax, int waitSecondsMax) {}
+      BridgeAddress account,
+      int pollMillis,
+      int headAgeSecondsMax,
+      int waitSecondsMax,
+      int trustHoursMin) {}
 
   /**
    * The parameters for following the pair of streams with one remote chain.

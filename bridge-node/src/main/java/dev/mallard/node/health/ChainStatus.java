@@ -46,12 +46,6 @@ public final class ChainStatus {
   private static final int FINALITY_LAGS_MAX = 9;
 
   /**
-   * A health check fails when less than this much of a remote validator set's trusting period is
-   * left. Normally the set of a new epoch arrives earlier, and starts a new period.
-   */
-  static final Duration TRUST_LEFT_MIN = Duration.ofDays(7);
-
-  /**
    * How far the wall clock must be ahead of the chain's block timestamps before {@link
    * #clockHealth} may report it as wrong.
    */
@@ -59,6 +53,13 @@ public final class ChainStatus {
 
   private final int headAgeSecondsMax;
   private final int waitSecondsMax;
+
+  /**
+   * A health check fails when less than this much of a remote validator set's trusting period is
+   * left. Normally the set of a new epoch arrives earlier, and starts a new period.
+   */
+  private final Duration trustLeftMin;
+
   private final BooleanSupplier hasEmptyBlocks;
   private final Supplier<List<EndpointStatus>> endpoints;
   private final RestoreDiagnosis restores;
@@ -107,6 +108,7 @@ public final class ChainStatus {
       RestoreDiagnosis restores) {
     this.headAgeSecondsMax = settings.headAgeSecondsMax();
     this.waitSecondsMax = settings.waitSecondsMax();
+    this.trustLeftMin = Duration.ofHours(settings.trustHoursMin());
     this.hasEmptyBlocks = hasEmptyBlocks;
     this.endpoints = endpoints;
     this.restores = restores;
@@ -237,7 +239,7 @@ public final class ChainStatus {
    */
   Optional<Health> trustingPeriodHealth(RsmId remote, Instant now) {
     return Optional.ofNullable(trustedUntil.get(remote))
-        .filter(end -> end.isBefore(now.plus(TRUST_LEFT_MIN)))
+        .filter(end -> end.isBefore(now.plus(trustLeftMin)))
         .map(end ->
             Health.failing(
                 "validators " + remote,
@@ -249,7 +251,7 @@ public final class ChainStatus {
                     + now.truncatedTo(ChronoUnit.SECONDS),
                 end.isAfter(now)
                     ? "ask operators of that chain why its epoch does not end, and check whether"
-                        + " messages arrive"
+                        + " messages arrive; if it is a test network with a short trusting period, lower delivery.trust-hours-min"
                     : "this chain's council must register the current validator set: `mallard"
                         + " council propose Inbox.renewTable "
                         + remote

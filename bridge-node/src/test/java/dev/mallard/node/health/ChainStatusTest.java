@@ -23,7 +23,7 @@ public class ChainStatusTest {
 
   public static ChainStatus status(int waitSecondsMax, boolean hasEmptyBlocks) {
     ChainMonitor.Settings settings =
-        new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, waitSecondsMax);
+        new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, waitSecondsMax, 7 * 24);
     return new ChainStatus(settings, () -> hasEmptyBlocks, List::of, RestoreDiagnosis.NONE);
   }
 
@@ -172,14 +172,30 @@ public class ChainStatusTest {
     RsmId other = Blocks.STREAM.source();
     Instant now = Instant.ofEpochSecond(1_700_000_000);
     assertEquals(Optional.empty(), chainStatus.trustingPeriodHealth(other, now));
-    chainStatus.onTrustedUntil(other, now.plus(ChainStatus.TRUST_LEFT_MIN));
+    chainStatus.onTrustedUntil(other, now.plus(Duration.ofDays(7)));
     assertEquals(Optional.empty(), chainStatus.trustingPeriodHealth(other, now));
     NodeStatus.Health expiring =
         chainStatus.trustingPeriodHealth(other, now.plusSeconds(1)).orElseThrow();
     assertTrue(expiring.remedy().contains("why its epoch does not end"), expiring.remedy());
     NodeStatus.Health expired =
-        chainStatus.trustingPeriodHealth(other, now.plus(ChainStatus.TRUST_LEFT_MIN)).orElseThrow();
+        chainStatus.trustingPeriodHealth(other, now.plus(Duration.ofDays(7))).orElseThrow();
     assertTrue(expired.remedy().contains("mallard council propose"), expired.remedy());
+  }
+
+  @Test
+  void aShortTrustingPeriodIsHealthyWithALowerThreshold() {
+    RsmId other = Blocks.STREAM.source();
+    Instant end = Instant.EPOCH.plus(Duration.ofHours(112));
+    chainStatus.onTrustedUntil(other, end);
+    String remedy = chainStatus.trustingPeriodHealth(other, Instant.EPOCH).orElseThrow().remedy();
+    assertTrue(remedy.contains("delivery.trust-hours-min"), remedy);
+
+    ChainMonitor.Settings settings = new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72);
+    ChainStatus lowered = new ChainStatus(settings, () -> true, List::of, RestoreDiagnosis.NONE);
+    lowered.onTrustedUntil(other, end);
+    Instant threshold = end.minus(Duration.ofHours(72));
+    assertEquals(Optional.empty(), lowered.trustingPeriodHealth(other, threshold));
+    assertTrue(lowered.trustingPeriodHealth(other, threshold.plusSeconds(1)).isPresent());
   }
 
   @Test

@@ -79,7 +79,7 @@ final class DeployCommandTest {
       "--admission=council", "--notice-days=0.5", "--stake-floor=3", "--growth-days=0"
     };
     String plan = TestCli.run(chain.deployCommand(options));
-    assertTrue(plan.contains("43200 s (for test networks only)"), plan);
+    assertTrue(plan.contains("12 hours (for test networks only)"), plan);
     assertTrue(plan.contains("no cap (for test networks only)"), plan);
     assertTrue(plan.contains("only admitted owners"), plan);
     assertEquals(2, warnings().size(), warnings().toString());

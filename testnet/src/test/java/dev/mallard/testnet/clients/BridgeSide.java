@@ -21,6 +21,7 @@ import java.math.BigInteger;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -141,6 +142,14 @@ final class BridgeSide implements AutoCloseable {
 
   private int apiPort(int validator) {
     return firstPort + VALIDATORS.size() + validator;
+  }
+
+  /** Configures the nodes for a remote test network, as {@code docs/CHAINS.md} advises. */
+  void acceptShortTrustingPeriod() throws IOException {
+    for (int validator : VALIDATORS) {
+      Files.writeString(
+          config(validator), "\n[delivery]\ntrust-hours-min = 72\n", StandardOpenOption.APPEND);
+    }
   }
 
   void startNodes() throws IOException {

@@ -72,6 +72,7 @@ final class GoQuorumSonicTest {
         toSonic.awaitFullCoverage("qbft_headers");
         toQuorum.awaitFullCoverage("sonic_sfc");
         assertContains(sonicSide.checkLive(), SHORT_TRUST, "wait only 15 s");
+        assertContains(quorumSide.checkLive(), "wait only 15 s");
       }
     }
   }
@@ -87,15 +88,17 @@ final class GoQuorumSonicTest {
         quorum.runAs(ADMIN, "connect", quorum.file(), sonic.file()),
         "Chain 1337: the bridge's validators have 100",
         "Chain 4003: the bridge's validators have 100");
+    quorum.acceptShortTrustingPeriod();
     quorum.startNodes();
     sonic.startNodes();
-    // A node's health check warns when a remote set has under 7 days left, as Sonic's test network
-    // always has. So only Sonic's nodes become ready, and that needs their peers on GoQuorum.
     waitForProcess(
         () -> "the nodes to be ready\n" + quorum.logTails() + sonic.logTails(),
         TIMEOUT,
         EXPENSIVE_POLL_INTERVAL,
-        () -> VALIDATORS.stream().allMatch(validator -> sonic.api(validator).isReady()));
+        () ->
+            VALIDATORS.stream()
+                .allMatch(validator ->
+                    sonic.api(validator).isReady() && quorum.api(validator).isReady()));
   }
 
   /** Returns the sum of the transfers to Sonic, and that of the transfers to GoQuorum. */

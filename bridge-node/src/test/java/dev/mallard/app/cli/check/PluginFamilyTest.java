@@ -101,7 +101,7 @@ final class PluginFamilyTest {
           new NodeConfig.Api(HOST, TestPorts.free(), Optional.empty()),
           folder.resolve("data"),
           C3bParameters.defaults(),
-          new NodeConfig.Delivery(12, 12_000_000, 10_000, 1_800));
+          new NodeConfig.Delivery(12, 12_000_000, 10_000, 1_800, 168));
     }
   }
 

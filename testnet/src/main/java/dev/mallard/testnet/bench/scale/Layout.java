@@ -46,7 +46,7 @@ final class Layout {
   private static final int POLL_MILLIS = 1_000;
   private static final int HEAD_AGE_SECONDS_MAX = 600;
   private static final NodeConfig.Delivery DELIVERY =
-      new NodeConfig.Delivery(12, 12_000_000, 10_000, 1_800);
+      new NodeConfig.Delivery(12, 12_000_000, 10_000, 1_800, 168);
 
   private final Plan plan;
   private final int validators;

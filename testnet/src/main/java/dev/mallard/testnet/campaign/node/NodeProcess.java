@@ -67,6 +67,8 @@ public final class NodeProcess {
 
   private static final int IDLE_TICK_MILLIS = 1_000;
   private static final int WAIT_SECONDS_MAX = 1_800;
+
+  private static final int TRUST_HOURS_MIN = 7 * 24;
   private static final int TAKEOVER_BLOCKS = 12;
   private static final int DELIVERY_ENTRIES_MAX = 128;
   private static final int RETENTION_BUNDLES = 16;
@@ -94,7 +96,8 @@ public final class NodeProcess {
     this.chain = connector();
     BridgeAddress key = node.key().address();
     ChainMonitor.Settings settings =
-        new ChainMonitor.Settings(key, POLL_MILLIS, Schedule.HEAD_AGE_SECONDS, WAIT_SECONDS_MAX);
+        new ChainMonitor.Settings(
+            key, POLL_MILLIS, Schedule.HEAD_AGE_SECONDS, WAIT_SECONDS_MAX, TRUST_HOURS_MIN);
     this.monitor = new ChainMonitor(chain, settings, node.index(), environment);
     StreamId outgoing = node.chain().outgoing();
     StoreIdentity identity =
