@@ -251,7 +251,8 @@ public final class ChainStatus {
                     + now.truncatedTo(ChronoUnit.SECONDS),
                 end.isAfter(now)
                     ? "ask operators of that chain why its epoch does not end, and check whether"
-                        + " messages arrive; if it is a test network with a short trusting period, lower delivery.trust-hours-min"
+                        + " messages arrive; if it is a test network with a short trusting period,"
+                        + " lower delivery.trust-hours-min"
                     : "this chain's council must register the current validator set: `mallard"
                         + " council propose Inbox.renewTable "
                         + remote

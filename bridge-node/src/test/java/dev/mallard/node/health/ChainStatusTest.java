@@ -190,7 +190,8 @@ public class ChainStatusTest {
     String remedy = chainStatus.trustingPeriodHealth(other, Instant.EPOCH).orElseThrow().remedy();
     assertTrue(remedy.contains("delivery.trust-hours-min"), remedy);
 
-    ChainMonitor.Settings settings = new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72);
+    ChainMonitor.Settings settings =
+        new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72);
     ChainStatus lowered = new ChainStatus(settings, () -> true, List::of, RestoreDiagnosis.NONE);
     lowered.onTrustedUntil(other, end);
     Instant threshold = end.minus(Duration.ofHours(72));
