@@ -65,6 +65,15 @@ groups:
           summary: "Only {{ $value | humanizePercentage }} of the stake of chain {{ $labels.rsm }} is connected."
           remedy: "Below two thirds of your own chain, or one third of another, messages stall. /v1/peers lists the unreachable peers."
 
+      # The ratio is rounded down to four decimals, so exactly two thirds is 0.6666.
+      - alert: MallardCoverageLow
+        expr: mallard_stake_coverage_ratio < 0.6666
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} reports that only {{ $value | humanizePercentage }} of its chain's stake runs a bridge node."
+          remedy: "Below two thirds, the bridge is weaker than its chain. Ask more of the chain's validators to join, or to restart their nodes."
+
       - alert: MallardCoinsLow
         expr: mallard_submitter_balance_coins < 20 * mallard_submitter_delivery_coins
         for: 10m

@@ -66,6 +66,15 @@ final class ConfigFileTest {
     }
   }
 
+  @Test
+  void trustHoursMinIsReadFromTheFile() throws IOException {
+    assertEquals(168, validConfig(example.read()).delivery().trustHoursMin());
+    example.with("# trust-hours-min", "trust-hours-min = 72");
+    assertEquals(72, validConfig(example.read()).delivery().trustHoursMin());
+    example.with("trust-hours-min", "trust-hours-min = 0");
+    assertTrue(has(errors(example.read()), "delivery.trust-hours-min", "720"));
+  }
+
   private ConfigResult reread(String text) throws IOException {
     example.write("node.toml", text);
     return example.read();

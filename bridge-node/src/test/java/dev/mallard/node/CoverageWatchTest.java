@@ -113,7 +113,9 @@ final class CoverageWatchTest {
   void aSourceWithoutATotalIsUnknown() {
     reader = block -> new StakeCoverage(StakeSource.CUSTOM, Optional.empty());
     runUntil(0);
-    assertEquals(UNKNOWN + "the stake source does not report it", watch.status(FIRST).describe());
+    assertEquals(
+        UNKNOWN + "the stake source's amounts are missing or inconsistent",
+        watch.status(FIRST).describe());
   }
 
   @Test

@@ -56,13 +56,6 @@ import org.web3j.utils.Numeric;
 public final class ChainClient implements AutoCloseable {
   private static final Pattern REVERT_DATA = Pattern.compile("0x((?:[0-9a-f]{2}){4,})");
 
-  /**
-   * Matches RPC error messages that mean a contract rejected a call. Contracts older than the
-   * REVERT opcode fail with an invalid opcode or jump.
-   */
-  private static final Pattern REFUSED =
-      Pattern.compile("(?i)revert|out ?of ?gas|invalid ?(fe)?opcode|invalid ?jump");
-
   private static final ContractErrors ERRORS = new ContractErrors();
   private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(3);
 
@@ -446,7 +439,7 @@ public final class ChainClient implements AutoCloseable {
    */
   private static boolean isRevert(Response<?> response) {
     return revertData(response).isPresent()
-        || REFUSED.matcher(String.valueOf(response.getError().getMessage())).find();
+        || ContractErrors.isExecutionFailure(String.valueOf(response.getError().getMessage()));
   }
 
   /**

@@ -28,6 +28,11 @@ final class StakeModuleCheck {
   /** A finding's detail and remedy. */
   record Warning(String detail, String remedy) {}
 
+  @FunctionalInterface
+  private interface Check {
+    Optional<Warning> run() throws IOException;
+  }
+
   /** Returns the warnings; none if the validators post bonds. */
   static List<Warning> run(DeployedChain deployment) throws IOException {
     StakeRegistry registry = deployment.registry();
@@ -56,21 +61,31 @@ final class StakeModuleCheck {
                   + Safeguards.TESTS_ONLY,
               AVOID));
     }
+    Duration liable = trusting.plus(evidence);
+    attempt("the answers of " + source.describe(), () -> silence(module.get(), registry))
+        .ifPresent(warnings::add);
+    attempt("that the stake module follows the chain's validators", () -> staleness(module.get()))
+        .ifPresent(warnings::add);
+    attempt(
+            "the chain's unbonding period",
+            () -> source.unbonding().flatMap(period -> shortUnbonding(period, liable)))
+        .ifPresent(warnings::add);
+    return warnings;
+  }
+
+  /**
+   * Runs a check, and turns its failure into a warning. The checks only advise, so a failure must
+   * stop neither the other checks nor the command.
+   */
+  private static Optional<Warning> attempt(String subject, Check check) {
     try {
-      silence(module.get(), registry).ifPresent(warnings::add);
-      staleness(module.get()).ifPresent(warnings::add);
-      source
-          .unbonding()
-          .flatMap(period -> shortUnbonding(period, trusting.plus(evidence)))
-          .ifPresent(warnings::add);
+      return check.run();
     } catch (IOException failed) {
-      // These checks only advise, so they must not stop the commands that run them.
-      warnings.add(
+      return Optional.of(
           new Warning(
-              "could not check " + source.describe() + ": " + failed.getMessage(),
+              "could not check " + subject + ": " + failed.getMessage(),
               "try again, or with another RPC"));
     }
-    return warnings;
   }
 
   /**
@@ -92,7 +107,7 @@ final class StakeModuleCheck {
                     + " does not answer ("
                     + failure.get()
                     + "), so validators keep their last recorded weight",
-                "if that lasts, deploy again with another file"));
+                "if that lasts, deploy a new bridge, and see `mallard migrate`"));
       }
     }
     return Optional.empty();

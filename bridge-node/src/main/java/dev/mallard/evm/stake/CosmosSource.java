@@ -1,5 +1,6 @@
 package dev.mallard.evm.stake;
 
+import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
@@ -107,6 +108,18 @@ public record CosmosSource(ChainClient chain) implements Source {
 
   @Override
   public Optional<BigInteger> totalStake(BridgeAddress module) throws IOException {
+    try {
+      return bondedTokens();
+    } catch (IOException failed) {
+      if (EvmNode.isTransportFailure(failed)) {
+        throw failed;
+      }
+      // Some chains' precompiles fail with an RPC error in place of a revert.
+      return Optional.empty();
+    }
+  }
+
+  private Optional<BigInteger> bondedTokens() throws IOException {
     BigInteger total = BigInteger.ZERO;
     for (int page = 0; page < PAGES_MAX; page++) {
       Optional<List<ViewResult>> validators = bonded(page * PAGE_SIZE, PAGE_SIZE);

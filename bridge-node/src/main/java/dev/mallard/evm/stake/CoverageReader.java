@@ -72,13 +72,7 @@ public final class CoverageReader {
     }
     Source source = module.get().source();
     StakeCoverage unknown = new StakeCoverage(source.kind(), Optional.empty());
-    Optional<BigInteger> total;
-    try {
-      total = source.totalStake(module.get().address());
-    } catch (IOException unreadable) {
-      // Some chains' precompiles fail in ways that look like a failure of the RPC.
-      return unknown;
-    }
+    Optional<BigInteger> total = source.totalStake(module.get().address());
     if (total.isEmpty() || total.get().signum() == 0) {
       return unknown;
     }

@@ -50,9 +50,10 @@ public interface Source {
   Optional<Creation> adapter();
 
   /**
-   * Returns the stake of all of the chain's validators, or empty if it cannot be read.
+   * Returns the stake of all of the chain's validators, or empty if the source does not report it.
    *
    * @param module the deployed stake module
+   * @throws IOException if the RPC fails
    */
   default Optional<BigInteger> totalStake(BridgeAddress module) throws IOException {
     return ViewResult.call(chain(), module, "totalStake").flatMap(ViewResult::asNumber);

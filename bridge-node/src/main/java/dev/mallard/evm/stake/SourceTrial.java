@@ -20,26 +20,26 @@ import org.web3j.abi.datatypes.Function;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests a source before a StakeRegistry is bound to it for good. It runs the real adapter's code in
- * a simulated call, with the gas that the registry would give it.
+ * Tests a source before a StakeRegistry is permanently bound to it. It runs the real adapter's code
+ * in a simulated call, with the gas that the registry would give it.
  */
 public final class SourceTrial {
   /** An address whose key nobody has, so that it cannot be a validator. */
-  private static final BridgeAddress STRANGER =
+  private static final BridgeAddress NON_VALIDATOR =
       BridgeAddress.of(TypedData.hash("Mallard: not a validator").toBytes(), 0);
 
   private SourceTrial() {}
 
   /**
    * Checks that the source answers, knows a validator with at least the minimum stake, and gives a
-   * stranger none.
+   * non-validator none.
    *
    * @param registry the address that the StakeRegistry will have
    * @throws IOException if the source fails a check
    */
   public static void require(Source source, BridgeAddress registry, BigInteger stakeMin)
       throws IOException {
-    if (weight(source, registry, STRANGER).signum() != 0) {
+    if (weight(source, registry, NON_VALIDATOR).signum() != 0) {
       throw refusal(
           source, "reports stake for an address that is no validator, so any account could join");
     }

@@ -7,6 +7,7 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 import org.web3j.abi.TypeReference;
 import org.web3j.abi.datatypes.Address;
 
@@ -19,8 +20,23 @@ public final class ContractErrors {
   private static final int WORD_BYTES = 32;
   private static final int TEXT_BYTES_MAX = 200;
 
+  /** Matches a revert and the EVM's exceptional halts, with or without spaces between words. */
+  private static final Pattern EXECUTION_FAILURE =
+      Pattern.compile(
+          "(?i)revert|out ?of ?gas|invalid ?(fe)?opcode|invalid ?jump"
+              + "|stack ?(underflow|overflow|limit)|return ?data ?out ?of ?bounds"
+              + "|write ?protection");
+
   /** Creates a decoder for the errors of all bridge contracts. */
   public ContractErrors() {}
+
+  /**
+   * Returns whether an RPC error message means that a contract's execution failed, rather than the
+   * endpoint. Contracts older than the REVERT opcode fail with an invalid opcode or jump.
+   */
+  public static boolean isExecutionFailure(String message) {
+    return EXECUTION_FAILURE.matcher(message).find();
+  }
 
   /**
    * Returns a machine-readable identifier of the error: its name, its selector if no bridge

@@ -6,27 +6,39 @@ import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.CosmosStaking;
+import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.stake.CosmosSource;
+import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.validator.Authorization;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.crypto.ECKeyPair;
+import org.web3j.crypto.Hash;
 import org.web3j.crypto.Keys;
 import org.web3j.crypto.Sign;
 import org.web3j.utils.Numeric;
@@ -199,6 +212,9 @@ final class StakeSourceCommandsTest {
       JsonReport.assertHas(JsonReport.of(0, "audit", a, b), "/chains/0/validatorSource/coverage=");
       sfc.answer("getValidator", new Uint256(1), ZERO, coins(60), ONE); // Another layout.
       assertContains(TestCli.output("audit", a, b), "does not answer");
+      assertContains(
+          DeploymentCheck.run(chain.deployed()).toString(),
+          "deploy a new bridge, and see `mallard migrate`");
     }
   }
 
@@ -208,6 +224,86 @@ final class StakeSourceCommandsTest {
     TestCli.run(chain.deployCommand("--stake=chain", "--test-network", "--unbonding-days=14"));
     assertContains(
         DeploymentCheck.run(chain.deployed()).toString(), "unbonding period is only 13 days");
+
+    try (DialectProxy proxy = new DialectProxy(anvil());
+        ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
+      failCalls(proxy, selector("stakeOf(address)") + "0".repeat(64), "header not found");
+      assertContains(
+          DeploymentCheck.run(new DeployedChain(chain.file(), client)).toString(),
+          "could not check",
+          "unbonding period is only 13 days");
+    }
+  }
+
+  @Test
+  void aFailedRpcIsNotTakenForTheSourcesAnswer() throws Exception {
+    installSonic(Duration.ofDays(14));
+    try (DialectProxy proxy = new DialectProxy(anvil());
+        ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
+      failCalls(proxy, "0x" + selector("withdrawalPeriodTime()"), "header not found");
+      String[] deploy = chain.deployCommand("--stake=chain", "--unbonding-days=21");
+      deploy[1] = "--rpc=" + proxy.url();
+      String refusal = TestCli.runFailing(deploy);
+      assertContains(refusal, "could not read the chain's unbonding period", "try again");
+      assertFalse(refusal.contains("give --unbonding-days"), refusal);
+      assertFalse(Files.exists(chain.path));
+
+      TestCli.run(chain.deployCommand("--stake=chain"));
+      DeployedChain deployed = new DeployedChain(chain.file(), client);
+      failCalls(proxy, selector("totalStake()"), "header not found");
+      assertThrows(IOException.class, () -> CoverageReader.ofKeys(deployed, List.of()));
+      failCalls(proxy, selector("totalStake()"), "stack underflow (0 <=> 1)");
+      assertEquals(Optional.empty(), CoverageReader.ofKeys(deployed, List.of()).share());
+
+      CosmosSource cosmos = new CosmosSource(client);
+      failCalls(proxy, "0x", "rpc error: code = Internal desc = validator not found");
+      assertEquals(Optional.empty(), cosmos.totalStake(STUB));
+      proxy.setRules(
+          List.of(call -> {
+            throw new IOException("the proxy drops the connection");
+          }));
+      assertThrows(IOException.class, () -> cosmos.totalStake(STUB));
+    }
+  }
+
+  /** The proxy presents the stub as the header adapter, and serves GoQuorum's recorded blocks. */
+  @Test
+  void aValidatorThatIsVotedInAgainRecordsTheListAndThenItsStake() throws Exception {
+    StubContract module = StubContract.install(chain.rpc, STUB);
+    Address operator = new Address(chain.admin().address());
+    module.answer("stakeOf", operator, COIN);
+    chain.deploy(2, CUSTOM);
+    module.answer("registry", Numeric.toBigInt(chain.file().registry().toHex()));
+    module.answer("getValidators", BigInteger.valueOf(32), ONE, ONE);
+    String creation = QbftHeaderStake.BINARY;
+    String runtime = "0x" + creation.substring(creation.indexOf("fe60806040") + 2);
+    Path recorded = Path.of("../contracts-abi/src/test/recorded/goquorum-headers.json");
+    JsonArray blocks = new JsonObject(Files.readString(recorded)).getJsonArray("blocks");
+    DialectProxy.Rule qbft =
+        call -> {
+          if (call.is("eth_getBlockByNumber")) {
+            // The recording starts at block 171, and its first four blocks have the same list.
+            String tag = call.params().getString(0);
+            int number = tag.startsWith("0x") ? Integer.decode(tag) : 174;
+            return JsonObject.of("result", blocks.getJsonObject(number - 171));
+          }
+          return call.is("eth_getCode") && call.params().getString(0).equals(STUB.toHex())
+              ? JsonObject.of("result", runtime)
+              : call.forward();
+        };
+    try (DialectProxy proxy = new DialectProxy(anvil());
+        ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
+      BridgeAddress key = chain.validator.address();
+      Registration registration =
+          new Registration(chain.file().registry(), Wallet.open(client, 0), key);
+      // Until the list is recorded, the adapter and the registry agree on the validator's stake.
+      assertEquals(List.of(), stepsToJoin(registration));
+      proxy.setRules(List.of(qbft));
+      assertEquals(
+          List.of(
+              "record the chain's changed validator list", "update the stake of " + key.toHex()),
+          stepsToJoin(registration));
+    }
   }
 
   @Test
@@ -216,7 +312,10 @@ final class StakeSourceCommandsTest {
     chain.rpc.order("anvil_setCode", "0x" + "0".repeat(36) + "0800", "0x60645f5260205ff3");
     assertRefused("could not tell", "--stake=chain");
     assertContains(TestCli.run("probe", chain.deployCommand()[1]), "could not tell");
-    TestCli.run(chain.deployCommand());
+    assertContains(
+        JsonReport.of(0, "probe", chain.deployCommand()[1]).get("warnings").toString(),
+        "could not tell");
+    assertContains(TestCli.run(chain.deployCommand()), "could not tell");
   }
 
   @Test
@@ -251,6 +350,33 @@ final class StakeSourceCommandsTest {
     StubContract constants = StubContract.install(chain.rpc, STUB);
     constants.answer("withdrawalPeriodTime", seconds(unbonding));
     return constants;
+  }
+
+  private URI anvil() {
+    return URI.create(chain.deployCommand()[1].substring("--rpc=".length()));
+  }
+
+  /** Makes the proxy respond with an error to each simulated call that contains the given hex. */
+  private static void failCalls(DialectProxy proxy, String hex, String message) {
+    proxy.setRules(
+        List.of(call ->
+            call.is("eth_call") && call.params().encode().contains(hex)
+                ? DialectProxy.error(-32_000, message)
+                : call.forward()));
+  }
+
+  private static String selector(String signature) {
+    return Hash.sha3String(signature).substring(2, 10);
+  }
+
+  private List<String> stepsToJoin(Registration registration) throws IOException {
+    return registration
+        .planJoin(chain.validator, new Endpoint("127.0.0.1", 1), ZERO)
+        .remaining()
+        .steps()
+        .stream()
+        .map(Step::description)
+        .toList();
   }
 
   private void assertRefused(String reason, String... options) throws IOException {

@@ -8,6 +8,7 @@ import static dev.mallard.testnet.clients.BridgeSide.USER;
 import static dev.mallard.testnet.clients.ClientNetwork.TOKEN;
 import static dev.mallard.testnet.clients.ClientNetwork.VALIDATORS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.DeployedChain;
@@ -125,11 +126,11 @@ final class GoQuorumSonicTest {
 
   private static void checkAudit(BridgeSide quorum, BridgeSide sonic, List<BigInteger> sums)
       throws IOException {
+    String audit = quorum.run("audit", quorum.file(), sonic.file());
     assertContains(
-        quorum.run("audit", quorum.file(), sonic.file()),
-        "the QBFT validator list in the block headers",
-        "Sonic's SFC contract",
-        SHORT_TRUST);
+        audit, "the QBFT validator list in the block headers", "Sonic's SFC contract", SHORT_TRUST);
+    assertFalse(audit.contains("does not answer"), audit);
+    assertFalse(audit.contains("could not check"), audit);
     JsonNode report =
         JsonMapper.shared().readTree(quorum.run("audit", quorum.file(), sonic.file(), "--json"));
     assertTrue(report.get("ok").asBoolean(), report::toString);

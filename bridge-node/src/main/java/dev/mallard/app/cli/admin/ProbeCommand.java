@@ -17,6 +17,7 @@ import dev.mallard.guide.StakeSource;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -100,6 +101,10 @@ public final class ProbeCommand extends BaseCommand {
         problems.isEmpty()
             ? "Verdict: this chain can be bridged. Next: mallard deploy"
             : "Verdict: this chain cannot be bridged as it is.");
+    List<String> warnings = new ArrayList<>(report.warnings());
+    if (validators.failure().isPresent()) {
+      warnings.add(validators.describe());
+    }
     json.print(
         new Report(
             problems.isEmpty(),
@@ -107,7 +112,7 @@ public final class ProbeCommand extends BaseCommand {
             report.client(),
             report.gasPrice(),
             profile,
-            report.warnings(),
+            warnings,
             problems,
             validators.kind().map(StakeSource::label)));
     return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;

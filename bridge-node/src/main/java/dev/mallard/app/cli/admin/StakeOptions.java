@@ -158,7 +158,9 @@ final class StakeOptions extends CommandSupport {
   void test(Optional<Source> source, DeployedChain planned, BigInteger stakeMin)
       throws IOException {
     Sources.Detection found = Sources.detect(planned.chain());
-    if (found.kind().isPresent() && !found.kind().equals(source.map(Source::kind))) {
+    if (found.failure().isPresent()) {
+      println("Note: " + found.describe() + ".");
+    } else if (found.kind().isPresent() && !found.kind().equals(source.map(Source::kind))) {
       println("Note: " + found.describe() + ". This choice is permanent.");
     }
     if (source.isPresent()) {
@@ -242,12 +244,19 @@ final class StakeOptions extends CommandSupport {
     }
   }
 
-  /** Reads the chain's unbonding period. If the read fails, the user must give the period. */
+  /**
+   * Reads the chain's unbonding period. Only on a Cosmos chain may the user's period replace a
+   * failed read, because the simulated undelegation can fail permanently with an error that looks
+   * like the RPC's.
+   */
   private Optional<Duration> unbondingOf(Source source) throws IOException {
     try {
       return source.unbonding();
     } catch (IOException failed) {
       String problem = "could not read the chain's unbonding period (" + failed.getMessage() + ")";
+      if (source.kind() != StakeSource.COSMOS_STAKING) {
+        throw new IOException(problem + ": try again", failed);
+      }
       if (unbondingDays == null) {
         throw new IOException(problem + ": try again, or give --unbonding-days", failed);
       }

@@ -5,6 +5,7 @@ import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcObject;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.stake.BridgeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,8 @@ public final class QbftReader {
   /**
    * Returns the validator contract that the chain node's configuration names for the newest block.
    * It is empty if there is none, or the endpoint does not serve {@code admin_nodeInfo}.
+   *
+   * @throws EndpointFaultException also if that request times out or is rate-limited
    */
   public Optional<BridgeAddress> validatorContract() throws EndpointFaultException {
     long newest = requests.send(RpcCall.block("latest")).object("block latest").number("number");
@@ -94,7 +97,11 @@ public final class QbftReader {
               .send(new RpcCall("admin_nodeInfo", List.of()))
               .value()
               .at("/protocols/eth/config");
-    } catch (EndpointFaultException notServed) {
+    } catch (EndpointFaultException failed) {
+      if (RpcRetry.isTransportFailure(failed)) {
+        throw new EndpointFaultException(
+            "admin_nodeInfo failed (" + failed.getMessage() + "): try again", failed);
+      }
       // The endpoint has just answered, so it or its proxy refuses this method.
       return Optional.empty();
     }

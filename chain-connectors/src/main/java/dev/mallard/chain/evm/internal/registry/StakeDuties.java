@@ -4,6 +4,7 @@ import static dev.mallard.chain.evm.internal.abi.BridgeAbi.HEADER_STAKE;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
 
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.QbftHeader;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
@@ -47,10 +47,6 @@ final class StakeDuties {
 
   private static final int SLICE_COUNT = 44;
   private static final int WORD_BYTES = 32;
-
-  /** Matches the error messages for an execution that fails without a revert. */
-  private static final Pattern EVM_FAILURE =
-      Pattern.compile("(?i)out ?of ?gas|invalid ?(fe)?opcode|invalid ?jump");
 
   private final RpcPool pool;
   private final RegistryCalls calls;
@@ -219,7 +215,7 @@ final class StakeDuties {
       throws EndpointFaultException {
     RpcResponse response = endpoint.send(RpcCall.view(module, call, "latest"));
     return response instanceof RpcResponse.Failure failure
-            && (failure.isRevert() || EVM_FAILURE.matcher(failure.message()).find())
+            && (failure.isRevert() || ContractErrors.isExecutionFailure(failure.message()))
         ? Optional.empty()
         : Optional.of(response.object("a view's return data").asData());
   }

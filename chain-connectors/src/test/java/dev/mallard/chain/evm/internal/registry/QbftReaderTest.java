@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,15 +77,28 @@ final class QbftReaderTest {
   }
 
   @Test
-  void aProxyThatRefusesTheAdminMethodRevealsNoContract() throws Exception {
-    QbftReader proxied =
-        new QbftReader(call -> {
-          if (call.method().equals("admin_nodeInfo")) {
-            throw new EndpointFaultException("HTTP 403");
-          }
-          return new RpcResponse.Result(JsonNodeFactory.instance.objectNode().put("number", "0x1"));
-        });
-    assertEquals(Optional.empty(), proxied.validatorContract());
+  void aRefusedAdminMethodRevealsNoContractButATransportFailureIsThrown() throws Exception {
+    assertEquals(
+        Optional.empty(),
+        failingWith(new EndpointFaultException("HTTP status 403")).validatorContract());
+    for (EndpointFaultException fault :
+        List.of(
+            new EndpointFaultException("no response", new TimeoutException()),
+            new EndpointFaultException("HTTP status 503"),
+            new RpcResponse.Failure(-32_002, "request timed out", "").fault(),
+            new RpcResponse.Failure(-32_005, "rate limit exceeded", "").fault())) {
+      assertThrows(
+          EndpointFaultException.class, failingWith(fault)::validatorContract, fault::getMessage);
+    }
+  }
+
+  private static QbftReader failingWith(EndpointFaultException fault) {
+    return new QbftReader(call -> {
+      if (call.method().equals("admin_nodeInfo")) {
+        throw fault;
+      }
+      return new RpcResponse.Result(JsonNodeFactory.instance.objectNode().put("number", "0x1"));
+    });
   }
 
   @Test

@@ -269,6 +269,22 @@ final class StakeDutiesTest {
       assertTrue(simulated.containsAll(List.of(RECORDED_BLOCK, STAKE_OF, NOTE_LOSSES)), code);
       assertEquals(100, recordedStake(), code);
     }
+    for (String message :
+        List.of(
+            "stack underflow (0 <=> 1)",
+            "stack limit reached 1024 (1023)",
+            "EVM error StackOverflow",
+            "return data out of bounds",
+            "write protection")) {
+      proxy.inject((method, params, response) -> {
+        if (params.at("/0/data").asString("").startsWith(STAKE_OF)) {
+          response.remove("result");
+          response.putObject("error").put("code", -32_000).put("message", message);
+        }
+      });
+      passMinutes(1);
+      assertEquals(List.of(), perform(duties, 0), message);
+    }
   }
 
   @Test
