@@ -194,7 +194,7 @@ public class ChainStatusTest {
         new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 600, 72);
     ChainStatus lowered = new ChainStatus(settings, () -> true, List::of, RestoreDiagnosis.NONE);
     lowered.onTrustedUntil(other, end);
-    Instant threshold = end.minus(Duration.ofHours(72));
+    Instant threshold = end.minus(Duration.ofDays(3));
     assertEquals(Optional.empty(), lowered.trustingPeriodHealth(other, threshold));
     assertTrue(lowered.trustingPeriodHealth(other, threshold.plusSeconds(1)).isPresent());
   }
