@@ -67,8 +67,12 @@ abstract class ClientNetwork implements AutoCloseable {
     assertTrue(
         version.isSuccess() && version.output().contains(mark),
         () ->
-            "these tests need %s on the PATH (see CONTRIBUTING.md), but `%s` gave: %s"
-                .formatted(description, String.join(" ", versionCommand), version.output()));
+            "these tests need "
+                + description
+                + " on the PATH (see CONTRIBUTING.md), but `"
+                + String.join(" ", versionCommand)
+                + "` gave: "
+                + version.output());
   }
 
   final Path folder() {

@@ -12,6 +12,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.process.Parallel;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -56,7 +57,7 @@ final class Traffic implements AutoCloseable {
   }
 
   private static BridgeAddress recipient(int index) {
-    return BridgeAddress.fromHex("0xabcd%036x".formatted(index));
+    return BridgeAddress.fromHex(String.format(Locale.ROOT, "0xabcd%036x", index));
   }
 
   /** Returns the number of mined transfers. It fails if a transfer could not be sent. */
