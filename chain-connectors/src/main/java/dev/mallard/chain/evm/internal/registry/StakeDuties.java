@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
@@ -48,6 +50,11 @@ final class StakeDuties {
   private static final int SLICE_COUNT = 44;
   private static final int WORD_BYTES = 32;
 
+  /** The number of checks in a row with a failed proof after which the node logs a warning. */
+  private static final int FAILED_PROOFS_TO_WARN = 5;
+
+  private static final Logger LOG = LoggerFactory.getLogger(StakeDuties.class);
+
   private final RpcPool pool;
   private final RegistryCalls calls;
   private Optional<Settings> settings = Optional.empty();
@@ -58,6 +65,9 @@ final class StakeDuties {
 
   /** The contract that the due call goes to. */
   private Optional<BridgeAddress> dueAt = Optional.empty();
+
+  /** The number of checks in a row in which the gas estimation for a header proof has failed. */
+  private long failedProofs;
 
   /** The registry's permanent settings. The module is zero if validators post bonds. */
   private record Settings(BridgeAddress module, long epochSecondsMin) {}
@@ -118,12 +128,23 @@ final class StakeDuties {
   private Optional<Call> sharedCall(BridgeAddress module) throws ChainUnavailableException {
     List<QbftHeader> proof =
         pool.read("the QBFT validator list", endpoint -> proofOfChange(endpoint, module));
-    if (!proof.isEmpty()) {
+    if (proof.isEmpty()) {
+      failedProofs = 0;
+    } else {
       List<byte[]> headers = proof.stream().map(header -> header.encoded().toArray()).toList();
       String submission = HEADER_STAKE.submit(headers).encodeFunctionCall();
       // A faulty proposer's header can make the adapter reject the proof.
       if (calls.estimateGas(module, submission).isPresent()) {
+        failedProofs = 0;
         return Optional.of(new Call(module, submission, "the changed QBFT validator list"));
+      }
+      failedProofs++;
+      if (failedProofs == FAILED_PROOFS_TO_WARN) {
+        LOG.warn(
+            "cannot record the changed QBFT validator list in stake module {}: gas estimation"
+                + " failed in {} checks in a row, so the old list stays in force",
+            module.toHex(),
+            failedProofs);
       }
     }
     return calls.estimateGas(noteLosses(0)).isPresent()

@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.ValidatorDuties;
@@ -38,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -314,6 +319,46 @@ final class StakeDutiesTest {
     listedCount = 3;
     recordedCount = 4;
     setStake(60);
+    rejectProofs();
+    passMinutes(1);
+    assertEquals(
+        List.of(new Sent(registry, NOTE_LOSSES + "0".repeat(64))), perform(chain.duties(), 0));
+  }
+
+  @Test
+  void aProofThatKeepsFailingIsLoggedOnce() throws Exception {
+    ValidatorDuties duties = chain.duties();
+    listedCount = 3;
+    rejectProofs();
+    Logger logger = (Logger) LoggerFactory.getLogger(StakeDuties.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.setLevel(Level.WARN);
+    logger.setAdditive(false);
+    logger.addAppender(log);
+    try {
+      for (int earlier = 0; earlier < 2; earlier++) {
+        recordedCount = 4;
+        for (int check = 1; check <= 6; check++) {
+          passMinutes(1);
+          assertEquals(List.of(), perform(duties, 0));
+          assertEquals(earlier + (check < 5 ? 0 : 1), log.list.size(), "at check " + check);
+        }
+        // A check that finds the list recorded resets the count.
+        recordedCount = 3;
+        passMinutes(1);
+        assertEquals(List.of(), perform(duties, 0));
+      }
+      assertEquals(Level.WARN, log.list.getFirst().getLevel());
+      assertTrue(log.list.getFirst().getFormattedMessage().contains(MODULE.toHex()));
+    } finally {
+      logger.detachAppender(log);
+      logger.setAdditive(true);
+      logger.setLevel(null);
+    }
+  }
+
+  private void rejectProofs() {
     proxy.inject((method, params, response) -> {
       rewrite(method, params, response);
       if (params.at("/0/data").asString("").startsWith(Selectors.of("submit(bytes[])"))) {
@@ -321,9 +366,6 @@ final class StakeDutiesTest {
         response.putObject("error").put("code", 3).put("message", "execution reverted");
       }
     });
-    passMinutes(1);
-    assertEquals(
-        List.of(new Sent(registry, NOTE_LOSSES + "0".repeat(64))), perform(chain.duties(), 0));
   }
 
   @Test
