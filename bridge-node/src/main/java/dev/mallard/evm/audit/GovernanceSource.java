@@ -128,9 +128,23 @@ public final class GovernanceSource implements AutoCloseable {
     Deployment known = deployment;
     if (known == null) {
       known = discover(chain, rpc);
+      // The addresses are used with every RPC, so they must not come from another chain.
+      requireChainId(chain);
       deployment = known;
     }
     return PinnedChain.newest(known.file(), chain, known.version());
+  }
+
+  /**
+   * Checks that a client's RPC serves this source's chain.
+   *
+   * @throws IOException if it serves another chain, or fails
+   */
+  public void requireChainId(ChainClient chain) throws IOException {
+    long served = chain.node().chainId();
+    if (served != id.value()) {
+      throw new IOException("the RPC serves chain " + served + ", not " + id);
+    }
   }
 
   private Deployment discover(ChainClient chain, URI rpc) throws IOException {

@@ -31,10 +31,7 @@ public final class CoverageSource implements AutoCloseable {
    */
   public StakeCoverage read(long blockMin) throws IOException {
     return contracts.read(pinned -> {
-      long served = pinned.chain().node().chainId();
-      if (served != contracts.id().value()) {
-        throw new IOException("the RPC serves chain " + served + ", not " + contracts.id());
-      }
+      contracts.requireChainId(pinned.chain());
       if (pinned.block() < blockMin) {
         throw new IOException(
             "the RPC is at block " + pinned.block() + ", behind the finalized block " + blockMin);

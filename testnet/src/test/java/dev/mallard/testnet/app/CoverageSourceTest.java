@@ -8,13 +8,16 @@ import dev.mallard.evm.node.CoverageSource;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.crypto.Hash;
 
 /** Tests how a node reads coverage from a chain. */
 @Tag("system")
@@ -37,6 +40,31 @@ final class CoverageSourceTest {
         assertEquals(
             "the RPC serves chain 31491, not 7",
             assertThrows(IOException.class, () -> other.read(0)).getMessage());
+      }
+    }
+  }
+
+  /** The first RPC serves another chain, which has the same Inbox address but another registry. */
+  @Test
+  void noAddressFromAnotherChainIsKept(@TempDir Path folder) throws Exception {
+    try (SetupChain chain = new SetupChain(folder, 31_491, 0)) {
+      chain.deploy(1);
+      ChainFile file = chain.file();
+      String registry = Hash.sha3String("registry()").substring(0, 10);
+      try (DialectProxy other = new DialectProxy(file.rpc());
+          var source =
+              new CoverageSource(
+                  file.id(), List.of(URI.create(other.url()), file.rpc()), file.inbox())) {
+        other.setRules(
+            List.of(call -> {
+              if (call.is("eth_chainId")) {
+                return JsonObject.of("result", "0x7");
+              }
+              return call.is("eth_call") && call.params().encode().contains(registry)
+                  ? JsonObject.of("result", "0x" + "00".repeat(12) + "77".repeat(20))
+                  : call.forward();
+            }));
+        assertEquals(new StakeCoverage(StakeSource.BONDS, Optional.empty()), source.read(0));
       }
     }
   }
