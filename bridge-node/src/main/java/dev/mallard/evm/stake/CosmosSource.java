@@ -1,6 +1,5 @@
 package dev.mallard.evm.stake;
 
-import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Bool;
 import org.web3j.abi.datatypes.DynamicBytes;
@@ -34,6 +34,20 @@ public record CosmosSource(ChainClient chain) implements Source {
 
   /** The position of the bonded tokens among a validator's fields. */
   private static final int TOKENS = 4;
+
+  /**
+   * Matches the message with which cosmos/evm reports a call that ran and failed without a revert.
+   * A failed query has another gRPC code, which may wrap this one, or names a timeout.
+   */
+  private static final Pattern PRECOMPILE_ERROR =
+      Pattern.compile(
+          "(?i)^chain \\d+ refused: rpc error: code = Internal desc = "
+              + "(?!.*(timed? ?out|deadline))");
+
+  /** Returns whether a read failed in a precompile, rather than in the RPC. */
+  public static boolean isPrecompileError(IOException failure) {
+    return PRECOMPILE_ERROR.matcher(String.valueOf(failure.getMessage())).find();
+  }
 
   /** Returns the source if the chain's staking precompile lists a bonded validator. */
   static Optional<Source> detect(ChainClient chain) throws IOException {
@@ -111,7 +125,7 @@ public record CosmosSource(ChainClient chain) implements Source {
     try {
       return bondedTokens();
     } catch (IOException failed) {
-      if (EvmNode.isTransportFailure(failed)) {
+      if (!isPrecompileError(failed)) {
         throw failed;
       }
       // Some chains' precompiles fail with an RPC error in place of a revert.

@@ -166,14 +166,6 @@ public final class EvmNode {
     return qbft().validatorContract();
   }
 
-  /**
-   * Returns whether a request failed for a reason that is unrelated to its content, such as a lost
-   * connection, a timeout or a rate limit.
-   */
-  public static boolean isTransportFailure(IOException failure) {
-    return RpcRetry.isTransportFailure(failure);
-  }
-
   private QbftReader qbft() {
     return new QbftReader(call -> RpcRetry.send(endpoint, call));
   }

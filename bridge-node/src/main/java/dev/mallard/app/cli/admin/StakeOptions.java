@@ -245,16 +245,15 @@ final class StakeOptions extends CommandSupport {
   }
 
   /**
-   * Reads the chain's unbonding period. Only on a Cosmos chain may the user's period replace a
-   * failed read, because the simulated undelegation can fail permanently with an error that looks
-   * like the RPC's.
+   * Reads the chain's unbonding period. The user's period may replace a failed read only if a
+   * Cosmos precompile has failed, because the simulated undelegation can fail permanently.
    */
   private Optional<Duration> unbondingOf(Source source) throws IOException {
     try {
       return source.unbonding();
     } catch (IOException failed) {
       String problem = "could not read the chain's unbonding period (" + failed.getMessage() + ")";
-      if (source.kind() != StakeSource.COSMOS_STAKING) {
+      if (source.kind() != StakeSource.COSMOS_STAKING || !CosmosSource.isPrecompileError(failed)) {
         throw new IOException(problem + ": try again", failed);
       }
       if (unbondingDays == null) {

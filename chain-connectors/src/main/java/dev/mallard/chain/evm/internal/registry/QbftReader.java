@@ -5,12 +5,12 @@ import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcObject;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.stake.BridgeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Reads from one RPC endpoint where a QBFT chain keeps its validators, and who they are. */
@@ -20,6 +20,15 @@ public final class QbftReader {
 
   /** The number of recent blocks whose hashes a contract can read. */
   private static final int BLOCKHASH_WINDOW = 256;
+
+  /** Matches the fault for an HTTP client error, except a timeout or a rate limit. */
+  private static final Pattern REFUSING_STATUS = Pattern.compile("^HTTP status (?!408|429)4\\d\\d");
+
+  /** Matches the error messages with which chain nodes and their proxies refuse a method. */
+  private static final Pattern REFUSING_MESSAGE =
+      Pattern.compile(
+          "(?i)not (allowed|available|supported|enabled|whitelisted)"
+              + "|unsupported|unauthorized|forbidden");
 
   private final Requests requests;
 
@@ -86,25 +95,15 @@ public final class QbftReader {
    * Returns the validator contract that the chain node's configuration names for the newest block.
    * It is empty if there is none, or the endpoint does not serve {@code admin_nodeInfo}.
    *
-   * @throws EndpointFaultException also if that request times out or is rate-limited
+   * @throws EndpointFaultException also if that request fails for any reason other than a refusal
    */
   public Optional<BridgeAddress> validatorContract() throws EndpointFaultException {
     long newest = requests.send(RpcCall.block("latest")).object("block latest").number("number");
-    JsonNode config;
-    try {
-      config =
-          requests
-              .send(new RpcCall("admin_nodeInfo", List.of()))
-              .value()
-              .at("/protocols/eth/config");
-    } catch (EndpointFaultException failed) {
-      if (RpcRetry.isTransportFailure(failed)) {
-        throw new EndpointFaultException(
-            "admin_nodeInfo failed (" + failed.getMessage() + "): try again", failed);
-      }
-      // The endpoint has just answered, so it or its proxy refuses this method.
+    Optional<JsonNode> info = nodeInfo();
+    if (info.isEmpty()) {
       return Optional.empty();
     }
+    JsonNode config = info.get().at("/protocols/eth/config");
     List<JsonNode> settings = new ArrayList<>(List.of(config.path("qbft")));
     config
         .path("transitions")
@@ -121,6 +120,24 @@ public final class QbftReader {
       }
     }
     return Optional.empty();
+  }
+
+  /** Calls {@code admin_nodeInfo}, and returns empty if the endpoint or its proxy refuses it. */
+  private Optional<JsonNode> nodeInfo() throws EndpointFaultException {
+    try {
+      RpcResponse response = requests.send(new RpcCall("admin_nodeInfo", List.of()));
+      return response instanceof RpcResponse.Failure failure
+              && (failure.code() == RpcResponse.NO_SUCH_METHOD
+                  || REFUSING_MESSAGE.matcher(failure.message()).find())
+          ? Optional.empty()
+          : Optional.of(response.value());
+    } catch (EndpointFaultException failed) {
+      if (REFUSING_STATUS.matcher(String.valueOf(failed.getMessage())).find()) {
+        return Optional.empty();
+      }
+      throw new EndpointFaultException(
+          "admin_nodeInfo failed (" + failed.getMessage() + "): try again", failed);
+    }
   }
 
   private Optional<QbftHeader> header(RpcCall block) throws EndpointFaultException {

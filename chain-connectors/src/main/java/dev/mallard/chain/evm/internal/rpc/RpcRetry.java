@@ -1,11 +1,8 @@
 package dev.mallard.chain.evm.internal.rpc;
 
 import dev.mallard.stake.internal.Backoff;
-import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * Retries requests with back-off if the failure may be transient, such as a gateway error or an
@@ -18,24 +15,7 @@ public final class RpcRetry {
   /** The maximum number of retries, whose pauses add up to 3.1 seconds. */
   private static final int RETRIES_MAX = 5;
 
-  /** Matches the messages for a gateway error, a timeout at the endpoint, and a full queue. */
-  private static final Pattern UNAVAILABLE =
-      Pattern.compile(
-          "(?i)HTTP status (408|50[234])|timed? ?out|deadline exceeded|too many queued");
-
   private RpcRetry() {}
-
-  /**
-   * Returns whether a request failed for a reason that is unrelated to its content, such as a lost
-   * connection, a timeout or a rate limit. An endpoint's error response has no cause.
-   */
-  public static boolean isTransportFailure(IOException failure) {
-    String message = String.valueOf(failure.getMessage());
-    return failure.getCause() != null
-        || failure instanceof InterruptedIOException
-        || UNAVAILABLE.matcher(message).find()
-        || RpcResponse.RATE_LIMITED.matcher(message).find();
-  }
 
   /** One or more requests that are safe to repeat. */
   @FunctionalInterface

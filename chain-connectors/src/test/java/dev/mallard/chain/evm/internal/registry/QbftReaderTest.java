@@ -77,18 +77,47 @@ final class QbftReaderTest {
   }
 
   @Test
-  void aRefusedAdminMethodRevealsNoContractButATransportFailureIsThrown() throws Exception {
-    assertEquals(
-        Optional.empty(),
-        failingWith(new EndpointFaultException("HTTP status 403")).validatorContract());
+  void aRefusedAdminMethodRevealsNoContract() throws Exception {
+    for (String message : List.of("HTTP status 403", "HTTP status 405: use another method")) {
+      QbftReader refused = failingWith(new EndpointFaultException(message));
+      assertEquals(Optional.empty(), refused.validatorContract(), message);
+    }
+    add(CONTRACT.get("block"));
+    for (String message :
+        List.of(
+            "method not allowed",
+            "admin_nodeInfo is not available on this plan",
+            "Method not supported",
+            "Method not enabled",
+            "rpc method is not whitelisted",
+            "Unsupported method: admin_nodeInfo",
+            "Unauthorized")) {
+      nodeInfo = new RpcResponse.Failure(-32_000, message, "");
+      assertEquals(Optional.empty(), reader.validatorContract(), message);
+    }
+  }
+
+  @Test
+  void anyOtherFailureOfTheAdminMethodIsThrown() {
     for (EndpointFaultException fault :
         List.of(
             new EndpointFaultException("no response", new TimeoutException()),
-            new EndpointFaultException("HTTP status 503"),
-            new RpcResponse.Failure(-32_002, "request timed out", "").fault(),
-            new RpcResponse.Failure(-32_005, "rate limit exceeded", "").fault())) {
+            new EndpointFaultException("HTTP status 408"),
+            new EndpointFaultException("HTTP status 429"),
+            new EndpointFaultException("HTTP status 500"),
+            new EndpointFaultException("HTTP status 503: service not available"))) {
       assertThrows(
           EndpointFaultException.class, failingWith(fault)::validatorContract, fault::getMessage);
+    }
+    add(CONTRACT.get("block"));
+    for (RpcResponse failure :
+        List.of(
+            new RpcResponse.Failure(-32_000, "header not found", ""),
+            new RpcResponse.Failure(-32_603, "internal error", ""),
+            new RpcResponse.Failure(-32_002, "request timed out", ""),
+            new RpcResponse.Failure(-32_005, "rate limit exceeded", ""))) {
+      nodeInfo = failure;
+      assertThrows(EndpointFaultException.class, reader::validatorContract, failure::toString);
     }
   }
 
