@@ -9,7 +9,7 @@ import java.util.Optional;
  * How much of a chain's consensus stake stands behind its bridge validators.
  *
  * @param amounts empty with bonds, which are independent of consensus, and if the source's amounts
- *     are missing or inconsistent
+ *     are missing, stale or inconsistent
  */
 public record StakeCoverage(StakeSource source, Optional<Amounts> amounts) {
   private static final int SHARE_DECIMALS = 4;

@@ -72,6 +72,8 @@ public record CoverageStatus(
       return coverage.orElseThrow().describe();
     }
     return "the share of the chain's stake that runs a bridge node is unknown: "
-        + (reason.isEmpty() ? "the stake source's amounts are missing or inconsistent" : reason);
+        + (reason.isEmpty()
+            ? "the stake source's amounts are missing, stale or inconsistent"
+            : reason);
   }
 }

@@ -114,7 +114,7 @@ final class CoverageWatchTest {
     reader = block -> new StakeCoverage(StakeSource.CUSTOM, Optional.empty());
     runUntil(0);
     assertEquals(
-        UNKNOWN + "the stake source's amounts are missing or inconsistent",
+        UNKNOWN + "the stake source's amounts are missing, stale or inconsistent",
         watch.status(FIRST).describe());
   }
 

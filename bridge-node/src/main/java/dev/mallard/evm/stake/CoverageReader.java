@@ -27,11 +27,15 @@ public final class CoverageReader {
 
   /**
    * Returns the coverage of the current validator set's members whose nodes have sent a heartbeat
-   * in the last day. It makes up to three calls for each member.
+   * in the last day. It is unknown while a QBFT header adapter holds a stale list. It makes up to
+   * three calls for each member.
    */
   public static StakeCoverage ofRunningNodes(DeployedChain deployment) throws IOException {
     StakeRegistry registry = deployment.registry();
     Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
+    if (module.isPresent() && hasStaleList(module.get())) {
+      return new StakeCoverage(module.get().source().kind(), Optional.empty());
+    }
     List<String> running = new ArrayList<>();
     if (module.isPresent()) {
       BigInteger since = ChainTime.newest(deployment.chain()).subtract(HEARTBEAT_SECONDS);
@@ -42,6 +46,12 @@ public final class CoverageReader {
       }
     }
     return of(module, registry, running);
+  }
+
+  /** Returns whether the module is a header adapter whose list differs from the chain's. */
+  private static boolean hasStaleList(StakeModule module) throws IOException {
+    return module.source() instanceof QbftHeaderSource source
+        && source.discrepancy(module.address()).isPresent();
   }
 
   /** Returns the coverage that the given bridge keys have once all their nodes run. */
