@@ -104,9 +104,9 @@ final class StakeModuleCheck {
         return Optional.of(
             new Warning(
                 module.source().describe()
-                    + " does not answer ("
+                    + " does not answer a query with 190,000 gas ("
                     + failure.get()
-                    + "), so validators keep their last recorded weight",
+                    + "), so validators may keep their last recorded weight",
                 "if that lasts, deploy a new bridge, and see `mallard migrate`"));
       }
     }

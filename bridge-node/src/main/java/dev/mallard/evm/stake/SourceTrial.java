@@ -21,7 +21,7 @@ import org.web3j.utils.Numeric;
 
 /**
  * Tests a source before a StakeRegistry is permanently bound to it. It runs the real adapter's code
- * in a simulated call, with the gas that the registry would give it.
+ * in a simulated call, with slightly less gas than the registry would give it.
  */
 public final class SourceTrial {
   /** An address whose key nobody has, so that it cannot be a validator. */
@@ -71,8 +71,8 @@ public final class SourceTrial {
   }
 
   /**
-   * Queries a deployed module for an operator's stake, as the registry would. Returns why the
-   * module does not answer, or empty if it does.
+   * Queries a deployed module for an operator's stake with 190,000 gas. Returns why the module does
+   * not answer, or empty if it does. The registry gives 200,000 gas, so it may still get an answer.
    */
   public static Optional<String> failureOf(StakeModule module, BridgeAddress operator)
       throws IOException {
