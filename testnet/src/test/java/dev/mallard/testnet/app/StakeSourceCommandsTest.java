@@ -7,6 +7,7 @@ import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.CosmosStaking;
@@ -23,6 +24,8 @@ import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.evm.validator.Authorization;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -46,7 +49,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.DynamicArray;
+import org.web3j.abi.datatypes.DynamicStruct;
+import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.crypto.ECKeyPair;
 import org.web3j.crypto.Hash;
@@ -61,6 +68,8 @@ final class StakeSourceCommandsTest {
   private static final BridgeAddress SFC = BridgeAddress.fromHex("0xfc00face" + "0".repeat(32));
   private static final BridgeAddress STUB = BridgeAddress.fromHex("0x" + "77".repeat(20));
   private static final String CUSTOM = "--stake-module=" + STUB.toHex();
+  private static final String PRECOMPILE_ERROR =
+      "rpc error: code = Internal desc = validator not found";
 
   /** Validators' keys. Their accounts have no funds, so they cannot send a transaction. */
   private static final List<ECKeyPair> VALIDATORS =
@@ -211,7 +220,10 @@ final class StakeSourceCommandsTest {
       sfc.answer("totalActiveStake", coins(30));
       JsonReport.assertHas(JsonReport.of(0, "audit", a, b), "/chains/0/validatorSource/coverage=");
       sfc.answer("getValidator", new Uint256(1), ZERO, coins(60), ONE); // Another layout.
-      assertContains(TestCli.output("audit", a, b), "does not answer");
+      assertContains(
+          TestCli.output("audit", a, b),
+          "does not answer a query with 190,000 gas",
+          "so validators may keep");
       assertContains(
           DeploymentCheck.run(chain.deployed()).toString(),
           "deploy a new bridge, and see `mallard migrate`");
@@ -254,10 +266,26 @@ final class StakeSourceCommandsTest {
       assertThrows(IOException.class, () -> CoverageReader.ofKeys(deployed, List.of()));
       failCalls(proxy, selector("totalStake()"), "stack underflow (0 <=> 1)");
       assertEquals(Optional.empty(), CoverageReader.ofKeys(deployed, List.of()).share());
+    }
+  }
 
+  @Test
+  void onlyThePrecompilesOwnErrorLeavesTheCosmosTotalUnknown() throws Exception {
+    try (DialectProxy proxy = new DialectProxy(anvil());
+        ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
       CosmosSource cosmos = new CosmosSource(client);
-      failCalls(proxy, "0x", "rpc error: code = Internal desc = validator not found");
+      failCalls(proxy, "0x", PRECOMPILE_ERROR);
       assertEquals(Optional.empty(), cosmos.totalStake(STUB));
+      for (String message :
+          List.of(
+              "header not found",
+              "internal error",
+              "rpc error: code = DeadlineExceeded desc = context deadline exceeded",
+              "rpc error: code = Internal desc = execution aborted (timeout = 5s)",
+              "rpc error: code = Unknown desc = rpc error: code = Internal desc = no proposer")) {
+        failCalls(proxy, "0x", message);
+        assertThrows(IOException.class, () -> cosmos.totalStake(STUB), message);
+      }
       proxy.setRules(
           List.of(call -> {
             throw new IOException("the proxy drops the connection");
@@ -266,31 +294,53 @@ final class StakeSourceCommandsTest {
     }
   }
 
-  /** The proxy presents the stub as the header adapter, and serves GoQuorum's recorded blocks. */
+  @Test
+  void theGivenUnbondingPeriodReplacesOnlyThePrecompilesOwnError() throws Exception {
+    try (DialectProxy proxy = new DialectProxy(anvil())) {
+      String[] deploy = chain.deployCommand("--stake=staking-module", "--unbonding-days=21");
+      deploy[1] = "--rpc=" + proxy.url();
+      proxy.setRules(List.of(asCosmosWithoutUndelegation("request timed out")));
+      String refusal = TestCli.runFailing(deploy);
+      assertContains(refusal, "could not read the chain's unbonding period", "try again");
+      assertFalse(refusal.contains("--unbonding-days"), refusal);
+      assertFalse(Files.exists(chain.path));
+
+      proxy.setRules(List.of(asCosmosWithoutUndelegation(PRECOMPILE_ERROR)));
+      assertContains(TestCli.run(deploy), "so --unbonding-days is not checked");
+    }
+  }
+
+  @Test
+  void coverageIsUnknownWhileTheHeaderAdapterIsStale() throws Exception {
+    StubContract module = StubContract.install(chain.rpc, STUB);
+    module.answer("stakeOf", new Address(chain.admin().address()), COIN);
+    module.answer("totalStake", COIN);
+    chain.deploy(2, CUSTOM);
+    try (DialectProxy proxy = new DialectProxy(anvil());
+        ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
+      proxy.setRules(List.of(asHeaderAdapter(module)));
+      DeployedChain deployed = new DeployedChain(chain.file(), client);
+      List<BigInteger> listed =
+          client.node().qbftHeader().orElseThrow().validators().stream()
+              .map(validator -> Numeric.toBigInt(validator.toHex()))
+              .toList();
+      recordValidators(module, listed);
+      assertTrue(CoverageReader.ofRunningNodes(deployed).share().isPresent());
+      recordValidators(module, listed.subList(1, listed.size()));
+      assertEquals(
+          new StakeCoverage(StakeSource.QBFT_HEADERS, Optional.empty()),
+          CoverageReader.ofRunningNodes(deployed));
+    }
+  }
+
   @Test
   void aValidatorThatIsVotedInAgainRecordsTheListAndThenItsStake() throws Exception {
     StubContract module = StubContract.install(chain.rpc, STUB);
     Address operator = new Address(chain.admin().address());
     module.answer("stakeOf", operator, COIN);
     chain.deploy(2, CUSTOM);
-    module.answer("registry", Numeric.toBigInt(chain.file().registry().toHex()));
-    module.answer("getValidators", BigInteger.valueOf(32), ONE, ONE);
-    String creation = QbftHeaderStake.BINARY;
-    String runtime = "0x" + creation.substring(creation.indexOf("fe60806040") + 2);
-    Path recorded = Path.of("../contracts-abi/src/test/recorded/goquorum-headers.json");
-    JsonArray blocks = new JsonObject(Files.readString(recorded)).getJsonArray("blocks");
-    DialectProxy.Rule qbft =
-        call -> {
-          if (call.is("eth_getBlockByNumber")) {
-            // The recording starts at block 171, and its first four blocks have the same list.
-            String tag = call.params().getString(0);
-            int number = tag.startsWith("0x") ? Integer.decode(tag) : 174;
-            return JsonObject.of("result", blocks.getJsonObject(number - 171));
-          }
-          return call.is("eth_getCode") && call.params().getString(0).equals(STUB.toHex())
-              ? JsonObject.of("result", runtime)
-              : call.forward();
-        };
+    recordValidators(module, List.of(ONE));
+    DialectProxy.Rule qbft = asHeaderAdapter(module);
     try (DialectProxy proxy = new DialectProxy(anvil());
         ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
       BridgeAddress key = chain.validator.address();
@@ -350,6 +400,62 @@ final class StakeSourceCommandsTest {
     StubContract constants = StubContract.install(chain.rpc, STUB);
     constants.answer("withdrawalPeriodTime", seconds(unbonding));
     return constants;
+  }
+
+  /** Returns a rule that presents the stub as the header adapter, and serves GoQuorum's blocks. */
+  private DialectProxy.Rule asHeaderAdapter(StubContract module) throws IOException {
+    module.answer("registry", Numeric.toBigInt(chain.file().registry().toHex()));
+    String creation = QbftHeaderStake.BINARY;
+    String runtime = "0x" + creation.substring(creation.indexOf("fe60806040") + 2);
+    Path recorded = Path.of("../contracts-abi/src/test/recorded/goquorum-headers.json");
+    JsonArray blocks = new JsonObject(Files.readString(recorded)).getJsonArray("blocks");
+    return call -> {
+      if (call.is("eth_getBlockByNumber")) {
+        // The recording starts at block 171, and its first four blocks have the same list.
+        String tag = call.params().getString(0);
+        int number = tag.startsWith("0x") ? Integer.decode(tag) : 174;
+        return number < 171
+            ? call.forward()
+            : JsonObject.of("result", blocks.getJsonObject(number - 171));
+      }
+      return call.is("eth_getCode") && call.params().getString(0).equals(STUB.toHex())
+          ? JsonObject.of("result", runtime)
+          : call.forward();
+    };
+  }
+
+  /**
+   * Returns a rule that presents a staking module with one validator, and fails the read of the
+   * unbonding period with the given message.
+   */
+  private static DialectProxy.Rule asCosmosWithoutUndelegation(String message) {
+    String validators =
+        FunctionEncoder.encodeConstructor(
+            List.of(
+                new DynamicArray<>(
+                    DynamicStruct.class, new DynamicStruct(new Utf8String(STUB.toHex())))));
+    return call -> {
+      String request = call.is("eth_call") ? call.params().encode() : "";
+      if (request.contains("0x" + selector("delegatorValidators(address)"))) {
+        return DialectProxy.error(-32_000, message);
+      }
+      if (request.contains("0x" + selector("validators(string,(bytes,uint64,uint64,bool,bool))"))) {
+        return JsonObject.of("result", "0x" + validators);
+      }
+      if (request.contains(selector("stakeOf(address)") + "0".repeat(24))) {
+        BigInteger stake = request.contains(STUB.toHex().substring(2)) ? COIN : ZERO;
+        return JsonObject.of("result", Numeric.toHexStringWithPrefixZeroPadded(stake, 64));
+      }
+      return call.forward();
+    };
+  }
+
+  private static void recordValidators(StubContract module, List<BigInteger> validators)
+      throws IOException {
+    Stream<BigInteger> head =
+        Stream.of(BigInteger.valueOf(32), BigInteger.valueOf(validators.size()));
+    module.answer(
+        "getValidators", Stream.concat(head, validators.stream()).toArray(BigInteger[]::new));
   }
 
   private URI anvil() {
