@@ -455,7 +455,9 @@ class SourceStreamTest {
       waitFor("halted", () -> source.status().halted().contains("replaced"));
       source.onAck(ack(1));
       waitFor("done", () -> done.get() == 1);
-      assertEquals(0, source.status().quacked());
+      // A suspected reorg stops only the sending. Acks still count.
+      waitFor("the ack counts", () -> source.status().quacked() == 1);
+      assertTrue(source.status().halted().contains("replaced"));
     }
   }
 
