@@ -385,6 +385,8 @@ class MisbehavingPeersTest {
       waitFor("non-reading peer connected", () -> network.isConnected(id(0)));
       int accepted = 0;
       for (int i = 0; i < 1000; i++) {
+        // On a slow machine, a silent peer would be disconnected before the loop ends.
+        stalled.send(List.of(new PeerMessage.Ping()));
         accepted += network.send(id(0), bundle) ? 1 : 0;
         assertTrue(status(network).queuedBytes() <= queueMax);
         int arrived = i + 1;
