@@ -66,6 +66,7 @@ final class NodeUpkeep {
   private final LiveView view;
   private final List<StreamId> outgoing;
   private final StartupState state;
+  private final KeyMembership membership;
   private final StoreRewinder rewinds;
   private final ValidatorDuties duties;
   private final MisbehaviourReporter reports;
@@ -103,6 +104,7 @@ final class NodeUpkeep {
     this.view = view;
     this.unconnected = new ArrayList<>(config.remotes());
     this.state = new StartupState(chain, registry, store);
+    this.membership = new KeyMembership(key.address(), registry, InstantSource.system());
     this.rewinds = new StoreRewinder(chain, store);
     this.duties = chain.duties();
     this.store = store;
@@ -258,14 +260,14 @@ final class NodeUpkeep {
   }
 
   /**
-   * Returns the local chain's validator registry. Fails unless this node is a current validator, or
-   * has a bond as a future or former validator. A node that is not a current validator must also
-   * have {@code net.endpoint} set.
+   * Returns the local chain's validator registry. Fails unless this node is a current, future or
+   * former validator, as {@link KeyMembership} decides. A node that is not a current validator must
+   * also have {@code net.endpoint} set.
    */
   private Registry local() throws IOException {
     ChainMonitor.expectStored(chain, store, outgoing);
     Registry local = state.local();
-    if (local.table().indexOf(key.address()).isEmpty() && !registry.isBonded(key.address())) {
+    if (!membership.mayServe(local.table())) {
       throw new IOException(
           "bridge key "
               + key.address().toHex()
