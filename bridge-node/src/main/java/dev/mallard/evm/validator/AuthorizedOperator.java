@@ -16,6 +16,7 @@ import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
@@ -132,12 +133,19 @@ public record AuthorizedOperator(
       return List.of();
     }
     if (!isNewer) {
+      Instant inForceDate = ChainTime.instant(inForce.component2());
       throw new IOException(
           "validator "
               + authorization.validator().toHex()
               + " has since authorized the owner "
               + inForce.component1()
-              + ": use that account, or make a new authorization");
+              + ". That authorization is dated "
+              + inForceDate
+              + ", and this one is dated "
+              + ChainTime.instant(issuedAt.max(BigInteger.ZERO))
+              + ". Use that account, or make a new authorization, which must be dated later than "
+              + inForceDate
+              + "; `mallard validator authorize` takes the date from its machine's clock");
     }
     byte[] signature =
         authorization
@@ -164,8 +172,8 @@ public record AuthorizedOperator(
               + validator.toHex()
               + " has authorized the owner "
               + inForce.component1()
-              + ": give that account's key with --key, or a new authorization with"
-              + " --authorization");
+              + ": give that account's key with --key, or first submit a new authorization with"
+              + " `mallard validator join --authorization FILE` (rotate-key has that option too)");
     }
     BigInteger issuedAt =
         ChainTime.newest(wallet.chain()).max(inForce.component2().add(BigInteger.ONE));

@@ -11,6 +11,8 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
  * @param obstacle why the epoch cannot end now; empty if it can
  * @param hasStakingModule whether the chain's staking module holds the stake, in which case there
  *     are no bonds
+ * @param hasEqualWeights whether nothing is staked and each validator has a weight of 1, as on QBFT
  * @param isConfirmedByAllChains whether all connected chains have adopted the current validator set
  * @param members the current validators, the candidates, and recent validators whose bond is still
  *     held, sorted by key. The list also has the {@code own} key that was passed to {@link #read}
@@ -49,6 +52,7 @@ public record EpochOutlook(
     Instant now,
     Optional<String> obstacle,
     boolean hasStakingModule,
+    boolean hasEqualWeights,
     boolean isConfirmedByAllChains,
     List<Member> members,
     List<Member> formerKeys,
@@ -164,13 +168,18 @@ public record EpochOutlook(
         ContractsVersion.read(chain.web3j(), rules.outbox().getContractAddress());
     BigInteger total = present.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
     Instant startedAt = time(callView(contract.epochs(epoch)).component2()).orElseThrow();
+    Optional<StakeSource> source =
+        StakeModule.of(chain, contract).map(module -> module.source().kind());
     return new EpochOutlook(
         chain.chainId(),
         epoch.longValueExact(),
         startedAt,
         now,
         EpochObstacle.find(contract, chain, members, startedAt, now, version.has(STAKE_LIMITS)),
-        isNonZero(callView(contract.stakeModule())),
+        source.isPresent(),
+        source
+            .filter(kind -> kind == StakeSource.QBFT_CONTRACT || kind == StakeSource.QBFT_HEADERS)
+            .isPresent(),
         isConfirmedByAllChains(rules.outbox(), epoch),
         members,
         formerKeys,

@@ -88,13 +88,16 @@ public final class Registration {
       throw replacedKeyError();
     }
     List<Step> refresh = planRefresh();
+    if (hasStakingModule()) {
+      requireModuleStake(refresh);
+    }
     BigInteger missing =
         hasStakingModule() ? BigInteger.ZERO : bond.subtract(bonded()).max(BigInteger.ZERO);
     Step.Check hasStake =
         () ->
             isListed()
                 && (hasStakingModule()
-                    ? bonded().equals(moduleStake())
+                    ? bonded().signum() > 0 && bonded().equals(moduleStake())
                     : bonded().compareTo(bond) >= 0);
     Step add =
         new Step(
@@ -148,20 +151,42 @@ public final class Registration {
               + bound.toHex()
               + ", and can back only one: replace it with `mallard validator rotate-key`");
     }
-    // A validator that was just voted in has no weight until the refresh has run.
-    if (planRefresh().isEmpty() && moduleStake().compareTo(bondMin()) < 0) {
-      throw new IOException(
-          (operator instanceof AuthorizedOperator account
-                  ? "validator " + account.validator().toHex()
-                  : "operator " + operator.address().toHex())
-              + " has a stake of "
-              + Amounts.ofWei(moduleStake())
-              + " in "
-              + StakeModule.of(chain, registry).orElseThrow().source().describe()
-              + ", and "
-              + Amounts.ofWei(bondMin())
-              + " is needed: only an active validator of the chain can join");
+    requireModuleStake(planRefresh());
+  }
+
+  /** Throws if the stake module, once it is refreshed, gives the operator too little stake. */
+  private void requireModuleStake(List<Step> refresh) throws IOException {
+    // Until the refresh has run, the module shows the validator list from before the last vote.
+    if (!refresh.isEmpty() && isMissingFromHeader()) {
+      throw tooLittleStakeError(BigInteger.ZERO);
     }
+    if (refresh.isEmpty() && moduleStake().compareTo(bondMin()) < 0) {
+      throw tooLittleStakeError(moduleStake());
+    }
+  }
+
+  /** Returns whether the newest block has a QBFT header that omits the operator's validator. */
+  private boolean isMissingFromHeader() throws IOException {
+    return operator instanceof AuthorizedOperator account
+        && chain
+            .node()
+            .qbftHeader()
+            .filter(header -> !header.validators().contains(account.validator()))
+            .isPresent();
+  }
+
+  private IOException tooLittleStakeError(BigInteger stake) throws IOException {
+    return new IOException(
+        (operator instanceof AuthorizedOperator account
+                ? "validator " + account.validator().toHex()
+                : "operator " + operator.address().toHex())
+            + " has a stake of "
+            + Amounts.ofWei(stake)
+            + " in "
+            + StakeModule.of(chain, registry).orElseThrow().source().describe()
+            + ", and "
+            + Amounts.ofWei(bondMin())
+            + " is needed: only an active validator of the chain can join");
   }
 
   /**
@@ -227,7 +252,7 @@ public final class Registration {
    * Returns a plan that moves the bond to another bridge key. The old key still validates until the
    * epoch ends.
    *
-   * @param next the new key, whose account needs a balance because it sends a heartbeat itself
+   * @param next the new key, whose account pays for a heartbeat that it sends itself
    */
   public TransactionPlan planKeyRotation(BridgeKey next) throws IOException {
     requireRegistered();
@@ -235,9 +260,13 @@ public final class Registration {
     Registration after =
         new Registration(
             BridgeAddress.fromHex(registry.getContractAddress()), operator, next.address());
-    if (after.isRegistered() && bonded().signum() > 0) {
+    if (isReplaced()) {
+      requireReplacedBy(after);
+    } else if (after.isRegistered()) {
       throw new IOException(
           successor + " is already registered: make a new key with `mallard init --dir FOLDER`");
+    } else if (!hasStakingModule() && !isListed()) {
+      throw new IOException(key.toHex() + " has left: first rejoin with `mallard validator join`");
     }
     Step heartbeat =
         new Step(
@@ -254,6 +283,7 @@ public final class Registration {
             transaction(BigInteger.ZERO, registry.replaceKey(key.toHex(), successor, proof)));
     if (hasStakingModule() && !isListed() && !isReplaced()) {
       // The registry replaces only a listed key, and a former owner may have made this one leave.
+      requireModuleStake(List.of());
       Step rejoin =
           new Step(
               "rejoin with " + key.toHex(),
@@ -263,6 +293,31 @@ public final class Registration {
       return plan(BigInteger.ZERO, List.of(heartbeat, rejoin, replace));
     }
     return plan(BigInteger.ZERO, List.of(heartbeat, replace));
+  }
+
+  /**
+   * Throws unless the given registration's key now holds the membership of this replaced key. If it
+   * does, the command repeats a completed rotation.
+   */
+  private void requireReplacedBy(Registration successor) throws IOException {
+    if (successor.isRegistered() && !successor.isReplaced()) {
+      return;
+    }
+    String replaced = "another key has replaced " + key.toHex();
+    if (!hasStakingModule()) {
+      throw new IOException(
+          replaced + ": give the current key with --old-key; `mallard validator status` lists it");
+    }
+    BridgeAddress current = callAddressView(registry.keyOf(operator.address().toHex()));
+    if (current.equals(RegistryReader.NOBODY)) {
+      throw new IOException(replaced + ", and this validator is tombstoned (permanently excluded)");
+    }
+    throw new IOException(
+        current.equals(BridgeAddress.ZERO)
+            ? replaced
+                + ", and was then deregistered: run `mallard validator join` with the new key's"
+                + " node.toml"
+            : replaced + ": to replace the current key, add --old-key " + current.toHex());
   }
 
   /** Returns a plan that pays the bond of a key that has left back to its owner. */

@@ -56,6 +56,7 @@ final class EpochOutlookTest {
         NOW,
         Optional.empty(),
         false,
+        false,
         true,
         List.of(members),
         List.of(),

@@ -4,6 +4,8 @@ import dev.mallard.chain.evm.NoEpochException;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.validator.LostStake;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.provider.EvmChain;
@@ -74,8 +76,14 @@ final class LiveCheck {
     }
   }
 
-  private static CheckRow membership(Registry registry, BridgeAddress own) {
+  private CheckRow membership(Registry registry, BridgeAddress own) {
     OptionalInt index = registry.table().indexOf(own);
+    if (index.isEmpty() && hasLostStake(own)) {
+      return CheckRow.fail(
+          "registry",
+          own + " is not in the StakeRegistry's validator set: " + LostStake.REASON,
+          "become an active validator of the chain again, then see `mallard validator status`");
+    }
     return index.isPresent()
         ? CheckRow.ok(
             "registry",
@@ -90,6 +98,19 @@ final class LiveCheck {
             own + " is not in the StakeRegistry's validator set",
             "`mallard validator join` and wait for the next epoch, or correct identity.keystore or"
                 + " chain.registry");
+  }
+
+  private boolean hasLostStake(BridgeAddress own) {
+    Optional<EvmChain> contracts = EvmChain.of(config.chain());
+    if (contracts.isEmpty()) {
+      return false;
+    }
+    EvmChain evm = contracts.get();
+    try (ChainClient chain = ChainClient.connect(evm.rpcUrls().getFirst(), evm.profile())) {
+      return LostStake.affects(chain, evm.registry(), own);
+    } catch (IOException unreadable) {
+      return false; // The rpc checks report a failing endpoint.
+    }
   }
 
   /**

@@ -25,6 +25,9 @@ final class StakeLimitsText {
   /** Amounts are shown in wei if all stakes and bonds are below this value, as on test chains. */
   private static final BigInteger WEI_DISPLAY_THRESHOLD = BigInteger.TEN.pow(12);
 
+  /** The weight that the QBFT adapters give each validator. */
+  private static final BigInteger EQUAL_WEIGHT = BigInteger.TEN.pow(18);
+
   private final EpochOutlook outlook;
   private final boolean isInWei;
 
@@ -52,12 +55,17 @@ final class StakeLimitsText {
     lines.add(
         limits.floor().signum() == 0
             ? "Stake floor: half of the first epoch's stake."
-            : "Stake floor: no epoch begins with less than " + amount(limits.floor()) + ".");
+            : "Stake floor: no epoch begins with "
+                + (outlook.hasEqualWeights() ? "fewer than " : "less than ")
+                + amount(limits.floor())
+                + ".");
     if (outlook.epoch() > 0 && outlook.stayingStake().compareTo(limits.floor()) < 0) {
       lines.add(
           "Only "
-              + amount(outlook.stayingStake())
-              + " remain, so this epoch lasts until more is bonded.");
+              + remaining(outlook.stayingStake())
+              + ", so this epoch lasts until "
+              + moreStake()
+              + ".");
     }
     if (outlook.epoch() > 0) {
       lines.add(limits.cap().map(this::cap).orElse("New stake is not capped."));
@@ -146,21 +154,47 @@ final class StakeLimitsText {
         .filter(floor -> rest.compareTo(floor) < 0)
         .map(floor ->
             "Warning: without this validator "
-                + amount(rest)
-                + " remain, below the stake floor of "
+                + remaining(rest)
+                + ", below the stake floor of "
                 + amount(floor)
-                + ". No epoch can begin until more is bonded: this node must keep validating, and"
+                + ". No epoch can begin until "
+                + moreStake()
+                + ": this node must keep validating, and"
                 + " the bridge stops when the present validator set expires.");
   }
 
+  private String remaining(BigInteger wei) {
+    boolean isSingular = outlook.hasEqualWeights() && validatorCount(wei).equals(BigInteger.ONE);
+    return amount(wei) + (isSingular ? " remains" : " remain");
+  }
+
+  private String moreStake() {
+    if (outlook.hasEqualWeights()) {
+      return "more validators join";
+    }
+    return outlook.hasStakingModule() ? "more stake joins" : "more is bonded";
+  }
+
+  /** Returns how many validators of equal weight it takes to reach the given total. */
+  private static BigInteger validatorCount(BigInteger wei) {
+    return wei.add(EQUAL_WEIGHT).subtract(BigInteger.ONE).divide(EQUAL_WEIGHT);
+  }
+
   private String amount(BigInteger wei) {
+    if (outlook.hasEqualWeights()) {
+      BigInteger count = validatorCount(wei);
+      return count + (count.equals(BigInteger.ONE) ? " validator" : " validators");
+    }
     return isInWei ? wei + " wei" : Amounts.ofWei(wei, DISPLAY_PRECISION) + " native tokens";
   }
 
-  /** Formats a duration in days if it is a whole number of days, and otherwise in seconds. */
+  /** Formats a duration in the largest of days, hours and seconds that gives a whole number. */
   static String period(Duration time) {
-    if (!time.equals(Duration.ofDays(time.toDays()))) {
+    if (!time.equals(Duration.ofHours(time.toHours()))) {
       return time.toSeconds() + " s";
+    }
+    if (!time.equals(Duration.ofDays(time.toDays()))) {
+      return time.toHours() == 1 ? "1 hour" : time.toHours() + " hours";
     }
     return time.toDays() == 1 ? "1 day" : time.toDays() + " days";
   }

@@ -256,11 +256,11 @@ public final class ValidatorCommand extends CommandGroup {
         authorization.read(),
         oldKey,
         context -> {
-          if (fund.signum() == 0 && context.chain().balance(account).signum() == 0) {
+          TransactionPlan replacement = context.registration().planKeyRotation(next);
+          if (fund.signum() == 0 && lacksGas(context.chain(), context.chain().balance(account))) {
             throw new IOException(
                 "account " + account + " of the new key has no funds for gas: add --fund 1");
           }
-          TransactionPlan replacement = context.registration().planKeyRotation(next);
           requireUnused(context, next.address(), isUnused);
           return List.of(
               context.registration(next.address()).planFunding(Amounts.toWei(fund)), replacement);
@@ -376,13 +376,20 @@ public final class ValidatorCommand extends CommandGroup {
     }
   }
 
+  /** Returns whether an account with this balance is empty on a chain that charges for gas. */
+  private static boolean lacksGas(ChainClient chain, BigInteger balance) throws IOException {
+    return balance.signum() == 0 && chain.feePerGas().signum() > 0;
+  }
+
   private void printBalance(ChainClient chain, BridgeAddress key) throws IOException {
     BigInteger balance = chain.balance(key.toHex());
     println(
         "Its deliveries are paid by its account, which has "
             + Amounts.rounded(balance)
             + " native tokens"
-            + (balance.signum() == 0 ? ": send it some, or run this again with --fund 1." : "."));
+            + (lacksGas(chain, balance)
+                ? ": send it some, or run this again with --fund 1."
+                : "."));
     println("Next: mallard check --live, until only peer checks fail; then mallard run");
   }
 }

@@ -4,6 +4,7 @@ import dev.mallard.app.cli.CandidateTable;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.EpochOutlook.Member;
+import dev.mallard.evm.validator.LostStake;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.TextTable;
 import java.math.BigInteger;
@@ -117,6 +118,9 @@ final class ValidatorText {
     if (!member.isListed()) {
       return member.isActive() ? "leaves" : "has left, " + bond(member);
     }
+    if (hasLostStake(member)) {
+      return (member.isActive() ? "leaves" : "is excluded") + ": too little stake on the chain";
+    }
     if (!outlook.isStaying(member) && member.stakeBehind().signum() > 0) {
       return "is excluded: no heartbeat for 30 days";
     }
@@ -128,12 +132,20 @@ final class ValidatorText {
           ? "stays"
           : "stays; excluded if still offline after " + member.silentAfter();
     }
+    if (member.bonded().compareTo(member.stake()) < 0) {
+      return "falls to " + amount(member.bonded());
+    }
     return (member.isActive() ? "grows to " : "joins with ")
         + amount(member.bonded())
         + (member.countsFrom().isAfter(outlook.now()) && outlook.epoch() > 0
             ? ", not before " + member.countsFrom()
             : "")
         + (member.hasRecentHeartbeat() || outlook.epoch() == 0 ? "" : ", once its node runs");
+  }
+
+  /** The registry keeps such a key listed, and records any stake below its minimum as zero. */
+  private boolean hasLostStake(Member member) {
+    return outlook.hasStakingModule() && member.isListed() && member.bonded().signum() == 0;
   }
 
   private String bond(Member member) {
@@ -205,14 +217,25 @@ final class ValidatorText {
           node + " was slashed: the key attested to a message that the chain never sent.",
           "If that was not you, a third party has the key. Make a new one with `mallard init`.");
     }
+    if (hasLostStake(own)) {
+      return List.of(
+          node
+              + (own.isActive() ? " leaves at the end of this epoch: " : " does not validate: ")
+              + LostStake.REASON
+              + ".",
+          own.isActive()
+              ? "Keep it running: its peers need it."
+              : "If the stake returns, the running node records it, and validates again in a"
+                  + " later epoch.");
+    }
     if (own.isListed()) {
       return List.of(node + (own.isActive() ? staying(own) : joining(own)));
     }
     if (own.isActive()) {
       return List.of(
           node + " leaves at the end of this epoch. Keep it running: its peers need it.",
-          "`mallard validator status` says when it may be stopped, and when its bond can be"
-              + " withdrawn.");
+          "`mallard validator status` says when it may be stopped"
+              + (outlook.hasStakingModule() ? "." : ", and when its bond can be withdrawn."));
     }
     if (own.isTrusted()) {
       return List.of(
