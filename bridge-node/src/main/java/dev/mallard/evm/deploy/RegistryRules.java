@@ -46,6 +46,9 @@ public record RegistryRules(
   private static final int VALIDATORS_MAX = 100;
   private static final Duration EPOCH_MIN = Duration.ofHours(6);
 
+  /** The largest total stake of a validator set, which the StakeRegistry stores in 96 bits. */
+  private static final BigInteger TOTAL_MAX = BigInteger.ONE.shiftLeft(96).subtract(BigInteger.ONE);
+
   /** The contract or module that holds the validators' stake. */
   public enum StakeLocation {
     /** Validators bond native tokens in the StakeRegistry. */
@@ -122,6 +125,11 @@ public record RegistryRules(
         stakeLocation, bondMin, validatorsMax, length, epochMax, trustingPeriod, evidencePeriod);
   }
 
+  /** Returns the weight at which the registry caps a validator's stake in a stake module. */
+  public BigInteger weightMax() {
+    return TOTAL_MAX.divide(BigInteger.valueOf(validatorsMax));
+  }
+
   /** Returns the rules as lines of text for the operator. */
   List<String> describe() {
     return List.of(
@@ -155,12 +163,17 @@ public record RegistryRules(
       StakeLocation location, Duration epochMin, Duration evidence) {
     List<String> lines = new ArrayList<>();
     if (epochMin.compareTo(EPOCH_MIN) < 0) {
-      lines.add("new stake and council decisions wait only " + Safeguards.formatDuration(epochMin));
+      lines.add(
+          "new stake and council decisions wait only "
+              + Safeguards.formatDuration(epochMin)
+              + Safeguards.NEEDS_TEST_FLAG);
     }
     if (location == StakeLocation.REGISTRY && evidence.compareTo(EVIDENCE_MAX) < 0) {
       lines.add(
-          "a departed validator stays slashable for only " + Safeguards.formatDuration(evidence));
+          "a departed validator stays slashable for only "
+              + Safeguards.formatDuration(evidence)
+              + Safeguards.TESTS_ONLY);
     }
-    return lines.stream().map(line -> line + Safeguards.TESTS_ONLY).toList();
+    return List.copyOf(lines);
   }
 }

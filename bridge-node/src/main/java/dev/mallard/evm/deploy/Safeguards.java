@@ -24,6 +24,10 @@ public record Safeguards(
 
   static final String TESTS_ONLY = " (for test networks only)";
 
+  /** Ends the warning of a setting that {@code mallard deploy} accepts only with that flag. */
+  static final String NEEDS_TEST_FLAG =
+      TESTS_ONLY + "; `deploy` allows this only with --test-network";
+
   /**
    * Returns safeguards for tests, with no cap on new stake and an initial stake floor of 1 wei. The
    * StakeRegistry still raises the floor to a quarter of the highest total stake of an epoch.
@@ -43,11 +47,14 @@ public record Safeguards(
   }
 
   String describeStakeRules(RegistryRules.StakeLocation location) {
-    return (location == RegistryRules.StakeLocation.REGISTRY ? describeGrowth() + "; " : "")
+    boolean usesBonds = location == RegistryRules.StakeLocation.REGISTRY;
+    String floor =
+        usesBonds
+            ? "a stake of " + Amounts.ofWei(stakeFloor) + " native tokens"
+            : "a total weight of " + Amounts.ofWei(stakeFloor);
+    return (usesBonds ? describeGrowth() + "; " : "")
         + "an epoch needs "
-        + (stakeFloor.signum() == 0
-            ? "half of the first epoch's stake"
-            : "a stake of " + Amounts.ofWei(stakeFloor) + " native tokens")
+        + (stakeFloor.signum() == 0 ? "half of the first epoch's stake" : floor)
         + (needsAdmission
             ? "; only admitted owners may join later"
             : "; any account may join later");

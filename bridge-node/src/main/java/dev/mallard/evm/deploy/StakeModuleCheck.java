@@ -58,7 +58,7 @@ final class StakeModuleCheck {
                   + ", as for an unbonding period under "
                   + RegistryRules.UNBONDING_MIN.toDays()
                   + " days"
-                  + Safeguards.TESTS_ONLY,
+                  + Safeguards.NEEDS_TEST_FLAG,
               AVOID));
     }
     Duration liable = trusting.plus(evidence);

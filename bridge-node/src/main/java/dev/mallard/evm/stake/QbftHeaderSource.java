@@ -19,6 +19,11 @@ import org.web3j.abi.datatypes.DynamicBytes;
 
 /** The validator list in a QBFT chain's block headers, of which the adapter keeps a copy. */
 record QbftHeaderSource(ChainClient chain) implements Source {
+  static final String NO_PROOF =
+      "too few different validators have proposed the newest blocks to prove the validator"
+          + " list: wait for more blocks, and check that the validators are online and take"
+          + " turns (not the sticky proposer policy)";
+
   private static final long SUBMISSION_GAS = 1_000_000;
 
   @Override
@@ -92,10 +97,7 @@ record QbftHeaderSource(ChainClient chain) implements Source {
   private List<byte[]> proof(int recordedCount) throws IOException {
     List<QbftHeader> headers = chain.node().qbftProof(recordedCount);
     if (headers.isEmpty()) {
-      throw new IOException(
-          "too few different validators have proposed the newest blocks to prove the validator"
-              + " list: wait for more blocks, and check that the validators are online and take"
-              + " turns (not the sticky proposer policy)");
+      throw new IOException(NO_PROOF);
     }
     return headers.stream().map(header -> header.encoded().toArray()).toList();
   }

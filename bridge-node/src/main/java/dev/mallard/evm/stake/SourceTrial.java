@@ -11,6 +11,7 @@ import dev.mallard.evm.client.RefusedException;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.abi.FunctionEncoder;
@@ -43,10 +44,7 @@ public final class SourceTrial {
       throw refusal(
           source, "reports stake for an address that is no validator, so any account could join");
     }
-    BigInteger largest = BigInteger.ZERO;
-    for (BridgeAddress validator : source.sampleValidators()) {
-      largest = largest.max(weight(source, registry, validator));
-    }
+    BigInteger largest = largestWeight(source, registry);
     if (largest.signum() == 0) {
       throw refusal(
           source,
@@ -71,13 +69,82 @@ public final class SourceTrial {
   }
 
   /**
+   * Returns warnings of figures that the registry would accept, but that are probably wrong.
+   *
+   * @param registry the address that the StakeRegistry will have
+   * @param weightMax the weight at which the registry caps a validator
+   * @param stakeFloor the minimum total weight of an epoch; zero if the user gave none
+   */
+  public static List<String> warnings(
+      Source source, BridgeAddress registry, BigInteger weightMax, BigInteger stakeFloor)
+      throws IOException {
+    List<String> warnings = new ArrayList<>();
+    BigInteger largest = largestWeight(source, registry);
+    String reported =
+        source.describe() + " gives a validator a weight of " + Amounts.ofWei(largest);
+    if (largest.compareTo(weightMax) > 0) {
+      warnings.add(
+          reported
+              + ", but the registry records at most "
+              + Amounts.ofWei(weightMax)
+              + ", so all validators above that weigh the same");
+    }
+    Optional<BigInteger> total =
+        source instanceof CustomSource || stakeFloor.signum() > 0
+            ? totalWeight(source, registry)
+            : Optional.empty();
+    if (total.isPresent() && largest.compareTo(total.get()) > 0) {
+      warnings.add(
+          reported
+              + ", more than its totalStake() of "
+              + Amounts.ofWei(total.get())
+              + ", so the weights or the coverage will be wrong");
+    }
+    if (total.isPresent() && stakeFloor.compareTo(total.get()) > 0) {
+      warnings.add(
+          "--stake-floor "
+              + Amounts.ofWei(stakeFloor)
+              + " is more than the chain's total weight of "
+              + Amounts.ofWei(total.get())
+              + ", so no epoch can begin: give a lower --stake-floor");
+    }
+    return warnings;
+  }
+
+  private static BigInteger largestWeight(Source source, BridgeAddress registry)
+      throws IOException {
+    BigInteger largest = BigInteger.ZERO;
+    for (BridgeAddress validator : source.sampleValidators()) {
+      largest = largest.max(weight(source, registry, validator));
+    }
+    return largest;
+  }
+
+  /** Returns the weight of all validators, or empty if the source does not report it. */
+  private static Optional<BigInteger> totalWeight(Source source, BridgeAddress registry)
+      throws IOException {
+    // The Cosmos adapter has no totalStake(), and a custom one is already deployed.
+    if (source instanceof CosmosSource || source instanceof CustomSource) {
+      return source.totalStake(moduleOf(source));
+    }
+    Function view = new Function("totalStake", List.of(), List.of());
+    try {
+      return Optional.of(
+          query(source.chain(), creation(source, registry), BridgeAddress.ZERO, view));
+    } catch (RefusedException reverted) {
+      return Optional.empty();
+    }
+  }
+
+  /**
    * Queries a deployed module for an operator's stake with 190,000 gas. Returns why the module does
    * not answer, or empty if it does. The registry gives 200,000 gas, so it may still get an answer.
    */
   public static Optional<String> failureOf(StakeModule module, BridgeAddress operator)
       throws IOException {
     try {
-      BigInteger _ = query(module.source().chain(), "", module.address(), "stakeOf", operator);
+      BigInteger _ =
+          query(module.source().chain(), "", module.address(), view("stakeOf", operator));
       return Optional.empty();
     } catch (RefusedException reverted) {
       return Optional.of(String.valueOf(reverted.getMessage()));
@@ -86,23 +153,33 @@ public final class SourceTrial {
 
   private static BigInteger weight(Source source, BridgeAddress registry, BridgeAddress validator)
       throws IOException {
-    ChainClient chain = source.chain();
-    EvmVersion version = chain.profile().evmVersion();
-    String creation = "";
-    Optional<Creation> adapter = source.adapter();
-    if (adapter.isPresent()) {
-      creation =
-          ContractBuild.code(version, adapter.get().binary())
-              + FunctionEncoder.encodeConstructor(
-                  adapter.get().arguments().apply(new Address(registry.toHex())));
-    }
-    BridgeAddress module =
-        source instanceof CustomSource custom ? custom.module() : BridgeAddress.ZERO;
+    String creation = creation(source, registry);
     try {
-      return query(chain, creation, module, source.weightView(), validator);
+      return query(
+          source.chain(), creation, moduleOf(source), view(source.weightView(), validator));
     } catch (RefusedException reverted) {
       throw refusal(source, "does not answer on this chain (" + reverted.getMessage() + ")");
     }
+  }
+
+  /** Returns the adapter's creation code with its arguments; empty if the source needs none. */
+  private static String creation(Source source, BridgeAddress registry) throws IOException {
+    Optional<Creation> adapter = source.adapter();
+    if (adapter.isEmpty()) {
+      return "";
+    }
+    EvmVersion version = source.chain().profile().evmVersion();
+    return ContractBuild.code(version, adapter.get().binary())
+        + FunctionEncoder.encodeConstructor(
+            adapter.get().arguments().apply(new Address(registry.toHex())));
+  }
+
+  private static BridgeAddress moduleOf(Source source) {
+    return source instanceof CustomSource custom ? custom.module() : BridgeAddress.ZERO;
+  }
+
+  private static Function view(String name, BridgeAddress subject) {
+    return new Function(name, List.of(new Address(subject.toHex())), List.of());
   }
 
   /**
@@ -110,11 +187,8 @@ public final class SourceTrial {
    * empty.
    */
   private static BigInteger query(
-      ChainClient chain, String creation, BridgeAddress module, String view, BridgeAddress subject)
-      throws IOException {
-    String call =
-        FunctionEncoder.encode(
-            new Function(view, List.of(new Address(subject.toHex())), List.of()));
+      ChainClient chain, String creation, BridgeAddress module, Function view) throws IOException {
+    String call = FunctionEncoder.encode(view);
     String arguments =
         FunctionEncoder.encodeConstructor(
             List.of(bytes(creation), new Address(module.toHex()), bytes(call)));

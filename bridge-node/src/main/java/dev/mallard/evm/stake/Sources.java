@@ -4,6 +4,7 @@ import dev.mallard.chain.evm.QbftHeader;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.guide.StakeSource;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Detects where a chain keeps its validators. */
@@ -32,13 +33,53 @@ public final class Sources {
         return "no source of the chain's own validators was found; bridge validators post bonds,"
             + " unless `deploy --stake-module` names an adapter";
       }
+      return recommend(source.isEmpty() ? " --validator-contract ADDRESS" : "");
+    }
+
+    /**
+     * Returns the sentence of {@link #describe}, after asking the chain whether {@code deploy}
+     * would refuse the source or need {@code --test-network}.
+     *
+     * @param unbondingMin the shortest unbonding period that needs no flag
+     */
+    public String advise(Duration unbondingMin) {
+      if (source.isEmpty()) {
+        return describe();
+      }
+      Source found = source.get();
+      try {
+        if (found instanceof QbftHeaderSource && found.chain().node().qbftProof(0).isEmpty()) {
+          return location()
+              + ", but `deploy --stake chain` would fail, because "
+              + QbftHeaderSource.NO_PROOF;
+        }
+        Duration unbonding = found.unbonding().orElse(Duration.ZERO);
+        return unbonding.isZero() || unbonding.compareTo(unbondingMin) >= 0
+            ? describe()
+            : recommend(" --test-network")
+                + " (the unbonding period is under "
+                + unbondingMin.toDays()
+                + " days, which is too short for assets of value)";
+      } catch (IOException failed) {
+        return describe()
+            + " (could not check that `deploy` accepts them: "
+            + failed.getMessage()
+            + ")";
+      }
+    }
+
+    private String recommend(String options) {
+      return location()
+          + "; `deploy --stake chain"
+          + options
+          + "` makes them the bridge's validators";
+    }
+
+    private String location() {
       return "the chain keeps its validators in "
           + source
               .map(Source::describe)
-              .orElse("a QBFT validator contract, whose address the RPC does not reveal")
-          + "; `deploy --stake chain"
-          + (source.isEmpty() ? " --validator-contract ADDRESS" : "")
-          + "` makes them the bridge's validators";
+              .orElse("a QBFT validator contract, whose address the RPC does not reveal");
     }
   }
 

@@ -134,7 +134,7 @@ final class EscrowCoverTest {
     bridge.transfer(a, 1, HOLDER);
     assertContains(
         auditWith(temp, b.registry().stakeModule(), 0x800),
-        "slashable stake: none, because a staking module holds the stake",
+        "slashable stake: none, because the validators post no bonds",
         "Warning: no stake of chain 31452 can be slashed for the escrow on chain 31451");
   }
 

@@ -1,6 +1,15 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.app.StakeStubs.CUSTOM;
+import static dev.mallard.testnet.app.StakeStubs.SFC;
+import static dev.mallard.testnet.app.StakeStubs.STUB;
+import static dev.mallard.testnet.app.StakeStubs.VALIDATORS;
+import static dev.mallard.testnet.app.StakeStubs.address;
+import static dev.mallard.testnet.app.StakeStubs.coins;
+import static dev.mallard.testnet.app.StakeStubs.installSonic;
+import static dev.mallard.testnet.app.StakeStubs.recordedBlocks;
+import static dev.mallard.testnet.app.StakeStubs.seconds;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
@@ -55,9 +64,7 @@ import org.web3j.abi.datatypes.DynamicArray;
 import org.web3j.abi.datatypes.DynamicStruct;
 import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint256;
-import org.web3j.crypto.ECKeyPair;
 import org.web3j.crypto.Hash;
-import org.web3j.crypto.Keys;
 import org.web3j.crypto.Sign;
 import org.web3j.utils.Numeric;
 
@@ -65,15 +72,8 @@ import org.web3j.utils.Numeric;
 @Tag("system")
 @Tag("EPOCH-10")
 final class StakeSourceCommandsTest {
-  private static final BridgeAddress SFC = BridgeAddress.fromHex("0xfc00face" + "0".repeat(32));
-  private static final BridgeAddress STUB = BridgeAddress.fromHex("0x" + "77".repeat(20));
-  private static final String CUSTOM = "--stake-module=" + STUB.toHex();
   private static final String PRECOMPILE_ERROR =
       "rpc error: code = Internal desc = validator not found";
-
-  /** Validators' keys. Their accounts have no funds, so they cannot send a transaction. */
-  private static final List<ECKeyPair> VALIDATORS =
-      List.of(ECKeyPair.create(BigInteger.valueOf(501)), ECKeyPair.create(BigInteger.valueOf(502)));
 
   @TempDir private Path folder = Path.of("");
   private SetupChain chain;
@@ -92,9 +92,12 @@ final class StakeSourceCommandsTest {
   void anUnusableSourceIsRefusedBeforeAnythingIsSent() throws IOException {
     assertRefused("no source of the chain's own validators", "--stake=chain");
     assertRefused("does not answer", "--stake=staking-module");
-    assertRefused("does not answer", "--stake=chain", "--validator-contract=" + STUB.toHex());
+    String validatorContract = "--validator-contract=" + STUB.toHex();
+    assertRefused(
+        "--validator-contract: there is no contract at", "--stake=chain", validatorContract);
     assertRefused("there is no contract at", CUSTOM);
     chain.rpc.order("anvil_setCode", STUB.toHex(), "0x5f5ffd"); // Reverts.
+    assertRefused("does not answer", "--stake=chain", validatorContract);
     assertRefused("does not answer", CUSTOM);
     chain.rpc.order("anvil_setCode", STUB.toHex(), "0x60645f5260205ff3"); // Returns 100.
     assertRefused("so any account could join", CUSTOM);
@@ -103,7 +106,7 @@ final class StakeSourceCommandsTest {
     module.answer("stakeOf", new Address(chain.admin().address()), ONE);
     assertRefused("lower --bond-min", CUSTOM);
 
-    installSonic(Duration.ofDays(7));
+    installSonic(chain, Duration.ofDays(7));
     assertRefused("does not answer", "--stake=staking-module");
     assertRefused("--test-network", "--stake=chain");
     assertRefused("longer than the chain's", "--stake=chain", "--unbonding-days=14");
@@ -111,7 +114,7 @@ final class StakeSourceCommandsTest {
 
   @Test
   void theTrustingPeriodFollowsTheChainAndThenStays() throws Exception {
-    StubContract constants = installSonic(Duration.ofDays(30));
+    StubContract constants = installSonic(chain, Duration.ofDays(30));
     JsonReport.assertHas(
         JsonReport.of(0, "probe", chain.deployCommand()[1]), "/validatorSource='sonic_sfc'");
     assertContains(TestCli.run(chain.deployCommand("--stake=chain")), "take the escrow");
@@ -133,7 +136,7 @@ final class StakeSourceCommandsTest {
 
   @Test
   void aValidatorBacksOneBridgeKeyThroughItsNewestOwner() throws Exception {
-    installSonic(Duration.ofDays(21));
+    installSonic(chain, Duration.ofDays(21));
     TestCli.run(chain.deployCommand("--stake=chain"));
     String owner = TestCli.account(folder, "owner", 1);
     Home node = node();
@@ -180,7 +183,7 @@ final class StakeSourceCommandsTest {
 
   @Test
   void connectAuditAndCheckReportTrustAndCoverage() throws Exception {
-    installSonic(Duration.ofDays(7));
+    installSonic(chain, Duration.ofDays(7));
     TestCli.run(chain.deployCommand("--stake=chain", "--test-network", "--epoch-seconds=10"));
     try (SetupChain other = new SetupChain(folder, 31_482, 0)) {
       StubContract.install(other.rpc, STUB)
@@ -232,7 +235,7 @@ final class StakeSourceCommandsTest {
 
   @Test
   void aShortUnbondingPeriodIsReportedWhateverTheTrustingPeriod() throws Exception {
-    installSonic(Duration.ofDays(13));
+    installSonic(chain, Duration.ofDays(13));
     TestCli.run(chain.deployCommand("--stake=chain", "--test-network", "--unbonding-days=14"));
     assertContains(
         DeploymentCheck.run(chain.deployed()).toString(), "unbonding period is only 13 days");
@@ -249,7 +252,7 @@ final class StakeSourceCommandsTest {
 
   @Test
   void aFailedRpcIsNotTakenForTheSourcesAnswer() throws Exception {
-    installSonic(Duration.ofDays(14));
+    installSonic(chain, Duration.ofDays(14));
     try (DialectProxy proxy = new DialectProxy(anvil());
         ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
       failCalls(proxy, "0x" + selector("withdrawalPeriodTime()"), "header not found");
@@ -386,29 +389,12 @@ final class StakeSourceCommandsTest {
     }
   }
 
-  /** Installs an SFC whose validators have 60 and 40 tokens, and returns its constants contract. */
-  private StubContract installSonic(Duration unbonding) throws IOException {
-    StubContract sfc = StubContract.install(chain.rpc, SFC);
-    sfc.answer("totalActiveStake", coins(100));
-    sfc.answer("constsAddress", Numeric.toBigInt(STUB.toHex()));
-    sfc.answer("getEpochValidatorIDs", new Uint256(0), BigInteger.valueOf(32), ONE, ONE);
-    for (int i = 0; i < VALIDATORS.size(); i++) {
-      Uint256 id = new Uint256(i + 1L);
-      sfc.answer("getValidatorID", new Address(address(i)), id.getValue());
-      sfc.answer("getValidator", id, ZERO, coins(i == 0 ? 60 : 40), Numeric.toBigInt(address(i)));
-    }
-    StubContract constants = StubContract.install(chain.rpc, STUB);
-    constants.answer("withdrawalPeriodTime", seconds(unbonding));
-    return constants;
-  }
-
   /** Returns a rule that presents the stub as the header adapter, and serves GoQuorum's blocks. */
   private DialectProxy.Rule asHeaderAdapter(StubContract module) throws IOException {
     module.answer("registry", Numeric.toBigInt(chain.file().registry().toHex()));
     String creation = QbftHeaderStake.BINARY;
     String runtime = "0x" + creation.substring(creation.indexOf("fe60806040") + 2);
-    Path recorded = Path.of("../contracts-abi/src/test/recorded/goquorum-headers.json");
-    JsonArray blocks = new JsonObject(Files.readString(recorded)).getJsonArray("blocks");
+    JsonArray blocks = recordedBlocks();
     return call -> {
       if (call.is("eth_getBlockByNumber")) {
         // The recording starts at block 171, and its first four blocks have the same list.
@@ -553,17 +539,5 @@ final class StakeSourceCommandsTest {
     return candidates.stream()
         .map(StakeRegistry.Validator.class::cast)
         .collect(Collectors.toMap(each -> each.bridgeKey, each -> each.stake));
-  }
-
-  private static String address(int validator) {
-    return "0x" + Keys.getAddress(VALIDATORS.get(validator));
-  }
-
-  private static BigInteger coins(long count) {
-    return COIN.multiply(BigInteger.valueOf(count));
-  }
-
-  private static BigInteger seconds(Duration time) {
-    return BigInteger.valueOf(time.toSeconds());
   }
 }

@@ -24,6 +24,7 @@ import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.stake.Source;
+import dev.mallard.evm.stake.SourceTrial;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -172,10 +173,16 @@ public final class DeployCommand extends BaseCommand {
       WritableChain here = new WritableChain(plan, chain, admin);
       Optional<Source> source = stake.source(admin);
       boolean hasRegistry = here.isDeployed(here.registry());
-      if (!hasRegistry || isAdapterMissing(here, source)) {
+      boolean isUnbound = !hasRegistry || isAdapterMissing(here, source);
+      if (isUnbound) {
         stake.test(source, here, stakeMin);
       }
       RegistryRules rules = stake.rules(source, stakeMin, hasRegistry);
+      if (isUnbound && source.isPresent()) {
+        SourceTrial.warnings(
+                source.get(), plan.registry(), rules.weightMax(), safeguards.stakeFloor())
+            .forEach(this::warn);
+      }
       ContractDeployment deployment =
           new ContractDeployment(
               here,

@@ -12,6 +12,7 @@ import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.stake.Sources;
 import dev.mallard.guide.StakeSource;
 import java.io.IOException;
@@ -93,7 +94,7 @@ public final class ProbeCommand extends BaseCommand {
           String.format(Locale.ROOT, "  %-21s %-10s %s", key, value.orElse("-"), evidence));
       profile.put(key.toString(), new Setting(value, evidence));
     }
-    json.printText("Validators: " + validators.describe() + ".");
+    json.printText("Validators: " + validators.advise(RegistryRules.UNBONDING_MIN) + ".");
     List<String> problems = Preflight.problems(report);
     report.warnings().forEach(warning -> json.printText("Warning: " + warning + "."));
     problems.forEach(problem -> json.printText("Problem: " + problem + "."));

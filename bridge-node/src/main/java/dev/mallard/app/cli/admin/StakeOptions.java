@@ -25,13 +25,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code mallard deploy} that choose the source of the validators' weights. */
 final class StakeOptions extends CommandSupport {
   @Option(
       names = "--stake",
       paramLabel = "PLACE",
+      converter = PlaceConverter.class,
       description =
           "Where the validators' stake is held: 'bonds' in the StakeRegistry (default), the 'chain'"
               + " itself, as `mallard probe` detects it, or the 'staking-module' of a Cosmos"
@@ -74,7 +77,7 @@ final class StakeOptions extends CommandSupport {
       names = "--test-network",
       description =
           "Allow an unbonding period under 14 days or longer than the chain's, and --epoch-seconds."
-              + " `check --live` and `audit` report them.")
+              + " `check --live` and `audit` warn of short periods.")
   private boolean isTestNetwork;
 
   @Option(
@@ -83,7 +86,7 @@ final class StakeOptions extends CommandSupport {
       description = "With --test-network: the minimum length of an epoch (default: 6 hours).")
   private @Nullable Integer epochSeconds;
 
-  private enum Place {
+  enum Place {
     BONDS,
     STAKING_MODULE,
     CHAIN;
@@ -91,6 +94,20 @@ final class StakeOptions extends CommandSupport {
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Parses a place. Picocli's own error would list the constants' names beside the values. */
+  static final class PlaceConverter implements ITypeConverter<Place> {
+    @Override
+    public Place convert(String text) {
+      for (Place each : Place.values()) {
+        if (each.toString().equalsIgnoreCase(text.replace('_', '-'))) {
+          return each;
+        }
+      }
+      throw new TypeConversionException(
+          "'" + text + "' is not one of bonds, staking-module, chain");
     }
   }
 
@@ -114,6 +131,15 @@ final class StakeOptions extends CommandSupport {
       require(
           !usesBonds(),
           "--unbonding-days requires --stake staking-module, --stake chain or --stake-module");
+    }
+    // Another source may have no unbonding period at all, which only its chain can tell.
+    if (place == Place.STAKING_MODULE) {
+      requireUsableUnbondingDays();
+    }
+  }
+
+  private void requireUsableUnbondingDays() {
+    if (unbondingDays != null) {
       try {
         RegistryRules _ = rulesFor(BigInteger.ONE, Duration.ofDays(unbondingDays));
       } catch (IllegalArgumentException tooShort) {
@@ -126,15 +152,12 @@ final class StakeOptions extends CommandSupport {
   Optional<Source> source(Wallet payer) throws IOException {
     ChainClient chain = payer.chain();
     if (module != null) {
-      if (!chain.hasCode(module.toHex())) {
-        throw new IOException(
-            "--stake-module: there is no contract at "
-                + module.toHex()
-                + " on chain "
-                + chain.chainId());
-      }
+      requireContract(chain, "--stake-module", module);
       BridgeAddress sample = validator == null ? BridgeAddress.fromHex(payer.address()) : validator;
       return Optional.of(new CustomSource(chain, module, List.of(sample)));
+    }
+    if (validatorContract != null) {
+      requireContract(chain, "--validator-contract", validatorContract);
     }
     return switch (place) {
       case BONDS -> Optional.empty();
@@ -145,6 +168,14 @@ final class StakeOptions extends CommandSupport {
                   ? detected(chain)
                   : new QbftContractSource(chain, validatorContract));
     };
+  }
+
+  private static void requireContract(ChainClient chain, String option, BridgeAddress address)
+      throws IOException {
+    if (!chain.hasCode(address.toHex())) {
+      throw new IOException(
+          option + ": there is no contract at " + address.toHex() + " on chain " + chain.chainId());
+    }
   }
 
   private static Source detected(ChainClient chain) throws IOException {
@@ -161,7 +192,7 @@ final class StakeOptions extends CommandSupport {
     if (found.failure().isPresent()) {
       println("Note: " + found.describe() + ".");
     } else if (found.kind().isPresent() && !found.kind().equals(source.map(Source::kind))) {
-      println("Note: " + found.describe() + ". This choice is permanent.");
+      println("Note: " + found.advise(RegistryRules.UNBONDING_MIN) + ". This choice is permanent.");
     }
     if (source.isPresent()) {
       SourceTrial.require(source.get(), planned.file().registry(), stakeMin);
@@ -184,6 +215,7 @@ final class StakeOptions extends CommandSupport {
     if (source.isEmpty()) {
       rules = RegistryRules.defaults(stakeMin);
     } else if (isDeployed) {
+      requireUsableUnbondingDays();
       rules =
           rulesFor(
               stakeMin,
@@ -210,6 +242,7 @@ final class StakeOptions extends CommandSupport {
           "--unbonding-days: nothing is staked on this chain, so it has no unbonding period");
       return RegistryRules.permissioned(stakeMin);
     }
+    requireUsableUnbondingDays();
     Duration unbonding;
     if (unbondingDays != null) {
       unbonding = Duration.ofDays(unbondingDays);

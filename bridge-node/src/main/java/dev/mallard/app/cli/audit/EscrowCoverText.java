@@ -52,7 +52,7 @@ final class EscrowCoverText {
       case BONDS ->
           (Amounts.ofWei(cover.slashableStake().orElseThrow()) + unit(cover))
               + ", the smallest bonded stake of any quorum";
-      case STAKING_MODULE -> "none, because a staking module holds the stake";
+      case STAKING_MODULE -> "none, because the validators post no bonds";
       case LEDGER -> "none, because a ledger has no bonds";
       case NOT_REPORTABLE -> "none until the other chain has confirmed a validator set update";
       case FOREIGN_SET -> "none, because the trusted validator set is not in the other registry";
