@@ -11,7 +11,7 @@ const POLL_MILLIS = 15_000;
 
 const EXPLANATIONS: Record<EscrowCover['basis'], (here: string, there: string) => string> = {
   bonds: (_, there) => `This is the least that a quorum of the validators of ${there} has bonded.`,
-  staking_module: (_, there) => `A staking module holds the stake of ${there}, so the bridge can slash nothing.`,
+  staking_module: (_, there) => `The validators of ${there} post no bonds, so the bridge can slash nothing.`,
   ledger: (_, there) => `${there} is a ledger, which has no bonds.`,
   not_reportable: (here) => `A forgery can be slashed only after ${here} has confirmed a validator set update.`,
   foreign_set: (here, there) => `${here} trusts a validator set that is not in the registry of ${there}. Do not send.`,

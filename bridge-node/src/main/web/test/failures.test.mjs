@@ -54,7 +54,7 @@ test('the escrow stands beside the slashable stake, and is compared only at a na
   assert.match(text, /ETH\s+150\s+<b>USD<\/b>\s+1,234\.5\s+Slashable on Southchain\s+200 ETH/);
   assert.match(text, /rate of 2 ETH for 1 ETH comes from the message prices.*Other tokens have no known rate/);
   const south = await page.getByRole('region', { name: 'Locked on Southchain for Northchain' }).innerText();
-  assert.match(south, /Slashable on Northchain\s+Nothing\s+A staking module/);
+  assert.match(south, /Slashable on Northchain\s+Nothing\s+The validators of \w+ post no bonds/);
   assert.doesNotMatch(south, /worth/);
   await close(page);
 });
