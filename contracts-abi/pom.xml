@@ -28,6 +28,10 @@
   <build>
     <resources>
       <resource>
+        <!-- The compiled Algorand applications; compile_algorand.py writes them. -->
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
         <!-- Nodes tell dapps how the contracts are called. -->
         <directory>${solidity.target}</directory>
         <targetPath>dev/mallard/contracts</targetPath>

@@ -47,6 +47,7 @@ final class SpecMapTest {
           Map.entry("CATCH", 3),
           Map.entry("DLV", 6),
           Map.entry("EPOCH", 10),
+          Map.entry("AVM", 5),
           Map.entry("WIRE", 1));
 
   @Test
@@ -67,6 +68,7 @@ final class SpecMapTest {
   void everyClauseIsExercisedByATest() {
     Set<String> tested = find(SpecMapTest::isJavaTest, TEST_TAG);
     tested.addAll(find(SpecMapTest::isSolidityTest, MENTION));
+    tested.addAll(find(SpecMapTest::isPythonTest, MENTION));
     assertEquals(Set.of(), missing(tested), "clauses that no test names");
   }
 
@@ -119,18 +121,23 @@ final class SpecMapTest {
   }
 
   /**
-   * Returns whether the path is a Java, Solidity or Go source file, in the main or test code of any
-   * module.
+   * Returns whether the path is a Java, Solidity, Go or Python source file, in the main or test
+   * code of any module.
    */
   private static boolean isSource(String path) {
     return path.contains("/src/")
         && !isBuildOutput(path)
-        && Stream.of(".java", ".sol", ".go").anyMatch(path::endsWith);
+        && Stream.of(".java", ".sol", ".go", ".py").anyMatch(path::endsWith);
   }
 
   private static boolean isMainSource(String path) {
     return (path.contains("/src/main/java/") && path.endsWith(".java"))
-        || (isSolidity(path) && path.contains("/src/main/"));
+        || (isSolidity(path) && path.contains("/src/main/"))
+        || (path.startsWith("contracts-abi/src/main/") && path.endsWith(".py"));
+  }
+
+  private static boolean isPythonTest(String path) {
+    return path.startsWith("contracts-abi/src/test/") && path.endsWith(".py");
   }
 
   private static boolean isJavaTest(String path) {

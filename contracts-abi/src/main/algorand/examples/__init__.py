@@ -1,0 +1,1 @@
+"""Example applications that send and receive messages."""

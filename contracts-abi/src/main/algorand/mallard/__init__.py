@@ -1,0 +1,1 @@
+"""The Algorand applications of Mallard, in Algorand Python."""

@@ -1,0 +1,1 @@
+"""The Inbox application, where messages from other chains are accepted and executed."""

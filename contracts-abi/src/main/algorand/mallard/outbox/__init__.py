@@ -1,0 +1,1 @@
+"""The Outbox application, where messages leave Algorand."""

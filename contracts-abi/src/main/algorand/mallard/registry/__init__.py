@@ -1,0 +1,1 @@
+"""The StakeRegistry application, where validators bond ALGO."""

@@ -1,0 +1,38 @@
+"""The cap on new stake and the floor under the total, as in `StakeLimits.sol` ([EPOCH-2])."""
+
+from algopy import BigUInt, Global, UInt64, subroutine
+
+from mallard.arithmetic import larger, saturate, saturating_sub
+from mallard.registry.candidates import Candidates
+
+# One part in this many of the current stake may be newly bonded at once, and again each `growth_seconds`.
+GROWTH_PARTS = 10
+
+
+class Growth(Candidates):
+    """Keeps a rich newcomer from taking over a validator set faster than others can respond."""
+
+    @subroutine
+    def _use_allowance(self, amount: UInt64, least_bond: UInt64) -> None:
+        """Count new stake. While the allowance is unused, the least bond that gets a place always passes."""
+        allowance = self.state.value.allowance
+        if allowance == 0 or self.rules.growth_seconds == 0:
+            return
+        elapsed = Global.latest_timestamp - self.state.value.allowance_used_at
+        returned = saturate(BigUInt(elapsed) * allowance // self.rules.growth_seconds)
+        used = saturating_sub(self.state.value.allowance_used, returned)
+        assert amount <= saturating_sub(allowance, used) or (used == 0 and amount <= least_bond), (
+            "the stake grows too fast"
+        )
+        self.state.value.allowance_used = used + amount
+        self.state.value.allowance_used_at = Global.latest_timestamp
+
+    @subroutine
+    def _follow_total(self, total: UInt64) -> None:
+        """Refuse an epoch below the floor. Otherwise adjust the floor and the allowance to its stake."""
+        floor = self.state.value.stake_floor
+        assert total >= floor, "the stake is below the floor"
+        # What has come back so far counts at the former rate.
+        self._use_allowance(UInt64(0), UInt64(0))
+        self.state.value.stake_floor = (total + 1) // 2 if floor == 0 else larger(floor, total // 4)
+        self.state.value.allowance = (total + (GROWTH_PARTS - 1)) // GROWTH_PARTS
