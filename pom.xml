@@ -70,6 +70,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <prometheus.version>1.10.0</prometheus.version>
     <logback.version>1.6.10</logback.version>
+    <msgpack.version>0.9.12</msgpack.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -202,6 +203,11 @@
             <artifactId>guava</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.msgpack</groupId>
+        <artifactId>msgpack-core</artifactId>
+        <version>${msgpack.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>
@@ -801,7 +807,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds GoQuorum and Sonic, whose clients must be on the PATH. -->
+      <!-- Adds GoQuorum, Sonic and Algorand, whose clients must be on the PATH. -->
       <id>clients</id>
       <build>
         <plugins>

@@ -78,6 +78,20 @@ public final class HttpEndpoint {
     this(url, Shared.CLIENT, responseTimeout, responseBytesMax);
   }
 
+  private HttpEndpoint(HttpEndpoint base, HttpRequest template) {
+    this.name = base.name;
+    this.addresses = base.addresses;
+    this.responseTimeout = base.responseTimeout;
+    this.responseBytesMax = base.responseBytesMax;
+    this.template = template;
+  }
+
+  /** Returns an endpoint that also sends the given header with every request. */
+  public HttpEndpoint withHeader(String header, String value) {
+    return new HttpEndpoint(
+        this, HttpRequest.newBuilder(template, (k, v) -> true).header(header, value).build());
+  }
+
   /**
    * Returns a builder for an RPC client. The client trusts the JVM's CAs and those added with
    * {@link ServerTrust#addRpcCas}.
@@ -146,12 +160,28 @@ public final class HttpEndpoint {
    * as {@link #post(byte[])} does.
    */
   public byte[] post(String path, byte[] json) throws IOException {
-    HttpRequest request =
+    return post(path, "application/json", json);
+  }
+
+  /** Posts an idempotent request of any content type. Fails as {@link #post(byte[])} does. */
+  public byte[] post(String path, String contentType, byte[] body) throws IOException {
+    return send(
         HttpRequest.newBuilder(template, (k, v) -> true)
             .uri(resolve(path))
-            .header("content-type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofByteArray(json))
-            .build();
+            .header("content-type", contentType)
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+            .build());
+  }
+
+  /**
+   * Sends a GET request to a path below the endpoint's URL, and returns the response body. Fails as
+   * {@link #post(byte[])} does.
+   */
+  public byte[] getOrThrow(String path) throws IOException {
+    return send(HttpRequest.newBuilder(template, (k, v) -> true).uri(resolve(path)).build());
+  }
+
+  private byte[] send(HttpRequest request) throws IOException {
     HttpResponse<byte[]> response =
         addresses.call(route -> {
           try {

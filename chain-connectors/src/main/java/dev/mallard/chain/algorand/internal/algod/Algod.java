@@ -1,0 +1,206 @@
+package dev.mallard.chain.algorand.internal.algod;
+
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
+import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes32;
+import org.apache.tuweni.bytes.Bytes;
+
+/** A blocking client for one algod. Responses are bounded in time and size. Thread-safe. */
+public final class Algod {
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  /** How long algod holds a request for a block that does not come. */
+  private static final Duration BLOCK_WAIT = Duration.ofSeconds(60);
+
+  private final AlgodHttp http;
+  private final AlgodHttp longPoll;
+
+  /** Creates a client without connecting. The API token may be empty. */
+  public Algod(URI url, String token) {
+    this(url, token, TIMEOUT);
+  }
+
+  public Algod(URI url, String token, Duration timeout) {
+    this.http = new AlgodHttp(url, token, timeout);
+    this.longPoll = new AlgodHttp(url, token, timeout.plus(BLOCK_WAIT));
+  }
+
+  /** Returns the URL for display, without credentials. */
+  public String name() {
+    return http.name();
+  }
+
+  public NodeStatus status() throws AlgodException {
+    return json("/v2/status", NodeStatus::of);
+  }
+
+  /** Returns the status when a later round exists, or after 60 seconds without one. */
+  public NodeStatus waitForBlockAfter(long round) throws AlgodException {
+    return longPoll.get("/v2/status/wait-for-block-after/" + round, body -> NodeStatus.of(Json.parse(body)));
+  }
+
+  /** Returns parameters that are valid from the last round, for as long as the protocol allows. */
+  public TransactionParams transactionParams() throws AlgodException {
+    return json("/v2/transactions/params", json ->
+        new TransactionParams(
+            json.text("genesis-id"),
+            Bytes32.wrap(json.bytes("genesis-hash")),
+            json.uint64("min-fee"),
+            json.uint64("fee"),
+            json.uint64("last-round"),
+            json.uint64("last-round") + TransactionParams.LIFETIME_MAX));
+  }
+
+  public Bytes32 genesisHash() throws AlgodException {
+    return transactionParams().genesisHash();
+  }
+
+  /** Returns an account, whose amount is zero if it does not exist. */
+  public Account account(Address address) throws AlgodException {
+    return json("/v2/accounts/" + address + "?exclude=all", Account::of);
+  }
+
+  public Application application(long id) throws AlgodException {
+    return json("/v2/applications/" + Long.toUnsignedString(id), Application::of);
+  }
+
+  /** Returns a box at the last round, or empty if algod says that it does not exist. */
+  public Optional<Box> box(long applicationId, Bytes name) throws AlgodException {
+    String query = URLEncoder.encode("b64:" + name.toBase64String(), StandardCharsets.UTF_8);
+    try {
+      return json(
+          "/v2/applications/" + Long.toUnsignedString(applicationId) + "/box?name=" + query,
+          json -> Optional.of(new Box(json.uint64("round"), json.bytes("value"))));
+    } catch (AlgodException.NotFound e) {
+      // A proxy's 404 says nothing about the box.
+      if (String.valueOf(e.getMessage()).endsWith("box not found")) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Returns a block whose transactions match its header.
+   *
+   * @throws AlgodException.NotFound if the round is in the future, or has been pruned
+   */
+  public Block block(long round) throws AlgodException {
+    return http.get("/v2/blocks/" + round + "?format=msgpack", body -> {
+      Block block = Block.parse(body);
+      if (block.round() != round) {
+        throw new IllegalArgumentException("requested block " + round + ", but got " + block.round());
+      }
+      return block;
+    });
+  }
+
+  /**
+   * Puts a group into algod's pool. This also succeeds if the same group is already in the pool or
+   * in a block, so it is safe to repeat.
+   *
+   * @throws AlgodException.Rejected if the group fails
+   */
+  public void send(SignedGroup group) throws AlgodException {
+    try {
+      http.post("/v2/transactions", "application/x-binary", group.encoded(), Function.identity());
+    } catch (AlgodException.Rejected e) {
+      String duplicate = "transaction already in ledger: " + group.ids().getFirst();
+      // A group that holds its first transaction twice is refused in the same words.
+      boolean isDistinct = Set.copyOf(group.ids()).size() == group.ids().size();
+      if (!isDistinct || !String.valueOf(e.getMessage()).contains(duplicate)) {
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Sends a group, and waits until a block includes it.
+   *
+   * @throws AlgodException.Rejected if the group fails, is dropped from the pool, or expires
+   * @throws AlgodException.NotFound if algod has lost the group, as it does in a restart
+   * @throws AlgodException.Unreachable also if there is no new block for 60 seconds
+   */
+  public List<PendingTransaction> sendAndWait(SignedGroup group) throws AlgodException {
+    send(group);
+    long round = status().lastRound();
+    while (!isConfirmed(group, round)) {
+      long next = waitForBlockAfter(round).lastRound();
+      if (next <= round) {
+        throw new AlgodException.Unreachable("algod at " + name() + ": no block after round " + round);
+      }
+      round = next;
+    }
+    List<PendingTransaction> results = new ArrayList<>();
+    for (TransactionId id : group.ids()) {
+      results.add(pendingTransaction(id));
+    }
+    return List.copyOf(results);
+  }
+
+  /**
+   * Returns a transaction that is in the pool or in a recent block.
+   *
+   * @throws AlgodException.NotFound if algod does not know it
+   */
+  public PendingTransaction pendingTransaction(TransactionId id) throws AlgodException {
+    return http.get("/v2/transactions/pending/" + id + "?format=msgpack", body -> {
+      MsgpackMap result = MsgpackValue.parse(body).map();
+      return new PendingTransaction(
+          result.get("confirmed-round").uint64(),
+          http.printable(result.get("pool-error").text()),
+          ExecutedTransaction.ofResult(result));
+    });
+  }
+
+  /**
+   * Runs a group on the state of the last round, without the transactions in the pool.
+   *
+   * @throws AlgodException.Rejected if the group is invalid as a whole; other failures are returned
+   */
+  public Simulation simulate(Group group, Simulation.Mode mode) throws AlgodException {
+    return http.post(
+        "/v2/transactions/simulate?format=msgpack",
+        "application/msgpack",
+        Simulation.request(group, mode),
+        body -> {
+          Simulation simulation = Simulation.parse(body, mode, http::printable);
+          if (simulation.transactions().size() != group.transactions().size()) {
+            throw new IllegalArgumentException("the simulation has another number of transactions");
+          }
+          return simulation;
+        });
+  }
+
+  private boolean isConfirmed(SignedGroup group, long lastRound) throws AlgodException {
+    PendingTransaction first = pendingTransaction(group.ids().getFirst());
+    if (first.confirmedRound() != 0) {
+      return true;
+    }
+    if (!first.poolError().isEmpty()) {
+      throw new AlgodException.Rejected(first.poolError());
+    }
+    if (lastRound >= group.lastValid()) {
+      throw new AlgodException.Rejected("the group expired after round " + group.lastValid());
+    }
+    return false;
+  }
+
+  private <T> T json(String path, Function<Json, T> decode) throws AlgodException {
+    return http.get(path, body -> decode.apply(Json.parse(body)));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.mallard.chain.algorand.internal.algod;
+
+import dev.mallard.chain.Printable;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Sends requests to algod, and turns every failure into an {@link AlgodException}. */
+final class AlgodHttp {
+  /** A block has at most 5 MiB of transactions, and comes with a certificate. */
+  private static final int RESPONSE_BYTES_MAX = 8 << 20;
+
+  private static final int MESSAGE_CHARS_MAX = 1_000;
+
+  private final HttpEndpoint endpoint;
+  private final String token;
+
+  private interface Request {
+    byte[] send() throws IOException;
+  }
+
+  AlgodHttp(URI url, String token, Duration timeout) {
+    // The JDK would quote an invalid header value in its exception.
+    if (!token.matches("[!-~]*")) {
+      throw new IllegalArgumentException("the API token must be printable ASCII without spaces");
+    }
+    HttpEndpoint plain = new HttpEndpoint(url, timeout, RESPONSE_BYTES_MAX);
+    this.endpoint = token.isEmpty() ? plain : plain.withHeader("X-Algo-API-Token", token);
+    this.token = token;
+  }
+
+  String name() {
+    return endpoint.name();
+  }
+
+  <T> T get(String path, Function<byte[], T> decode) throws AlgodException {
+    return exchange(() -> endpoint.getOrThrow(path), decode);
+  }
+
+  <T> T post(String path, String contentType, Bytes body, Function<byte[], T> decode) throws AlgodException {
+    return exchange(() -> endpoint.post(path, contentType, body.toArray()), decode);
+  }
+
+  /**
+   * Makes algod's text safe to show. The middle of a long text is cut, because algod often prints a
+   * whole transaction before the reason.
+   */
+  String printable(String text) {
+    String safe = Printable.of(endpoint.redact(token.isEmpty() ? text : text.replace(token, "…")));
+    int half = MESSAGE_CHARS_MAX / 2;
+    return safe.length() <= MESSAGE_CHARS_MAX
+        ? safe
+        : Printable.cut(safe, half) + safe.substring(safe.length() - half);
+  }
+
+  private <T> T exchange(Request request, Function<byte[], T> decode) throws AlgodException {
+    try {
+      return decode.apply(request.send());
+    } catch (HttpStatusException e) {
+      throw failure(e);
+    } catch (HttpEndpoint.TooLongException | IllegalArgumentException e) {
+      throw new AlgodException.Malformed(describe("invalid response: " + e.getMessage()));
+    } catch (IOException e) {
+      // The cause is dropped, because it may quote a response that echoes the token.
+      throw new AlgodException.Unreachable(describe(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private AlgodException failure(HttpStatusException response) {
+    String reason = reason(response);
+    return switch (response.status()) {
+      case 400 -> new AlgodException.Rejected(printable(reason));
+      case 401, 403 -> new AlgodException.Unauthorized(describe("the API token is missing or wrong"));
+      case 404 -> new AlgodException.NotFound(describe(reason));
+      default -> new AlgodException.Unreachable(describe("HTTP status " + response.status() + ": " + reason));
+    };
+  }
+
+  private static String reason(HttpStatusException response) {
+    try {
+      return Json.parse(response.body().getBytes(StandardCharsets.UTF_8)).text("message");
+    } catch (IllegalArgumentException notFromAlgod) {
+      return response.body();
+    }
+  }
+
+  private String describe(String problem) {
+    return "algod at " + name() + ": " + printable(problem);
+  }
+}

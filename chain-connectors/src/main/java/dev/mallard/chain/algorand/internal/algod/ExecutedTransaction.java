@@ -1,0 +1,68 @@
+package dev.mallard.chain.algorand.internal.algod;
+
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
+import dev.mallard.chain.algorand.internal.tx.Fees;
+import dev.mallard.chain.algorand.internal.tx.OnCompletion;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * A transaction with its logs and inner transactions. Fields that its type lacks are zero or empty.
+ *
+ * @param type Algorand's name of the type, such as {@code pay} or {@code appl}
+ * @param applicationId the called or created application
+ * @param receiver the receiver of a payment
+ * @param feeUsage its own {@linkplain Fees fee usage}, without that of signatures
+ */
+public record ExecutedTransaction(
+    String type, Address sender, long applicationId, OnCompletion onCompletion, List<Bytes> arguments,
+    Address receiver, long amount, long feeUsage, List<Bytes> logs, List<ExecutedTransaction> inner) {
+  public ExecutedTransaction {
+    arguments = List.copyOf(arguments);
+    logs = List.copyOf(logs);
+    inner = List.copyOf(inner);
+  }
+
+  /** Returns this transaction and all below it, in the order in which they started. */
+  public Stream<ExecutedTransaction> tree() {
+    return Stream.concat(Stream.of(this), inner.stream().flatMap(ExecutedTransaction::tree));
+  }
+
+  /** Reads the form that blocks use. */
+  static ExecutedTransaction ofBlockEntry(MsgpackMap entry) {
+    MsgpackMap effects = entry.get("dt").map();
+    return of(
+        entry.get("txn").map(),
+        entry.get("apid").uint64(),
+        effects.get("lg"),
+        effects.get("itx").list(each -> ofBlockEntry(each.map())));
+  }
+
+  /** Reads the form that pending and simulated transactions use. */
+  static ExecutedTransaction ofResult(MsgpackMap result) {
+    return of(
+        result.get("txn").map().get("txn").map(),
+        result.get("application-index").uint64(),
+        result.get("logs"),
+        result.get("inner-txns").list(each -> ofResult(each.map())));
+  }
+
+  private static ExecutedTransaction of(
+      MsgpackMap fields, long createdId, MsgpackValue logs, List<ExecutedTransaction> inner) {
+    long calledId = fields.get("apid").uint64();
+    return new ExecutedTransaction(
+        fields.get("type").text(),
+        new Address(fields.get("snd").bytes32()),
+        calledId == 0 ? createdId : calledId,
+        OnCompletion.of(fields.get("apan").uint64()),
+        fields.get("apaa").list(MsgpackValue::bytes),
+        new Address(fields.get("rcv").bytes32()),
+        fields.get("amt").uint64(),
+        Fees.usage(fields),
+        logs.list(MsgpackValue::bytes),
+        inner);
+  }
+}

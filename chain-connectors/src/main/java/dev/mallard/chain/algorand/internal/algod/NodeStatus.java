@@ -1,0 +1,19 @@
+package dev.mallard.chain.algorand.internal.algod;
+
+import dev.mallard.chain.Printable;
+import java.time.Duration;
+
+/**
+ * How far an algod has come.
+ *
+ * @param consensusVersion the name of the protocol of the last round, which is a URL
+ */
+public record NodeStatus(long lastRound, String consensusVersion, Duration sinceLastRound, boolean isCatchingUp) {
+  static NodeStatus of(Json json) {
+    return new NodeStatus(
+        json.uint64("last-round"),
+        Printable.of(json.text("last-version")),
+        Duration.ofNanos(json.uint64("time-since-last-round")),
+        json.uint64("catchup-time") != 0);
+  }
+}

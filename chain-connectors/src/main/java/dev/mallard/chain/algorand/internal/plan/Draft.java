@@ -1,0 +1,145 @@
+package dev.mallard.chain.algorand.internal.plan;
+
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.tx.References;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.apache.tuweni.bytes.Bytes;
+
+/** A group while it is being planned: the caller's transactions, and what has been added to them. */
+final class Draft {
+  private final List<Transaction> calls;
+  private final Signer payer;
+  private final Optional<IntFunction<Transaction>> filler;
+  private final TransactionParams params;
+  private final List<References> references = new ArrayList<>();
+  private int fillers;
+  private int innerCalls;
+
+  Draft(List<Transaction> calls, Signer payer, Optional<IntFunction<Transaction>> filler, TransactionParams params) {
+    this.calls = calls.stream().map(call -> call.withFee(0)).toList();
+    this.payer = payer;
+    this.filler = filler;
+    this.params = params;
+  }
+
+  Draft withoutAdditions() {
+    return new Draft(calls, payer, filler, params);
+  }
+
+  /** A filler that issues inner calls comes first, so that the other calls can use their budget. */
+  int firstCall() {
+    return innerCalls > 0 ? 1 : 0;
+  }
+
+  int size() {
+    return transactions().size();
+  }
+
+  /** Returns the group with the given fee on the payer's first transaction. */
+  Group group(long fee) throws AlgodException.Rejected {
+    List<Transaction> transactions = transactions();
+    while (!declareReferences(transactions)) {
+      addFiller("references");
+      transactions = transactions();
+    }
+    if (transactions.size() > Group.SIZE_MAX) {
+      throw new AlgodException.Rejected("the calls and their fee need more than 16 transactions");
+    }
+    int paying = transactions.stream().map(this::isFromPayer).toList().indexOf(true);
+    transactions.set(paying, transactions.get(paying).withFee(fee));
+    return new Group(transactions, params);
+  }
+
+  /** Returns what the payer spends or locks by its own calls, without the fee. */
+  long payerBalanceNeeded() {
+    return calls.stream().filter(this::isFromPayer).mapToLong(Transaction::balanceNeeded).sum();
+  }
+
+  void addReferences(List<References> undeclared) {
+    references.addAll(undeclared);
+  }
+
+  /** Adds fillers until the group has the given size, and returns whether it was smaller. */
+  boolean growTo(long size, String purpose) throws AlgodException.Rejected {
+    boolean isSmaller = size() < size;
+    while (size() < size) {
+      addFiller(purpose);
+    }
+    return isSmaller;
+  }
+
+  /**
+   * Adds the budget of {@code count} application calls. They are inner calls as far as possible.
+   *
+   * @param innerTransactions how many inner transactions the group has so far
+   */
+  void addBudget(long count, int innerTransactions) throws AlgodException.Rejected {
+    int capacity = Group.INNER_TRANSACTIONS_MAX - innerTransactions;
+    for (long i = 0; i < count; i++) {
+      if (fillers > 0 && capacity > 0) {
+        innerCalls++;
+        capacity--;
+      } else {
+        addFiller("opcode budget");
+      }
+    }
+  }
+
+  private void addFiller(String purpose) throws AlgodException.Rejected {
+    if (filler.isEmpty()) {
+      throw new AlgodException.Rejected("the group needs a filler call for its " + purpose);
+    }
+    fillers++;
+    if (size() > Group.SIZE_MAX) {
+      throw new AlgodException.Rejected("the group needs more than 16 transactions for its " + purpose);
+    }
+  }
+
+  private List<Transaction> transactions() {
+    List<Transaction> transactions = new ArrayList<>(calls);
+    for (int i = 0; i < fillers; i++) {
+      int count = i == 0 ? innerCalls : 0;
+      // Equal transactions would have the same id.
+      Transaction call = filler.orElseThrow().apply(count).withFee(0).withNote(Bytes.of(i));
+      transactions.add(count > 0 ? 0 : transactions.size(), call);
+    }
+    if (transactions.stream().noneMatch(this::isFromPayer)) {
+      transactions.add(Transaction.pay(payer, payer.address(), 0));
+    }
+    return transactions;
+  }
+
+  /** Puts each reference where it takes the fewest slots, and returns whether all fit. */
+  private boolean declareReferences(List<Transaction> transactions) {
+    for (References needed : references) {
+      Optional<Integer> best =
+          IntStream.range(0, transactions.size())
+              .boxed()
+              .filter(i -> transactions.get(i).isApplicationCall())
+              .filter(i -> transactions.get(i).plus(needed).referenceCount() <= References.COUNT_MAX)
+              .min(Comparator.comparingInt(i -> slots(transactions.get(i), needed)));
+      if (best.isEmpty()) {
+        return false;
+      }
+      transactions.set(best.get(), transactions.get(best.get()).plus(needed));
+    }
+    return true;
+  }
+
+  private static int slots(Transaction call, References needed) {
+    return call.plus(needed).referenceCount() - call.referenceCount();
+  }
+
+  private boolean isFromPayer(Transaction transaction) {
+    return transaction.sender().address().equals(payer.address());
+  }
+}

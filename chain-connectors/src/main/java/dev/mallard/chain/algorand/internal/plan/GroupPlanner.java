@@ -1,0 +1,182 @@
+package dev.mallard.chain.algorand.internal.plan;
+
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
+import dev.mallard.chain.algorand.internal.algod.Simulation;
+import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.algorand.internal.tx.Fees;
+import dev.mallard.chain.algorand.internal.tx.LogicSignature;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * Completes a group by simulation: declares its references, adds filler calls for more references
+ * and budget, and puts the whole fee on the payer. The caller's transactions stay together and in
+ * order. If the payer sends none of the group's transactions, it adds an empty payment to itself.
+ *
+ * <p>A plan fits the state of the last round. It does not account for groups in the pool.
+ */
+public final class GroupPlanner {
+  /** The highest fee of a plan, and the fee of drafts: 1 ALGO, several times that of a full group. */
+  private static final long FEE_MAX = 1_000_000;
+
+  private static final int SIMULATIONS_MAX = 32;
+
+  /** The opcode budget that each top-level or inner application call adds. */
+  private static final int BUDGET_PER_CALL = 700;
+
+  private static final String LOGIC_BUDGET = "logic signature budget";
+  private static final String BUDGET_EXCEEDED = "dynamic cost budget exceeded";
+
+  private final Algod algod;
+  private final Signer payer;
+  private final Optional<IntFunction<Transaction>> filler;
+
+  /** Creates a planner for groups that need no filler call. */
+  public GroupPlanner(Algod algod, Signer payer) {
+    this(algod, payer, Optional.empty());
+  }
+
+  /**
+   * Creates a planner that may add filler calls.
+   *
+   * @param filler returns an application call that issues the given number of inner application
+   *     calls, which may be zero, and has no other effect; its note is replaced
+   */
+  public GroupPlanner(Algod algod, Signer payer, IntFunction<Transaction> filler) {
+    this(algod, payer, Optional.of(filler));
+  }
+
+  private GroupPlanner(Algod algod, Signer payer, Optional<IntFunction<Transaction>> filler) {
+    this.algod = algod;
+    this.payer = payer;
+    this.filler = filler;
+  }
+
+  /**
+   * Plans and sends the calls, waits for their block, and returns one result for each call.
+   *
+   * @throws AlgodException.Rejected if the calls fail
+   */
+  public List<ExecutedTransaction> execute(List<Transaction> calls) throws AlgodException {
+    Plan.Ready plan = plan(calls).orThrow();
+    return algod.sendAndWait(plan.signed()).stream()
+        .skip(plan.firstCall())
+        .limit(calls.size())
+        .map(PendingTransaction::transaction)
+        .toList();
+  }
+
+  public Plan plan(List<Transaction> calls) throws AlgodException {
+    return plan(calls, algod.transactionParams());
+  }
+
+  /** Plans with the given parameters, such as a pinned genesis hash or a shorter validity. */
+  public Plan plan(List<Transaction> calls, TransactionParams params) throws AlgodException {
+    Draft draft = new Draft(calls, payer, filler, params);
+    long spendable = algod.account(payer.address()).spendable() - draft.payerBalanceNeeded();
+    try {
+      return complete(draft, Math.clamp(spendable, 0, FEE_MAX));
+    } catch (AlgodException.Rejected e) {
+      return new Plan.Failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Plan complete(Draft draft, long affordableFee) throws AlgodException {
+    draft.growTo(sizeForLogicArguments(draft.group(0)), "logic signature arguments");
+    long budgetStep = 1;
+    for (int i = 0; i < SIMULATIONS_MAX; i++) {
+      Group unpaid = draft.group(0);
+      long draftFee = Math.max(affordableFee, unpaid.minFee());
+      Simulation relaxed = algod.simulate(draft.group(draftFee), Simulation.Mode.RELAXED);
+      if (isOutOfLogicBudget(relaxed)) {
+        addLogicSignatureBudget(draft);
+        continue;
+      }
+      if (relaxed.failure().isPresent()) {
+        return new Plan.Failed(relaxed.failure().get());
+      }
+      if (addWhatIsMissing(draft, unpaid, relaxed)) {
+        continue;
+      }
+      long fee = fee(unpaid, relaxed);
+      Group group = draft.group(fee);
+      Simulation strict = algod.simulate(group, Simulation.Mode.STRICT);
+      if (strict.failure().isEmpty()) {
+        return new Plan.Ready(group, group.sign(), fee, draft.firstCall(), strict);
+      }
+      if (!isOutOfBudget(strict)) {
+        return new Plan.Failed(strict.failure().get());
+      }
+      // The total suffices, but a program runs out before its own inner calls add their budget.
+      int inner = relaxed.innerTransactions().size();
+      draft.addBudget(Math.clamp(Group.INNER_TRANSACTIONS_MAX - inner, 1, budgetStep), inner);
+      budgetStep *= 2;
+    }
+    return new Plan.Failed("the group's needs still change after " + SIMULATIONS_MAX + " simulations");
+  }
+
+  /** Adds one kind of missing resource, and returns whether the draft has changed. */
+  private static boolean addWhatIsMissing(Draft draft, Group group, Simulation simulation)
+      throws AlgodException.Rejected {
+    long logicBudget =
+        simulation.logicSignatureBudgetConsumed()
+            + group.logicSignatures().stream().mapToLong(LogicSignature::reservedBudget).sum();
+    if (draft.growTo(Math.ceilDiv(logicBudget, LogicSignature.BUDGET_PER_TRANSACTION), LOGIC_BUDGET)) {
+      return true;
+    }
+    if (!simulation.undeclared().isEmpty()) {
+      draft.addReferences(simulation.undeclared());
+      return true;
+    }
+    long missing = simulation.budgetConsumed() - simulation.budgetAdded();
+    draft.addBudget(Math.ceilDiv(missing, BUDGET_PER_CALL), simulation.innerTransactions().size());
+    return missing > 0;
+  }
+
+  /**
+   * Algod grants logic signatures no extra budget, so their cost is measured in a group of the
+   * largest size.
+   */
+  private void addLogicSignatureBudget(Draft draft) throws AlgodException {
+    Draft largest = draft.withoutAdditions();
+    largest.growTo(Group.SIZE_MAX, LOGIC_BUDGET);
+    Group unpaid = largest.group(0);
+    Simulation simulation = algod.simulate(largest.group(unpaid.minFee()), Simulation.Mode.RELAXED);
+    if (isOutOfLogicBudget(simulation)) {
+      throw new AlgodException.Rejected(simulation.failure().orElseThrow());
+    }
+    long size = Math.ceilDiv(simulation.logicSignatureBudgetConsumed(), LogicSignature.BUDGET_PER_TRANSACTION);
+    draft.growTo(Math.max(size, draft.size() + 1L), LOGIC_BUDGET);
+  }
+
+  /** Logic signatures run before all applications. */
+  private static boolean isOutOfLogicBudget(Simulation simulation) {
+    return simulation.budgetConsumed() == 0 && isOutOfBudget(simulation);
+  }
+
+  private static boolean isOutOfBudget(Simulation simulation) {
+    return simulation.failure().filter(reason -> reason.contains(BUDGET_EXCEEDED)).isPresent();
+  }
+
+  /** Returns the group size whose pooled allowance holds the logic signatures' arguments. */
+  private static int sizeForLogicArguments(Group group) {
+    int bytes = group.logicSignatures().stream().mapToInt(LogicSignature::argumentBytes).sum();
+    return Math.ceilDiv(bytes, LogicSignature.BYTES_PER_TRANSACTION);
+  }
+
+  private static long fee(Group group, Simulation simulation) throws AlgodException.Rejected {
+    long inner = simulation.innerTransactions().stream().mapToLong(ExecutedTransaction::feeUsage).sum();
+    long fee = Fees.microAlgos(group.feeUsage() + inner, group.params().minFee());
+    if (fee > FEE_MAX) {
+      throw new AlgodException.Rejected("the fee of " + fee + " microALGO exceeds the limit of 1 ALGO");
+    }
+    return fee;
+  }
+}

@@ -1,0 +1,42 @@
+package dev.mallard.chain.algorand.internal.plan;
+
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Simulation;
+import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+
+/** A complete group, or the reason why there is none. */
+public sealed interface Plan {
+  /**
+   * Returns the complete group.
+   *
+   * @throws AlgodException.Rejected with the reason, if there is none
+   */
+  Ready orThrow() throws AlgodException.Rejected;
+
+  /**
+   * A group that passed a simulation under the chain's limits.
+   *
+   * @param signed {@code group} with its signatures
+   * @param fee the pooled fee in microALGO
+   * @param firstCall the position of the caller's first transaction; the others follow it directly
+   */
+  record Ready(Group group, SignedGroup signed, long fee, int firstCall, Simulation simulation) implements Plan {
+    public int innerTransactionCount() {
+      return simulation.innerTransactions().size();
+    }
+
+    @Override
+    public Ready orThrow() {
+      return this;
+    }
+  }
+
+  /** The calls fail, or need more than a group can have. */
+  record Failed(String reason) implements Plan {
+    @Override
+    public Ready orThrow() throws AlgodException.Rejected {
+      throw new AlgodException.Rejected(reason);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.mallard.chain.algorand.internal.tx;
+
+import dev.mallard.chain.algorand.internal.codec.Msgpack;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import dev.mallard.chain.algorand.internal.codec.Sha512t256;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.tuweni.bytes.Bytes32;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Transactions that succeed or fail together, in this order. It changes no fee or reference. */
+public record Group(List<Transaction> transactions, TransactionParams params) {
+  public static final int SIZE_MAX = 16;
+
+  /** The most inner transactions of a group, however many application calls it has. */
+  public static final int INNER_TRANSACTIONS_MAX = 256;
+
+  public Group {
+    if (transactions.isEmpty() || transactions.size() > SIZE_MAX) {
+      throw new IllegalArgumentException("a group has 1 to 16 transactions, not " + transactions.size());
+    }
+    transactions = List.copyOf(transactions);
+  }
+
+  /** Returns the lowest pooled fee in microALGO, if the group has no inner transactions. */
+  public long minFee() {
+    return Fees.microAlgos(feeUsage(), params.minFee());
+  }
+
+  /** Returns the {@linkplain Fees fee usage} without that of inner transactions. */
+  public long feeUsage() {
+    int programBytes = logicSignatures().stream().mapToInt(logic -> logic.program().size()).sum();
+    return transactions.stream().mapToLong(each -> Fees.usage(each.fields(params))).sum()
+        + Fees.logicSignatureUsage(programBytes, transactions.size());
+  }
+
+  public List<LogicSignature> logicSignatures() {
+    return transactions.stream()
+        .map(Transaction::sender)
+        .filter(LogicSignature.class::isInstance)
+        .map(LogicSignature.class::cast)
+        .toList();
+  }
+
+  public SignedGroup sign() {
+    List<MsgpackMap> fields = fields();
+    List<Bytes> signed =
+        IntStream.range(0, fields.size())
+            .mapToObj(i -> transactions.get(i).sender().sign(fields.get(i)).encoded())
+            .toList();
+    return new SignedGroup(fields.stream().map(TransactionId::of).toList(), Bytes.concatenate(signed), params.lastValid());
+  }
+
+  /** Returns the transactions for simulation, which carry no signature made with a key. */
+  public List<MsgpackMap> unsigned() {
+    List<MsgpackMap> fields = fields();
+    return IntStream.range(0, fields.size())
+        .mapToObj(i ->
+            transactions.get(i).sender() instanceof LogicSignature logic && logic.runsInSimulation()
+                ? logic.sign(fields.get(i))
+                : MsgpackMap.EMPTY.with("txn", fields.get(i)))
+        .toList();
+  }
+
+  private List<MsgpackMap> fields() {
+    List<MsgpackMap> ungrouped = transactions.stream().map(each -> each.fields(params)).toList();
+    if (ungrouped.size() == 1) {
+      return ungrouped;
+    }
+    MsgpackMap ids =
+        MsgpackMap.EMPTY.withList("txlist", ungrouped, each -> Msgpack.binary(TransactionId.of(each).bytes()));
+    Bytes32 groupId = Sha512t256.hash("TG", ids.encoded());
+    return ungrouped.stream().map(each -> each.withFixedBytes("grp", groupId)).toList();
+  }
+}
