@@ -1,7 +1,5 @@
 package dev.mallard.chain.algorand.internal.algod;
 
-
-
 /** The balance and the minimum balance of an account after a round, in microALGO. */
 public record Account(long round, long amount, long minBalance) {
   static Account of(Json json) {

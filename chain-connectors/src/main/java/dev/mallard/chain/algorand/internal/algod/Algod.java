@@ -14,10 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import org.apache.tuweni.bytes.Bytes32;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /** A blocking client for one algod. Responses are bounded in time and size. Thread-safe. */
 public final class Algod {
@@ -50,19 +51,22 @@ public final class Algod {
 
   /** Returns the status when a later round exists, or after 60 seconds without one. */
   public NodeStatus waitForBlockAfter(long round) throws AlgodException {
-    return longPoll.get("/v2/status/wait-for-block-after/" + round, body -> NodeStatus.of(Json.parse(body)));
+    return longPoll.get(
+        "/v2/status/wait-for-block-after/" + round, body -> NodeStatus.of(Json.parse(body)));
   }
 
   /** Returns parameters that are valid from the last round, for as long as the protocol allows. */
   public TransactionParams transactionParams() throws AlgodException {
-    return json("/v2/transactions/params", json ->
-        new TransactionParams(
-            json.text("genesis-id"),
-            Bytes32.wrap(json.bytes("genesis-hash")),
-            json.uint64("min-fee"),
-            json.uint64("fee"),
-            json.uint64("last-round"),
-            json.uint64("last-round") + TransactionParams.LIFETIME_MAX));
+    return json(
+        "/v2/transactions/params",
+        json ->
+            new TransactionParams(
+                json.text("genesis-id"),
+                Bytes32.wrap(json.bytes("genesis-hash")),
+                json.uint64("min-fee"),
+                json.uint64("fee"),
+                json.uint64("last-round"),
+                json.uint64("last-round") + TransactionParams.LIFETIME_MAX));
   }
 
   public Bytes32 genesisHash() throws AlgodException {
@@ -80,10 +84,12 @@ public final class Algod {
 
   /** Returns a box at the last round, or empty if algod says that it does not exist. */
   public Optional<Box> box(long applicationId, Bytes name) throws AlgodException {
-    String query = URLEncoder.encode("b64:" + name.toBase64String(), StandardCharsets.UTF_8);
     try {
       return json(
-          "/v2/applications/" + Long.toUnsignedString(applicationId) + "/box?name=" + query,
+          "/v2/applications/"
+              + Long.toUnsignedString(applicationId)
+              + "/box?name="
+              + parameter(name),
           json -> Optional.of(new Box(json.uint64("round"), json.bytes("value"))));
     } catch (AlgodException.NotFound e) {
       // A proxy's 404 says nothing about the box.
@@ -94,19 +100,58 @@ public final class Algod {
     }
   }
 
+  /** Returns the first page of the box names that start with a prefix, at the last round. */
+  public BoxNames boxNames(long applicationId, Bytes prefix, int limit) throws AlgodException {
+    return boxNames(applicationId, prefix, Bytes.EMPTY, limit, OptionalLong.empty());
+  }
+
+  /**
+   * Returns a page of the box names that start with a prefix.
+   *
+   * @param after the last name of the previous page, or no bytes for the first page
+   * @param limit from 1 to {@link BoxNames#LIMIT_MAX}
+   * @param round the round to read, such as that of the previous page, or empty for the last one
+   * @throws AlgodException.Rejected if the round is in the future, or more than a few rounds old
+   */
+  public BoxNames boxNames(
+      long applicationId, Bytes prefix, Bytes after, int limit, OptionalLong round)
+      throws AlgodException {
+    if (limit < 1 || limit > BoxNames.LIMIT_MAX) {
+      throw new IllegalArgumentException("a page has 1 to " + BoxNames.LIMIT_MAX + " names");
+    }
+    String query =
+        "?limit="
+            + limit
+            + (prefix.isEmpty() ? "" : "&prefix=" + parameter(prefix))
+            + (after.isEmpty() ? "" : "&next=" + parameter(after))
+            + (round.isEmpty() ? "" : "&round=" + round.getAsLong());
+    return json(
+        "/v2/applications/" + Long.toUnsignedString(applicationId) + "/boxes" + query,
+        json -> {
+          BoxNames page = BoxNames.of(json, prefix, after, limit);
+          if (page.round() != round.orElse(page.round())) {
+            throw new IllegalArgumentException("the boxes are those of round " + page.round());
+          }
+          return page;
+        });
+  }
+
   /**
    * Returns a block whose transactions match its header.
    *
    * @throws AlgodException.NotFound if the round is in the future, or has been pruned
    */
   public Block block(long round) throws AlgodException {
-    return http.get("/v2/blocks/" + round + "?format=msgpack", body -> {
-      Block block = Block.parse(body);
-      if (block.round() != round) {
-        throw new IllegalArgumentException("requested block " + round + ", but got " + block.round());
-      }
-      return block;
-    });
+    return http.get(
+        "/v2/blocks/" + round + "?format=msgpack",
+        body -> {
+          Block block = Block.parse(body);
+          if (block.round() != round) {
+            throw new IllegalArgumentException(
+                "requested block " + round + ", but got " + block.round());
+          }
+          return block;
+        });
   }
 
   /**
@@ -141,7 +186,8 @@ public final class Algod {
     while (!isConfirmed(group, round)) {
       long next = waitForBlockAfter(round).lastRound();
       if (next <= round) {
-        throw new AlgodException.Unreachable("algod at " + name() + ": no block after round " + round);
+        throw new AlgodException.Unreachable(
+            "algod at " + name() + ": no block after round " + round);
       }
       round = next;
     }
@@ -158,13 +204,15 @@ public final class Algod {
    * @throws AlgodException.NotFound if algod does not know it
    */
   public PendingTransaction pendingTransaction(TransactionId id) throws AlgodException {
-    return http.get("/v2/transactions/pending/" + id + "?format=msgpack", body -> {
-      MsgpackMap result = MsgpackValue.parse(body).map();
-      return new PendingTransaction(
-          result.get("confirmed-round").uint64(),
-          http.printable(result.get("pool-error").text()),
-          ExecutedTransaction.ofResult(result));
-    });
+    return http.get(
+        "/v2/transactions/pending/" + id + "?format=msgpack",
+        body -> {
+          MsgpackMap result = MsgpackValue.parse(body).map();
+          return new PendingTransaction(
+              result.get("confirmed-round").uint64(),
+              http.printable(result.get("pool-error").text()),
+              ExecutedTransaction.ofResult(result));
+        });
   }
 
   /**
@@ -178,7 +226,7 @@ public final class Algod {
         "application/msgpack",
         Simulation.request(group, mode),
         body -> {
-          Simulation simulation = Simulation.parse(body, mode, http::printable);
+          Simulation simulation = Simulation.parse(body, http::printable);
           if (simulation.transactions().size() != group.transactions().size()) {
             throw new IllegalArgumentException("the simulation has another number of transactions");
           }
@@ -198,6 +246,10 @@ public final class Algod {
       throw new AlgodException.Rejected("the group expired after round " + group.lastValid());
     }
     return false;
+  }
+
+  private static String parameter(Bytes bytes) {
+    return URLEncoder.encode("b64:" + bytes.toBase64String(), StandardCharsets.UTF_8);
   }
 
   private <T> T json(String path, Function<Json, T> decode) throws AlgodException {

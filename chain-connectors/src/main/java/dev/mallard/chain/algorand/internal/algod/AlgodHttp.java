@@ -42,7 +42,8 @@ final class AlgodHttp {
     return exchange(() -> endpoint.getOrThrow(path), decode);
   }
 
-  <T> T post(String path, String contentType, Bytes body, Function<byte[], T> decode) throws AlgodException {
+  <T> T post(String path, String contentType, Bytes body, Function<byte[], T> decode)
+      throws AlgodException {
     return exchange(() -> endpoint.post(path, contentType, body.toArray()), decode);
   }
 
@@ -75,9 +76,12 @@ final class AlgodHttp {
     String reason = reason(response);
     return switch (response.status()) {
       case 400 -> new AlgodException.Rejected(printable(reason));
-      case 401, 403 -> new AlgodException.Unauthorized(describe("the API token is missing or wrong"));
+      case 401, 403 ->
+          new AlgodException.Unauthorized(describe("the API token is missing or wrong"));
       case 404 -> new AlgodException.NotFound(describe(reason));
-      default -> new AlgodException.Unreachable(describe("HTTP status " + response.status() + ": " + reason));
+      default ->
+          new AlgodException.Unreachable(
+              describe("HTTP status " + response.status() + ": " + reason));
     };
   }
 

@@ -9,8 +9,11 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** An application's programs and global state. Algod does not say which round they are from. */
 public record Application(
-    Address creator, Bytes approvalProgram, Bytes clearStateProgram,
-    Map<Bytes, Long> globalUints, Map<Bytes, Bytes> globalBytes) {
+    Address creator,
+    Bytes approvalProgram,
+    Bytes clearStateProgram,
+    Map<Bytes, Long> globalUints,
+    Map<Bytes, Bytes> globalBytes) {
   private static final int TYPE_BYTES = 1;
 
   public Application {

@@ -16,7 +16,12 @@ import org.apache.tuweni.bytes.Bytes32;
  * the hash itself must be trusted, or be the {@code previous} of a trusted block.
  */
 public record Block(
-    long round, Bytes32 hash, Bytes32 previous, Instant timestamp, Bytes32 genesisHash, List<Entry> transactions) {
+    long round,
+    Bytes32 hash,
+    Bytes32 previous,
+    Instant timestamp,
+    Bytes32 genesisHash,
+    List<Entry> transactions) {
   /** A top-level transaction. */
   public record Entry(TransactionId id, ExecutedTransaction transaction) {}
 
@@ -27,7 +32,8 @@ public record Block(
   /**
    * Decodes algod's msgpack response.
    *
-   * @throws IllegalArgumentException if it is malformed, or the transactions do not match the header
+   * @throws IllegalArgumentException if it is malformed, or the transactions do not match the
+   *     header
    */
   static Block parse(byte[] response) {
     MsgpackMap block = MsgpackValue.parse(response).map().get("block").map();
@@ -49,7 +55,8 @@ public record Block(
     // The genesis block has no transactions, and commits to that in an older format.
     boolean isGenesis = round == 0 && entries.isEmpty();
     if (!isGenesis && !merkleRoot(leaves).equals(header.get("txn").bytes32())) {
-      throw new IllegalArgumentException("the transactions of block " + round + " do not match its header");
+      throw new IllegalArgumentException(
+          "the transactions of block " + round + " do not match its header");
     }
     return new Block(
         round,
@@ -63,7 +70,9 @@ public record Block(
   /** A block stores transactions without the genesis hash and id, which their ids cover. */
   private static TransactionId id(MsgpackMap entry, MsgpackMap header) {
     return TransactionId.of(
-        entry.get("txn").map()
+        entry
+            .get("txn")
+            .map()
             .withFixedBytes("gh", header.get("gh").bytes32())
             .with("gen", entry.get("hgi").bool() ? header.get("gen").text() : ""));
   }

@@ -18,12 +18,24 @@ import org.apache.tuweni.bytes.Bytes;
  * @param feeUsage its own {@linkplain Fees fee usage}, without that of signatures
  */
 public record ExecutedTransaction(
-    String type, Address sender, long applicationId, OnCompletion onCompletion, List<Bytes> arguments,
-    Address receiver, long amount, long feeUsage, List<Bytes> logs, List<ExecutedTransaction> inner) {
+    String type,
+    Address sender,
+    long applicationId,
+    OnCompletion onCompletion,
+    List<Bytes> arguments,
+    Address receiver,
+    long amount,
+    long feeUsage,
+    List<Bytes> logs,
+    List<ExecutedTransaction> inner) {
   public ExecutedTransaction {
     arguments = List.copyOf(arguments);
     logs = List.copyOf(logs);
     inner = List.copyOf(inner);
+  }
+
+  public boolean isApplicationCall() {
+    return type.equals("appl");
   }
 
   /** Returns this transaction and all below it, in the order in which they started. */

@@ -9,13 +9,18 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A JSON object from algod. A missing or mistyped field throws {@link IllegalArgumentException}. */
+/**
+ * A JSON object from algod. A missing or mistyped field throws {@link IllegalArgumentException}.
+ */
 record Json(JsonNode node) {
   private static final JsonMapper MAPPER =
       new JsonMapper(
           JsonFactory.builder()
               .streamReadConstraints(
-                  StreamReadConstraints.builder().maxNestingDepth(16).maxTokenCount(100_000).build())
+                  StreamReadConstraints.builder()
+                      .maxNestingDepth(16)
+                      .maxTokenCount(100_000)
+                      .build())
               .build());
 
   static Json parse(byte[] body) {
@@ -24,6 +29,10 @@ record Json(JsonNode node) {
     } catch (JacksonException e) {
       throw new IllegalArgumentException("not JSON, or beyond the limits", e);
     }
+  }
+
+  boolean has(String field) {
+    return node.hasNonNull(field);
   }
 
   Json object(String field) {
@@ -54,6 +63,8 @@ record Json(JsonNode node) {
 
   /** Returns base64 bytes. Algod may write null for no bytes. */
   Bytes bytes(String field) {
-    return node.path(field).isNull() ? Bytes.EMPTY : Bytes.wrap(Base64.getDecoder().decode(text(field)));
+    return node.path(field).isNull()
+        ? Bytes.EMPTY
+        : Bytes.wrap(Base64.getDecoder().decode(text(field)));
   }
 }

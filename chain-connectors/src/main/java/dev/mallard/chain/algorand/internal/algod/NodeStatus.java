@@ -8,7 +8,8 @@ import java.time.Duration;
  *
  * @param consensusVersion the name of the protocol of the last round, which is a URL
  */
-public record NodeStatus(long lastRound, String consensusVersion, Duration sinceLastRound, boolean isCatchingUp) {
+public record NodeStatus(
+    long lastRound, String consensusVersion, Duration sinceLastRound, boolean isCatchingUp) {
   static NodeStatus of(Json json) {
     return new NodeStatus(
         json.uint64("last-round"),

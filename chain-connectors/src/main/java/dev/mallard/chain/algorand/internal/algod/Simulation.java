@@ -22,8 +22,13 @@ import org.apache.tuweni.bytes.Bytes;
  * @param undeclared the references that the group lacks; each element must go into one transaction
  */
 public record Simulation(
-    long round, Optional<String> failure, List<ExecutedTransaction> transactions,
-    long budgetAdded, long budgetConsumed, long logicSignatureBudgetConsumed, List<References> undeclared) {
+    long round,
+    Optional<String> failure,
+    List<ExecutedTransaction> transactions,
+    long budgetAdded,
+    long budgetConsumed,
+    long logicSignatureBudgetConsumed,
+    List<References> undeclared) {
   /** The most extra opcode budget that algod grants. */
   private static final int EXTRA_BUDGET = 320_000;
 
@@ -33,7 +38,9 @@ public record Simulation(
   public enum Mode {
     /** Applies all limits of the chain. */
     STRICT(0),
-    /** Allows undeclared references, and more opcode budget for applications than a group can have. */
+    /**
+     * Allows undeclared references, and more opcode budget for applications than a group can have.
+     */
     RELAXED(EXTRA_BUDGET);
 
     private final int extraBudget;
@@ -54,7 +61,8 @@ public record Simulation(
   }
 
   static Bytes request(Group group, Mode mode) {
-    MsgpackMap transactions = MsgpackMap.EMPTY.withList("txns", group.unsigned(), MsgpackMap::toValue);
+    MsgpackMap transactions =
+        MsgpackMap.EMPTY.withList("txns", group.unsigned(), MsgpackMap::toValue);
     return MsgpackMap.EMPTY
         .withList("txn-groups", List.of(transactions), MsgpackMap::toValue)
         .with("allow-empty-signatures", true)
@@ -63,7 +71,7 @@ public record Simulation(
         .encoded();
   }
 
-  static Simulation parse(byte[] body, Mode mode, UnaryOperator<String> printable) {
+  static Simulation parse(byte[] body, UnaryOperator<String> printable) {
     MsgpackMap response = MsgpackValue.parse(body).map();
     List<MsgpackMap> groups = response.get("txn-groups").list(MsgpackValue::map);
     if (groups.size() != 1) {
@@ -71,14 +79,32 @@ public record Simulation(
     }
     MsgpackMap group = groups.getFirst();
     List<MsgpackMap> results = group.get("txn-results").list(MsgpackValue::map);
+    List<ExecutedTransaction> transactions =
+        results.stream()
+            .map(each -> ExecutedTransaction.ofResult(each.get("txn-result").map()))
+            .toList();
     return new Simulation(
         response.get("last-round").uint64(),
-        Optional.of(group.get("failure-message").text()).filter(text -> !text.isEmpty()).map(printable),
-        results.stream().map(each -> ExecutedTransaction.ofResult(each.get("txn-result").map())).toList(),
-        Math.max(0, group.get("app-budget-added").uint64() - mode.extraBudget),
+        Optional.of(group.get("failure-message").text())
+            .filter(text -> !text.isEmpty())
+            .map(printable),
+        transactions,
+        budgetAdded(transactions),
         group.get("app-budget-consumed").uint64(),
         results.stream().mapToLong(each -> each.get("logic-sig-budget-consumed").uint64()).sum(),
         undeclared(group.get("unnamed-resources-accessed").map()));
+  }
+
+  /**
+   * Algod's own figure is unusable: it counts one call for each inner group, even for a payment,
+   * and includes the extra budget once more for each.
+   */
+  private static long budgetAdded(List<ExecutedTransaction> transactions) {
+    return Group.BUDGET_PER_CALL
+        * transactions.stream()
+            .flatMap(ExecutedTransaction::tree)
+            .filter(ExecutedTransaction::isApplicationCall)
+            .count();
   }
 
   /** Lists pairs first, because they are the hardest to place. Algod's own order is random. */
@@ -88,12 +114,22 @@ public record Simulation(
       throw new IllegalArgumentException("too many extra box references");
     }
     return Stream.of(
-            unnamed.get("asset-holdings").list(each ->
-                account(each.map().get("account")).and(References.asset(each.map().get("asset").uint64()))),
-            unnamed.get("app-locals").list(each ->
-                account(each.map().get("account")).and(References.application(each.map().get("app").uint64()))),
-            unnamed.get("boxes").list(each ->
-                References.box(new BoxReference(each.map().get("app").uint64(), each.map().get("name").bytes()))),
+            unnamed
+                .get("asset-holdings")
+                .list(each ->
+                    account(each.map().get("account"))
+                        .and(References.asset(each.map().get("asset").uint64()))),
+            unnamed
+                .get("app-locals")
+                .list(each ->
+                    account(each.map().get("account"))
+                        .and(References.application(each.map().get("app").uint64()))),
+            unnamed
+                .get("boxes")
+                .list(each ->
+                    References.box(
+                        new BoxReference(
+                            each.map().get("app").uint64(), each.map().get("name").bytes()))),
             unnamed.get("apps").list(id -> References.application(id.uint64())),
             unnamed.get("assets").list(id -> References.asset(id.uint64())),
             unnamed.get("accounts").list(Simulation::account),

@@ -1,7 +1,7 @@
 package dev.mallard.chain.algorand.internal.codec;
 
-import org.apache.tuweni.bytes.Bytes32;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /** The address of an Algorand account. Its text form is base32 with a checksum. */
 public record Address(Bytes32 bytes) {
@@ -27,8 +27,9 @@ public record Address(Bytes32 bytes) {
   public static Address parse(String text) {
     Bytes decoded =
         Base32Text.decode(text, Bytes32.SIZE + CHECKSUM_BYTES)
-            .orElseThrow(() -> new IllegalArgumentException(
-                "not an Algorand address: expected 58 characters of base32"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "not an Algorand address: expected 58 characters of base32"));
     Address address = new Address(Bytes32.wrap(decoded.slice(0, Bytes32.SIZE).toArray()));
     if (!address.toString().equals(text)) {
       throw new IllegalArgumentException("the Algorand address has a wrong checksum");

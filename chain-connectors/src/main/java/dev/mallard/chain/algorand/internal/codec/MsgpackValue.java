@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.apache.tuweni.bytes.Bytes32;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 import org.jspecify.annotations.Nullable;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePackException;
@@ -19,8 +19,8 @@ import org.msgpack.core.MessageUnpacker;
  * One msgpack value in its encoded form. It is decoded on access, so hashes can cover the original
  * bytes.
  *
- * <p>Algorand omits empty fields, so an absent field and nil read as zero, false or empty. Reading a
- * value as another type throws {@link IllegalArgumentException}.
+ * <p>Algorand omits empty fields, so an absent field and nil read as zero, false or empty. Reading
+ * a value as another type throws {@link IllegalArgumentException}.
  */
 public final class MsgpackValue {
   private static final MsgpackValue NIL = new MsgpackValue(new byte[] {MessagePack.Code.NIL});

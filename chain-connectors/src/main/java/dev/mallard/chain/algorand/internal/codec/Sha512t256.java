@@ -3,8 +3,8 @@ package dev.mallard.chain.algorand.internal.codec;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import org.apache.tuweni.bytes.Bytes32;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /** SHA-512/256, the hash function of Algorand's ids, addresses and blocks. */
 public final class Sha512t256 {

@@ -1,4 +1,7 @@
-/** Algorand's basic encodings: canonical msgpack, hashes and addresses. This package is internal and may change in any release. */
+/**
+ * Algorand's basic encodings: canonical msgpack, hashes and addresses. This package is internal and
+ * may change in any release.
+ */
 @NullMarked
 package dev.mallard.chain.algorand.internal.codec;
 

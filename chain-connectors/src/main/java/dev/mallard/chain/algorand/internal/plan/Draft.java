@@ -14,7 +14,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 
-/** A group while it is being planned: the caller's transactions, and what has been added to them. */
+/**
+ * A group while it is being planned: the caller's transactions, and what has been added to them.
+ */
 final class Draft {
   private final List<Transaction> calls;
   private final Signer payer;
@@ -24,7 +26,11 @@ final class Draft {
   private int fillers;
   private int innerCalls;
 
-  Draft(List<Transaction> calls, Signer payer, Optional<IntFunction<Transaction>> filler, TransactionParams params) {
+  Draft(
+      List<Transaction> calls,
+      Signer payer,
+      Optional<IntFunction<Transaction>> filler,
+      TransactionParams params) {
     this.calls = calls.stream().map(call -> call.withFee(0)).toList();
     this.payer = payer;
     this.filler = filler;
@@ -38,6 +44,20 @@ final class Draft {
   /** A filler that issues inner calls comes first, so that the other calls can use their budget. */
   int firstCall() {
     return innerCalls > 0 ? 1 : 0;
+  }
+
+  /** Returns how many inner calls the first filler issues. */
+  int innerCalls() {
+    return innerCalls;
+  }
+
+  int fillers() {
+    return fillers;
+  }
+
+  /** Returns how many of the caller's transactions are application calls. */
+  long applicationCalls() {
+    return calls.stream().filter(Transaction::isApplicationCall).count();
   }
 
   int size() {
@@ -100,7 +120,8 @@ final class Draft {
     }
     fillers++;
     if (size() > Group.SIZE_MAX) {
-      throw new AlgodException.Rejected("the group needs more than 16 transactions for its " + purpose);
+      throw new AlgodException.Rejected(
+          "the group needs more than 16 transactions for its " + purpose);
     }
   }
 
@@ -125,7 +146,8 @@ final class Draft {
           IntStream.range(0, transactions.size())
               .boxed()
               .filter(i -> transactions.get(i).isApplicationCall())
-              .filter(i -> transactions.get(i).plus(needed).referenceCount() <= References.COUNT_MAX)
+              .filter(
+                  i -> transactions.get(i).plus(needed).referenceCount() <= References.COUNT_MAX)
               .min(Comparator.comparingInt(i -> slots(transactions.get(i), needed)));
       if (best.isEmpty()) {
         return false;

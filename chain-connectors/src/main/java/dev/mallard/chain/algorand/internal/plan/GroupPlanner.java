@@ -1,16 +1,18 @@
 package dev.mallard.chain.algorand.internal.plan;
 
+import static dev.mallard.chain.algorand.internal.tx.Group.BUDGET_PER_CALL;
+
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.algod.Simulation;
+import dev.mallard.chain.algorand.internal.tx.Fees;
 import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.tx.LogicSignature;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
-import dev.mallard.chain.algorand.internal.tx.Fees;
-import dev.mallard.chain.algorand.internal.tx.LogicSignature;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -20,16 +22,19 @@ import java.util.function.IntFunction;
  * and budget, and puts the whole fee on the payer. The caller's transactions stay together and in
  * order. If the payer sends none of the group's transactions, it adds an empty payment to itself.
  *
- * <p>A plan fits the state of the last round. It does not account for groups in the pool.
+ * <p>A plan fits the state of the last round. It does not account for groups in the pool: {@link
+ * #assemble} completes a group that depends on one.
  */
 public final class GroupPlanner {
-  /** The highest fee of a plan, and the fee of drafts: 1 ALGO, several times that of a full group. */
+  /**
+   * The highest fee of a plan, and the fee of drafts: 1 ALGO, several times that of a full group.
+   */
   private static final long FEE_MAX = 1_000_000;
 
   private static final int SIMULATIONS_MAX = 32;
 
-  /** The opcode budget that each top-level or inner application call adds. */
-  private static final int BUDGET_PER_CALL = 700;
+  /** What {@link #assemble} assumes that a filler call, and each of its inner calls, costs. */
+  private static final int FILLER_COST_MAX = 50;
 
   private static final String LOGIC_BUDGET = "logic signature budget";
   private static final String BUDGET_EXCEEDED = "dynamic cost budget exceeded";
@@ -88,6 +93,51 @@ public final class GroupPlanner {
     }
   }
 
+  /**
+   * Completes a group from stated needs, without a request to algod. The calls may therefore depend
+   * on groups that are still in the pool, and share their block if they are sent to the same algod
+   * after them. If the needs are too low, algod refuses the group at no cost. If they are too high,
+   * the payer loses the excess fee.
+   *
+   * <p>A filler call may cost 50 of the opcode budget, and another 50 for each inner call.
+   *
+   * @throws AlgodException.Rejected if the needs exceed what a group can have
+   */
+  public Group assemble(List<Transaction> calls, Needs needs, TransactionParams params)
+      throws AlgodException.Rejected {
+    Draft draft = new Draft(calls, payer, filler, params);
+    draft.addReferences(needs.references());
+    Group unpaid = draft.group(0);
+    draft.growTo(sizeForLogicArguments(unpaid), "logic signature arguments");
+    do {
+      unpaid = draft.group(0);
+    } while (addLogicBudget(draft, unpaid, needs.logicSignatureBudget())
+        || addBudget(draft, needs));
+    long inner =
+        Fees.usage(needs.innerTransactions() + draft.innerCalls(), needs.innerSurchargedBytes());
+    return draft.group(fee(unpaid, inner));
+  }
+
+  /** Adds the opcode budget that stated needs lack, and returns whether the draft has changed. */
+  private static boolean addBudget(Draft draft, Needs needs) throws AlgodException.Rejected {
+    long added =
+        (long) (draft.fillers() + draft.innerCalls()) * (BUDGET_PER_CALL - FILLER_COST_MAX);
+    long missing = needs.budget() - added - draft.applicationCalls() * BUDGET_PER_CALL;
+    draft.addBudget(
+        Math.ceilDiv(missing, BUDGET_PER_CALL - FILLER_COST_MAX),
+        needs.innerTransactions() + draft.innerCalls());
+    return missing > 0;
+  }
+
+  /** Grows the draft for its logic signatures' cost, and returns whether it has changed. */
+  private static boolean addLogicBudget(Draft draft, Group group, long measured)
+      throws AlgodException.Rejected {
+    long reserved =
+        group.logicSignatures().stream().mapToLong(LogicSignature::reservedBudget).sum();
+    return draft.growTo(
+        Math.ceilDiv(measured + reserved, LogicSignature.BUDGET_PER_TRANSACTION), LOGIC_BUDGET);
+  }
+
   private Plan complete(Draft draft, long affordableFee) throws AlgodException {
     draft.growTo(sizeForLogicArguments(draft.group(0)), "logic signature arguments");
     long budgetStep = 1;
@@ -105,7 +155,10 @@ public final class GroupPlanner {
       if (addWhatIsMissing(draft, unpaid, relaxed)) {
         continue;
       }
-      long fee = fee(unpaid, relaxed);
+      long fee =
+          fee(
+              unpaid,
+              relaxed.innerTransactions().stream().mapToLong(ExecutedTransaction::feeUsage).sum());
       Group group = draft.group(fee);
       Simulation strict = algod.simulate(group, Simulation.Mode.STRICT);
       if (strict.failure().isEmpty()) {
@@ -119,16 +172,14 @@ public final class GroupPlanner {
       draft.addBudget(Math.clamp(Group.INNER_TRANSACTIONS_MAX - inner, 1, budgetStep), inner);
       budgetStep *= 2;
     }
-    return new Plan.Failed("the group's needs still change after " + SIMULATIONS_MAX + " simulations");
+    return new Plan.Failed(
+        "the group's needs still change after " + SIMULATIONS_MAX + " simulations");
   }
 
   /** Adds one kind of missing resource, and returns whether the draft has changed. */
   private static boolean addWhatIsMissing(Draft draft, Group group, Simulation simulation)
       throws AlgodException.Rejected {
-    long logicBudget =
-        simulation.logicSignatureBudgetConsumed()
-            + group.logicSignatures().stream().mapToLong(LogicSignature::reservedBudget).sum();
-    if (draft.growTo(Math.ceilDiv(logicBudget, LogicSignature.BUDGET_PER_TRANSACTION), LOGIC_BUDGET)) {
+    if (addLogicBudget(draft, group, simulation.logicSignatureBudgetConsumed())) {
       return true;
     }
     if (!simulation.undeclared().isEmpty()) {
@@ -152,7 +203,9 @@ public final class GroupPlanner {
     if (isOutOfLogicBudget(simulation)) {
       throw new AlgodException.Rejected(simulation.failure().orElseThrow());
     }
-    long size = Math.ceilDiv(simulation.logicSignatureBudgetConsumed(), LogicSignature.BUDGET_PER_TRANSACTION);
+    long size =
+        Math.ceilDiv(
+            simulation.logicSignatureBudgetConsumed(), LogicSignature.BUDGET_PER_TRANSACTION);
     draft.growTo(Math.max(size, draft.size() + 1L), LOGIC_BUDGET);
   }
 
@@ -171,11 +224,11 @@ public final class GroupPlanner {
     return Math.ceilDiv(bytes, LogicSignature.BYTES_PER_TRANSACTION);
   }
 
-  private static long fee(Group group, Simulation simulation) throws AlgodException.Rejected {
-    long inner = simulation.innerTransactions().stream().mapToLong(ExecutedTransaction::feeUsage).sum();
-    long fee = Fees.microAlgos(group.feeUsage() + inner, group.params().minFee());
+  private static long fee(Group group, long innerUsage) throws AlgodException.Rejected {
+    long fee = Fees.microAlgos(group.feeUsage() + innerUsage, group.params().minFee());
     if (fee > FEE_MAX) {
-      throw new AlgodException.Rejected("the fee of " + fee + " microALGO exceeds the limit of 1 ALGO");
+      throw new AlgodException.Rejected(
+          "the fee of " + fee + " microALGO exceeds the limit of 1 ALGO");
     }
     return fee;
   }

@@ -21,7 +21,8 @@ public sealed interface Plan {
    * @param fee the pooled fee in microALGO
    * @param firstCall the position of the caller's first transaction; the others follow it directly
    */
-  record Ready(Group group, SignedGroup signed, long fee, int firstCall, Simulation simulation) implements Plan {
+  record Ready(Group group, SignedGroup signed, long fee, int firstCall, Simulation simulation)
+      implements Plan {
     public int innerTransactionCount() {
       return simulation.innerTransactions().size();
     }

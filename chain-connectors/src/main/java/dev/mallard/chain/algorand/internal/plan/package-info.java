@@ -1,4 +1,7 @@
-/** Completes a transaction group with the references, budget and fee that simulation shows it to need. This package is internal and may change in any release. */
+/**
+ * Completes a transaction group with the references, budget and fee that simulation shows it to
+ * need. This package is internal and may change in any release.
+ */
 @NullMarked
 package dev.mallard.chain.algorand.internal.plan;
 

@@ -5,8 +5,8 @@ import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.tuweni.bytes.Bytes32;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /** Transactions that succeed or fail together, in this order. It changes no fee or reference. */
 public record Group(List<Transaction> transactions, TransactionParams params) {
@@ -15,9 +15,13 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
   /** The most inner transactions of a group, however many application calls it has. */
   public static final int INNER_TRANSACTIONS_MAX = 256;
 
+  /** The opcode budget that each top-level or inner application call adds. */
+  public static final int BUDGET_PER_CALL = 700;
+
   public Group {
     if (transactions.isEmpty() || transactions.size() > SIZE_MAX) {
-      throw new IllegalArgumentException("a group has 1 to 16 transactions, not " + transactions.size());
+      throw new IllegalArgumentException(
+          "a group has 1 to 16 transactions, not " + transactions.size());
     }
     transactions = List.copyOf(transactions);
   }
@@ -48,7 +52,10 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
         IntStream.range(0, fields.size())
             .mapToObj(i -> transactions.get(i).sender().sign(fields.get(i)).encoded())
             .toList();
-    return new SignedGroup(fields.stream().map(TransactionId::of).toList(), Bytes.concatenate(signed), params.lastValid());
+    return new SignedGroup(
+        fields.stream().map(TransactionId::of).toList(),
+        Bytes.concatenate(signed),
+        params.lastValid());
   }
 
   /** Returns the transactions for simulation, which carry no signature made with a key. */
@@ -68,7 +75,8 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
       return ungrouped;
     }
     MsgpackMap ids =
-        MsgpackMap.EMPTY.withList("txlist", ungrouped, each -> Msgpack.binary(TransactionId.of(each).bytes()));
+        MsgpackMap.EMPTY.withList(
+            "txlist", ungrouped, each -> Msgpack.binary(TransactionId.of(each).bytes()));
     Bytes32 groupId = Sha512t256.hash("TG", ids.encoded());
     return ungrouped.stream().map(each -> each.withFixedBytes("grp", groupId)).toList();
   }

@@ -1,6 +1,5 @@
 package dev.mallard.chain.algorand.internal.tx;
 
-import dev.mallard.chain.algorand.internal.algod.Simulation;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Msgpack;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
@@ -23,7 +22,10 @@ public final class LogicSignature implements Signer {
   private final int reservedBudget;
 
   private LogicSignature(
-      Bytes program, Function<TransactionId, List<Bytes>> arguments, int argumentBytes, int reservedBudget) {
+      Bytes program,
+      Function<TransactionId, List<Bytes>> arguments,
+      int argumentBytes,
+      int reservedBudget) {
     this.program = program;
     this.address = Address.ofProgram(program);
     this.arguments = arguments;

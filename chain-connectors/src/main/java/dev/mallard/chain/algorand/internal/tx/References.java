@@ -57,11 +57,14 @@ public record References(
         .withList("apat", accounts, account -> Msgpack.binary(account.bytes()))
         .withList("apfa", foreign, Msgpack::uint64)
         .withList("apas", assets, Msgpack::uint64)
-        .withList("apbx", boxes, box ->
-            MsgpackMap.EMPTY
-                .with("i", foreign.indexOf(box.applicationId()) + 1L)
-                .withBytes("n", box.name())
-                .toValue());
+        .withList(
+            "apbx",
+            boxes,
+            box ->
+                MsgpackMap.EMPTY
+                    .with("i", foreign.indexOf(box.applicationId()) + 1L)
+                    .withBytes("n", box.name())
+                    .toValue());
   }
 
   /** A box names its application by a position in this list, counted from 1. */

@@ -4,8 +4,8 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Msgpack;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import java.util.List;
-import org.apache.tuweni.bytes.Bytes32;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /**
  * An immutable payment or application call, with the signer of its sender. Its fee is zero until it
@@ -28,7 +28,10 @@ public final class Transaction {
 
   public static Transaction pay(Signer sender, Address receiver, long microAlgos) {
     MsgpackMap fields =
-        MsgpackMap.EMPTY.with("type", "pay").withFixedBytes("rcv", receiver.bytes()).with("amt", microAlgos);
+        MsgpackMap.EMPTY
+            .with("type", "pay")
+            .withFixedBytes("rcv", receiver.bytes())
+            .with("amt", microAlgos);
     return new Transaction(sender, fields, References.NONE, microAlgos);
   }
 
@@ -44,7 +47,9 @@ public final class Transaction {
   /** Creates an application, with as many program pages as it needs and without local state. */
   public static Transaction create(Signer sender, Programs programs, List<Bytes> arguments) {
     MsgpackMap schema =
-        MsgpackMap.EMPTY.with("nui", programs.globalUints()).with("nbs", programs.globalByteSlices());
+        MsgpackMap.EMPTY
+            .with("nui", programs.globalUints())
+            .with("nbs", programs.globalByteSlices());
     MsgpackMap fields =
         call(sender, 0, arguments)
             .withPrograms(programs.approval(), programs.clearState())

@@ -20,8 +20,9 @@ public record TransactionId(Bytes32 bytes) {
   public static TransactionId parse(String text) {
     return Base32Text.decode(text, Bytes32.SIZE)
         .map(bytes -> new TransactionId(Bytes32.wrap(bytes.toArray())))
-        .orElseThrow(() -> new IllegalArgumentException(
-            "not an Algorand transaction id: expected 52 characters of base32"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "not an Algorand transaction id: expected 52 characters of base32"));
   }
 
   @Override

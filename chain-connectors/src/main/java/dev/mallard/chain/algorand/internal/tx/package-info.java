@@ -1,4 +1,7 @@
-/** Builds and signs Algorand transactions and groups, and computes their fees. This package is internal and may change in any release. */
+/**
+ * Builds and signs Algorand transactions and groups, and computes their fees. This package is
+ * internal and may change in any release.
+ */
 @NullMarked
 package dev.mallard.chain.algorand.internal.tx;
 

@@ -1,6 +1,7 @@
 package dev.mallard.chain.algorand.internal.algod;
 
 import static org.awaitility.Awaitility.await;
+
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
@@ -64,11 +65,22 @@ public final class DevAlgod implements AutoCloseable {
     Path template = Files.writeString(folder.resolve("template.json"), TEMPLATE);
     Path network = folder.resolve("network");
     Process goal =
-        launch(folder.resolve("goal.log"), "goal", "network", "create", "--noimportkeys",
-            "-n", "mallard", "-t", template.toString(), "-r", network.toString());
+        launch(
+            folder.resolve("goal.log"),
+            "goal",
+            "network",
+            "create",
+            "--noimportkeys",
+            "-n",
+            "mallard",
+            "-t",
+            template.toString(),
+            "-r",
+            network.toString());
     if (!hasEnded(goal, DEADLINE) || goal.exitValue() != 0) {
       goal.destroyForcibly();
-      throw new IOException("goal network create failed: " + Files.readString(folder.resolve("goal.log")));
+      throw new IOException(
+          "goal network create failed: " + Files.readString(folder.resolve("goal.log")));
     }
     data = network.resolve("node");
     giveFaucetItsBalance();
@@ -141,7 +153,8 @@ public final class DevAlgod implements AutoCloseable {
   /** Returns the bytecode of a TEAL program. */
   public Bytes compile(String teal) throws IOException {
     try {
-      byte[] response = http().post("/v2/teal/compile", "text/plain", teal.getBytes(StandardCharsets.UTF_8));
+      byte[] response =
+          http().post("/v2/teal/compile", "text/plain", teal.getBytes(StandardCharsets.UTF_8));
       return Json.parse(response).bytes("result");
     } catch (HttpStatusException e) {
       throw new IOException(e.body(), e);
@@ -162,7 +175,9 @@ public final class DevAlgod implements AutoCloseable {
 
   private void connect() throws IOException {
     Path address = data.resolve("algod.net");
-    await().atMost(DEADLINE).until(() -> !process.isAlive() || (Files.exists(address) && Files.size(address) > 0));
+    await()
+        .atMost(DEADLINE)
+        .until(() -> !process.isAlive() || (Files.exists(address) && Files.size(address) > 0));
     if (!process.isAlive()) {
       throw new IOException("algod has ended: " + Files.readString(data.resolve("algod.out")));
     }
@@ -189,11 +204,14 @@ public final class DevAlgod implements AutoCloseable {
 
   private static Process launch(Path log, String... command) throws IOException {
     try {
-      return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+      return new ProcessBuilder(command)
+          .redirectErrorStream(true)
+          .redirectOutput(log.toFile())
+          .start();
     } catch (IOException e) {
       throw new IOException(
-          "these tests need algod and goal 5.1 or later on the PATH: both are in the node archive at"
-              + " https://github.com/algorand/go-algorand/releases",
+          "these tests need algod and goal with consensus v42 (5.0.0 or later) on the PATH: both"
+              + " are in the node archive at https://github.com/algorand/go-algorand/releases",
           e);
     }
   }

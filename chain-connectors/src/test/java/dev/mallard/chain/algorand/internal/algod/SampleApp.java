@@ -30,16 +30,22 @@ public final class SampleApp {
 
   /** Compiles the application, with the given number of unreachable bytes at its end. */
   public static Programs programs(DevAlgod algod, int padding) throws IOException {
-    Bytes approval = algod.compile(Files.readString(Path.of("src/test/resources/algorand/sample.teal")));
+    Bytes approval =
+        algod.compile(Files.readString(Path.of("src/test/resources/algorand/sample.teal")));
     Bytes clearState = algod.compile("#pragma version 12\nint 1");
-    return new Programs(Bytes.concatenate(approval, Bytes.wrap(new byte[padding])), clearState, 1, 1);
+    return new Programs(
+        Bytes.concatenate(approval, Bytes.wrap(new byte[padding])), clearState, 1, 1);
   }
 
   /** Creates and funds an instance, and returns its id. */
   public static long deploy(DevAlgod algod, int padding) throws IOException {
     Signer creator = algod.newAccount(10_000_000);
     Transaction create = Transaction.create(creator, programs(algod, padding), List.of());
-    long id = new GroupPlanner(algod.client(), creator).execute(List.of(create)).getFirst().applicationId();
+    long id =
+        new GroupPlanner(algod.client(), creator)
+            .execute(List.of(create))
+            .getFirst()
+            .applicationId();
     algod.fund(Address.ofApplication(id), 1_000_000_000);
     return id;
   }

@@ -4,13 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
+import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.SampleApp;
+import dev.mallard.chain.algorand.internal.tx.BoxReference;
+import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.LogicSignature;
 import dev.mallard.chain.algorand.internal.tx.Programs;
+import dev.mallard.chain.algorand.internal.tx.References;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
@@ -18,6 +23,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -121,7 +128,8 @@ final class GroupPlannerTest {
 
   @Test
   void largeProgramsPayTheirSurchargeAndNeedExtraReferences() throws IOException {
-    Plan.Ready created = run(Transaction.create(payer, SampleApp.programs(algod, 14_000), List.of()));
+    Plan.Ready created =
+        run(Transaction.create(payer, SampleApp.programs(algod, 14_000), List.of()));
     assertTrue(created.fee() > 1_500);
     long large = SampleApp.deploy(algod, 14_000);
     run(SampleApp.FORWARD.call(payer, app, large, Bytes.EMPTY));
@@ -139,7 +147,12 @@ final class GroupPlannerTest {
   @Test
   void largeLogicSignaturesGetTransactionsForArgumentsAndPayForPrograms() throws IOException {
     Bytes program = algod.compile("#pragma version 12\narg 0; len");
-    assertEquals(4, size(run(SampleApp.BURN.call(LogicSignature.of(program, Bytes.wrap(new byte[3_001])), app, 1))));
+    assertEquals(
+        4,
+        size(
+            run(
+                SampleApp.BURN.call(
+                    LogicSignature.of(program, Bytes.wrap(new byte[3_001])), app, 1))));
     LogicSignature large = spinning(1, 3_000);
     assertEquals(
         2_000 + Math.ceilDiv(large.program().size() - 2_000, 10),
@@ -150,12 +163,18 @@ final class GroupPlannerTest {
   void aLogicSignatureOverTheIdPaysAndSignsOnlyTheFinalGroup() throws IOException {
     List<TransactionId> signed = new ArrayList<>();
     Signer account =
-        LogicSignature.signing(algod.compile("#pragma version 12\narg 0; txn TxID; =="), 2_100, id -> {
-          signed.add(id);
-          return List.of(id.bytes());
-        });
+        LogicSignature.signing(
+            algod.compile("#pragma version 12\narg 0; txn TxID; =="),
+            2_100,
+            id -> {
+              signed.add(id);
+              return List.of(id.bytes());
+            });
     algod.fund(account.address(), 1_000_000);
-    Plan.Ready plan = planner(account, app).plan(List.of(SampleApp.BURN.call(spinning(39_000, 0), app, 1))).orThrow();
+    Plan.Ready plan =
+        planner(account, app)
+            .plan(List.of(SampleApp.BURN.call(spinning(39_000, 0), app, 1)))
+            .orThrow();
     assertEquals(3, size(plan));
     assertEquals(plan.signed().ids().subList(1, 3), signed);
     algod.client().sendAndWait(plan.signed());
@@ -165,30 +184,70 @@ final class GroupPlannerTest {
   void aPayerNeedsNoMoreThanTheFee() throws IOException {
     Programs programs = SampleApp.programs(algod, 0);
     Signer poor = algod.newAccount(100_000 + programs.creatorMinBalance() + 1_000);
-    new GroupPlanner(algod.client(), poor).execute(List.of(Transaction.create(poor, programs, List.of())));
+    new GroupPlanner(algod.client(), poor)
+        .execute(List.of(Transaction.create(poor, programs, List.of())));
     assertEquals(0, algod.client().account(poor.address()).spendable());
     Plan unpaid = planner(poor, app).plan(List.of(SampleApp.BURN.call(poor, app, 1)));
-    assertTrue(assertInstanceOf(Plan.Failed.class, unpaid).reason().contains("below min"), unpaid::toString);
+    assertTrue(
+        assertInstanceOf(Plan.Failed.class, unpaid).reason().contains("below min"),
+        unpaid::toString);
   }
 
   @Test
   void aFailingCallGivesAlgodsReason() throws IOException {
     assertFails("err opcode", Transaction.call(payer, app, List.of(Bytes.of(1))));
-    Plan plan = new GroupPlanner(algod.client(), payer).plan(List.of(SampleApp.BURN.call(payer, app, 1_000)));
+    Plan plan =
+        new GroupPlanner(algod.client(), payer)
+            .plan(List.of(SampleApp.BURN.call(payer, app, 1_000)));
     assertEquals(new Plan.Failed("the group needs a filler call for its opcode budget"), plan);
+  }
+
+  @Test
+  void statedNeedsGiveAGroupThatAlgodAccepts() throws IOException {
+    long other = SampleApp.deploy(algod, 0);
+    List<References> boxes =
+        LongStream.rangeClosed(1, 20)
+            .mapToObj(name -> References.box(new BoxReference(other, Bytes.ofUnsignedLong(name))))
+            .toList();
+    List<Transaction> calls =
+        List.of(
+            SampleApp.MAKE_BOXES.call(payer, other, 20, 10),
+            SampleApp.BURN.call(spinning(110_000, 0), app, 10_000),
+            SampleApp.FORWARD.call(payer, app, other, Bytes.wrap(new byte[3_000])));
+    Needs needs = new Needs(boxes, 50_500, 110_100, 1, 3_006 - 2_048);
+    Group group = planner.assemble(calls, needs, algod.client().transactionParams());
+    assertEquals(6, group.transactions().size());
+    algod.client().sendAndWait(group.sign());
+    BoxNames first = algod.client().boxNames(other, Bytes.wrap(new byte[7]), 15);
+    assertEquals(15, first.names().size());
+    assertTrue(first.hasMore());
+    algod.makeBlock();
+    BoxNames second =
+        algod
+            .client()
+            .boxNames(
+                other, Bytes.EMPTY, first.names().getLast(), 15, OptionalLong.of(first.round()));
+    assertEquals(
+        new BoxNames(
+            first.round(),
+            LongStream.rangeClosed(16, 20).mapToObj(Bytes::ofUnsignedLong).toList(),
+            false),
+        second);
   }
 
   /** Returns a logic signature that costs about the given budget. */
   private static LogicSignature spinning(int budget, int padding) throws IOException {
     Bytes program =
         algod.compile(
-            "#pragma version 12\nint %d\nnext:\nint 1; -; dup; bnz next\nint 1; return"
-                .formatted(Math.ceilDiv(budget, 4)));
+            "#pragma version 12\nint "
+                + Math.ceilDiv(budget, 4)
+                + "\nnext:\nint 1; -; dup; bnz next\nint 1; return");
     return LogicSignature.of(Bytes.concatenate(program, Bytes.wrap(new byte[padding])));
   }
 
   private static GroupPlanner planner(Signer account, long fillerApp) {
-    return new GroupPlanner(algod.client(), account, count -> SampleApp.ADD_BUDGET.call(account, fillerApp, count));
+    return new GroupPlanner(
+        algod.client(), account, count -> SampleApp.ADD_BUDGET.call(account, fillerApp, count));
   }
 
   private static Plan.Ready run(Transaction call) throws IOException {
@@ -201,13 +260,18 @@ final class GroupPlannerTest {
     int paying = cheaper.stream().map(Transaction::sender).toList().indexOf(payer);
     cheaper.set(paying, cheaper.get(paying).withFee(plan.fee() - 1));
     String refusal =
-        assertThrows(AlgodException.Rejected.class, () -> algod.send(cheaper.toArray(Transaction[]::new))).getMessage();
+        assertThrows(
+                AlgodException.Rejected.class,
+                () -> algod.send(cheaper.toArray(Transaction[]::new)))
+            .getMessage();
     assertTrue(refusal.contains("fee"), refusal);
 
     long before = algod.client().account(payer.address()).amount();
     long round = algod.client().sendAndWait(plan.signed()).getFirst().confirmedRound();
     assertEquals(before - plan.fee(), algod.client().account(payer.address()).amount());
-    assertEquals(plan.signed().ids(), algod.client().block(round).transactions().stream().map(Block.Entry::id).toList());
+    assertEquals(
+        plan.signed().ids(),
+        algod.client().block(round).transactions().stream().map(Block.Entry::id).toList());
     return plan;
   }
 
