@@ -7,6 +7,7 @@ import argparse
 import base64
 import hashlib
 import json
+import os
 import subprocess
 import sys
 import tempfile
@@ -32,7 +33,9 @@ def run_compiler(sources: list[str], variables: dict[str, bytes], folder: Path) 
     command += ["--output-arc56", "--target-avm-version", str(AVM_VERSION), "--log-level", "error"]
     for name, value in variables.items():
         command += ["--template-var", f"{name}=0x{value.hex()}"]
-    subprocess.run(command, cwd=SOURCES, check=True)  # noqa: S603
+    # The compiler looks for `algopy` in the environment that this variable names, and not in its own.
+    environment = {**os.environ, "VIRTUAL_ENV": sys.prefix}
+    subprocess.run(command, cwd=SOURCES, env=environment, check=True)  # noqa: S603
 
 
 def compile_all(folder: Path) -> dict[str, str]:

@@ -20,7 +20,7 @@ FAILED = 2
 EXPIRED = 3
 
 
-class MallardApp(ARC4Contract, abc.ABC):
+class MallardApp(ARC4Contract):
     """Accepts calls only from the Inbox. A subclass must still check who sent a message."""
 
     def __init__(self) -> None:

@@ -26,6 +26,8 @@ ARGUMENT_BYTES_MAX = 4_094
 # The longest payload of a message in either direction. An answer repeats the payload, adds up to
 # 1,056 bytes, and must still fit one argument.
 PAYLOAD_BYTES_MAX = 3_000
+# The AVM refuses to look up lower ids.
+APPLICATION_ID_MIN = 256
 
 
 class Header(arc4.Struct, frozen=True):
@@ -104,8 +106,7 @@ def existing_application(address: Address20) -> UInt64:
     make an application look absent.
     """
     application_id = op.extract_uint64(address.bytes, 12)
-    # The AVM refuses to look up ids below 256.
-    if op.extract(address.bytes, 0, 12) != op.bzero(12) or application_id < 256:
+    if op.extract(address.bytes, 0, 12) != op.bzero(12) or application_id < APPLICATION_ID_MIN:
         return UInt64(0)
     _creator, exists = op.AppParamsGet.app_creator(application_id)
     return application_id if exists else UInt64(0)

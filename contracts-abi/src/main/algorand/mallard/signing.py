@@ -2,8 +2,8 @@
 
 from algopy import Bytes, UInt64, op, subroutine
 
-from mallard.entries import Address20, Hash
 from mallard.arithmetic import word
+from mallard.entries import Address20, Hash
 
 
 @subroutine

@@ -2,8 +2,8 @@
 
 from algopy import BigUInt, Bytes, UInt64, op, subroutine
 
-from mallard.entries import EXECUTED, EXPIRED, Address20
 from mallard.arithmetic import word
+from mallard.entries import EXECUTED, EXPIRED, Address20
 
 OUTCOMES = 1
 ANSWER = 2
@@ -15,6 +15,9 @@ NOTICE = 7
 
 OUTCOMES_HEAD_BYTES = 25
 ANSWER_HEAD_BYTES = 32
+CONFIRMATION_BYTES = 9
+CANCELLATION_BYTES = 33
+NOTICE_BYTES = 2
 
 
 @subroutine
@@ -31,10 +34,10 @@ def kind_of(payload: Bytes) -> UInt64:
         (kind == OUTCOMES and size > OUTCOMES_HEAD_BYTES)
         or (kind == ANSWER and _is_answer(payload))
         or kind == TABLE
-        or (kind == CONFIRMATION and size == 9)
+        or (kind == CONFIRMATION and size == CONFIRMATION_BYTES)
         or (kind == DISTURBANCE and size == 1)
-        or (kind == CANCELLATION and size == 33)
-        or (kind == NOTICE and size == 2)
+        or (kind == CANCELLATION and size == CANCELLATION_BYTES)
+        or (kind == NOTICE and size == NOTICE_BYTES)
     )
     return kind if is_valid else UInt64(0)
 

@@ -3,6 +3,7 @@
 from algopy import Application, Bytes, Global, Txn, UInt64, arc4, gtxn, op, size_of, subroutine, urange, zero_bytes
 
 from mallard import validator_sets
+from mallard.arithmetic import DAY, larger, saturating_sub
 from mallard.base import box_deposit, chain_of, require_role, take
 from mallard.entries import (
     EXECUTED,
@@ -20,7 +21,6 @@ from mallard.entries import (
 from mallard.inbox.pending import PAGE_DEPOSIT, PAGE_ENTRIES, RECENT_BYTES
 from mallard.inbox.sources import Source
 from mallard.inbox.system_entries import AnswerReceived, SystemEntries
-from mallard.arithmetic import DAY, larger, saturating_sub
 from mallard.outbox.application import Outbox
 from mallard.signing import attestation_digest, attestation_domain
 from mallard.system_payloads import ANSWER, CANCELLATION, encode_reason, kind_of

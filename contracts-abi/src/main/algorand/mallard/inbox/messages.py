@@ -25,6 +25,8 @@ from mallard.system_payloads import ANSWER_HEAD_BYTES, encode_answer, encode_can
 ON_MESSAGE = "on_message(uint64,uint64,byte[20],byte[])byte[]"
 # What precedes the result of an ARC-4 method in its last log.
 RETURN_PREFIX = b"\x15\x1f\x7c\x75"
+# That prefix, and the length of a `byte[]`.
+RETURN_HEAD_BYTES = 6
 
 
 class Messages(Receipts):
@@ -94,6 +96,6 @@ def _call_recipient(recipient: UInt64, source: UInt64, index: UInt64, header: He
         fee=0,
     ).submit()
     log = call.last_log
-    if log.length < 6 or op.extract(log, 0, 4) != RETURN_PREFIX:
+    if log.length < RETURN_HEAD_BYTES or op.extract(log, 0, 4) != RETURN_PREFIX:
         return Bytes()
-    return op.substring(log, 6, log.length)
+    return op.substring(log, RETURN_HEAD_BYTES, log.length)

@@ -2,9 +2,9 @@
 
 from algopy import Bytes, Global, UInt64, arc4, subroutine
 
+from mallard.arithmetic import larger, smaller
 from mallard.base import require_role
 from mallard.inbox.sources import Sources
-from mallard.arithmetic import larger, smaller
 from mallard.outbox.application import Outbox
 from mallard.outbox.notices import PAUSE_SECONDS_MAX
 

@@ -11,9 +11,9 @@ A page covers 64 consecutive indexes, and exists while any of them is pending. I
 
 from algopy import BoxMap, Bytes, UInt64, arc4, gtxn, op, subroutine
 
+from mallard.arithmetic import saturating_sub, smaller
 from mallard.base import BOX_DEPOSIT, BYTE_DEPOSIT, take
 from mallard.inbox.pauses import Pauses
-from mallard.arithmetic import saturating_sub, smaller
 
 PAGE_ENTRIES = 64
 DUE_BYTES = 4 * PAGE_ENTRIES
@@ -72,7 +72,9 @@ class PendingEntries(Pauses):
             count += entries
             if count % PAGE_ENTRIES == 0:
                 hashed = PAGE_ENTRIES - self._places_before_base(name, count)
-                page_hashes = self.recent_hashes.box(source).extract(32 * ((count - hashed) % RECENT_ENTRIES), 32 * hashed)
+                page_hashes = self.recent_hashes.box(source).extract(
+                    32 * ((count - hashed) % RECENT_ENTRIES), 32 * hashed
+                )
                 self.pages.box(name).replace(DIGEST_OFFSET, op.sha256(page_hashes))
         self.sources[source].count = count
 

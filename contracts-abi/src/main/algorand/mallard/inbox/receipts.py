@@ -7,6 +7,9 @@ from mallard.inbox.pending import PendingEntries
 from mallard.outbox.application import Outbox
 from mallard.system_payloads import encode_outcomes
 
+# The selector, the source, the index and the submitter.
+COMPARED_ARGUMENTS = 4
+
 
 class Settled(arc4.Struct):
     """An entry has its outcome: 1 executed, 2 failed, 3 expired. The reason is empty unless it failed."""
@@ -58,7 +61,7 @@ def _next_call_continues(index: UInt64) -> bool:
     call = gtxn.ApplicationCallTransaction(Txn.group_index + 1)
     return (
         call.on_completion == OnCompleteAction.NoOp
-        and call.num_app_args > 3
+        and call.num_app_args >= COMPARED_ARGUMENTS
         and call.app_args(0) == Txn.application_args(0)
         and call.app_args(1) == Txn.application_args(1)
         and call.app_args(2) == op.itob(index + 1)

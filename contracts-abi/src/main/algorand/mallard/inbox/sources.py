@@ -19,9 +19,9 @@ from algopy import (
 )
 
 from mallard import validator_sets
+from mallard.arithmetic import smaller
 from mallard.base import BridgeApplication, require_role
 from mallard.entries import Address20, Hash, Uint96
-from mallard.arithmetic import smaller
 from mallard.outbox.application import Outbox
 from mallard.validator_sets import HEAD_BYTES, ROW_BYTES
 

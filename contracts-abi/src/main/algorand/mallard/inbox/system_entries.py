@@ -2,9 +2,9 @@
 
 from algopy import Application, Bytes, UInt64, arc4, itxn, op, subroutine
 
+from mallard.arithmetic import saturate
 from mallard.entries import Address20, Hash, Header
 from mallard.inbox.messages import Messages
-from mallard.arithmetic import saturate
 from mallard.outbox.application import Outbox
 from mallard.system_payloads import (
     ANSWER,

@@ -2,6 +2,7 @@
 
 from algopy import Account, Application, Bytes, Global, UInt64, arc4, gtxn, op, size_of, urange, zero_bytes
 
+from mallard.arithmetic import DAY, smaller
 from mallard.base import box_deposit, take
 from mallard.entries import (
     FLAG_ANSWER,
@@ -14,7 +15,6 @@ from mallard.entries import (
     Header,
     Uint96,
 )
-from mallard.arithmetic import DAY, smaller
 from mallard.outbox.fees import SHARES_BYTES
 from mallard.outbox.kept import KeptEntries
 from mallard.outbox.prices import KEPT_DEPOSIT, LONE_GAS, MESSAGE_GAS_MAX, PRICE_MAX

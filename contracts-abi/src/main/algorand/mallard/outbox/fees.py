@@ -2,9 +2,9 @@
 
 from algopy import BigUInt, BoxMap, Bytes, UInt64, arc4, op, subroutine
 
+from mallard.arithmetic import larger, saturate, smaller
 from mallard.base import BOX_DEPOSIT, BYTE_DEPOSIT, key_account, pay
 from mallard.entries import Address20
-from mallard.arithmetic import larger, saturate, smaller
 from mallard.outbox.prices import Prices
 from mallard.validator_sets import VALIDATORS_MAX
 

@@ -47,7 +47,7 @@ class Notices(Streams):
         self._set_announced(chain, is_announced=False)
 
     @arc4.abimethod
-    def receive_notice(self, chain: UInt64, index: UInt64, is_announced: bool) -> None:
+    def receive_notice(self, chain: UInt64, index: UInt64, is_announced: bool) -> None:  # noqa: FBT001
         """Record that the other chain's announcement has begun or ended; for the Inbox."""
         self._require_caller(self.inbox)
         # Entries may execute out of order, and the newest one counts.

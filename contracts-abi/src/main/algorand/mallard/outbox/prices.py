@@ -2,9 +2,9 @@
 
 from algopy import Global, UInt64, arc4, subroutine
 
+from mallard.arithmetic import DAY, larger, smaller
 from mallard.base import BOX_DEPOSIT, BYTE_DEPOSIT
 from mallard.entries import FLAG_ANSWER, FLAG_ASK, FLAG_RECEIPT, FLAG_REFUND
-from mallard.arithmetic import DAY, larger, smaller
 from mallard.outbox.notices import Notices
 from mallard.outbox.streams import SEGMENT_ENTRIES
 

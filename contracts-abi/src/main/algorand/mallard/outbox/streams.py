@@ -1,6 +1,6 @@
 """The Outbox's roles, and a count and an accumulator for each destination ([OUT-1])."""
 
-from algopy import Account, Application, BoxMap, Bytes, Global, Struct, Txn, UInt64, arc4, op, subroutine
+from algopy import Application, BoxMap, Bytes, Global, Struct, Txn, UInt64, arc4, op, subroutine
 
 from mallard.base import BridgeApplication
 from mallard.entries import (

@@ -18,9 +18,9 @@ from algopy import (
     zero_bytes,
 )
 
+from mallard.arithmetic import DAY, larger, smaller
 from mallard.base import amount_of, box_deposit, chain_of, pay, take
 from mallard.entries import Address20, account_address, application_address
-from mallard.arithmetic import DAY, larger, smaller
 from mallard.outbox.application import Outbox
 from mallard.outbox.history import Attestation
 from mallard.registry.candidates import CANDIDATE_BYTES, ENDPOINT_BYTES_MAX, Bond, Endpoint, Rules, State
@@ -137,7 +137,7 @@ class StakeRegistry(Epochs):
 
     @arc4.abimethod
     def shorten_unbonding(self, key: Address20) -> None:
-        """Start the evidence period now, because all chains have adopted a set without the key. Any account may call."""
+        """Start the evidence period now that all chains have adopted a set without the key. Any account may call."""
         assert key in self.bonds, "the key is not registered"
         assert self.bonds[key].left_from != 0, "the key has not left"
         confirmed, _call = arc4.abi_call(Outbox.confirmed_epoch, app_id=self.outbox)

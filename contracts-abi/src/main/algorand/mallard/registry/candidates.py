@@ -125,7 +125,9 @@ class Candidates(BridgeApplication):
         high = self.state.value.listed
         while low < high:
             middle = (low + high) // 2
-            if BigUInt.from_bytes(self.candidates.extract(CANDIDATE_BYTES * middle, 20)) < BigUInt.from_bytes(key.bytes):
+            if BigUInt.from_bytes(self.candidates.extract(CANDIDATE_BYTES * middle, 20)) < BigUInt.from_bytes(
+                key.bytes
+            ):
                 low = middle + 1
             else:
                 high = middle

@@ -3,9 +3,9 @@
 from algopy import Account, BoxMap, Bytes, Global, Txn, UInt64, arc4, gtxn, op, subroutine, urange
 
 from mallard import validator_sets
+from mallard.arithmetic import DAY, larger, saturating_sub, uint96
 from mallard.base import box_deposit, key_account, pay, require_role, take
 from mallard.entries import Address20
-from mallard.arithmetic import DAY, larger, saturating_sub, uint96
 from mallard.outbox.application import Outbox
 from mallard.registry.growth import Growth
 
