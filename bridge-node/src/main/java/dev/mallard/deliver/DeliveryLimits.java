@@ -81,4 +81,10 @@ public record DeliveryLimits(
   public int takeoverStalls() {
     return Math.max(TAKEOVER_STALLS_MIN, Math.ceilDiv(takeoverBlocks, STALL_BLOCKS));
   }
+
+  /** Returns these limits with at most the given number of entries in one transaction. */
+  public DeliveryLimits withEntriesAtMost(int entries) {
+    return new DeliveryLimits(
+        Math.min(entriesMax, entries), turnBundles, takeoverBlocks, slotMillis, stallMillis);
+  }
 }

@@ -59,6 +59,9 @@ public final class LinkFollower {
   private final InboxEventCursor finalizedEvents;
   private boolean finalityBroken;
 
+  /** Whether entries were pending at the block up to which events have been read. */
+  private boolean werePending;
+
   /**
    * Whether the Outbox cursor is still the initial cursor that {@code ChainConnector.start}
    * returned, and no read has advanced it.
@@ -287,11 +290,16 @@ public final class LinkFollower {
     }
     finalized = confirm(latest, finalized);
     latest = latest.at().equals(finalized.at()) ? finalized : latest;
-    if (!latest.equals(lastLatest) || isFinalizedNew(now)) {
+    InboxState settled = chain.settled(outgoing.reverse(), finalized);
+    boolean arePending = !settled.equals(finalized);
+    if (arePending) {
+      listener.onPendingInbox(latest, finalized, settled);
+    } else if (!latest.equals(lastLatest) || isFinalizedNew(now) || werePending) {
       listener.onInbox(latest, finalized);
     }
     lastLatest = latest;
     readEvents(latest, finalized); // Events are read last, so that deliveries do not wait for them.
+    werePending = arePending;
     return true;
   }
 
@@ -335,7 +343,8 @@ public final class LinkFollower {
    */
   private void readEvents(InboxState latest, InboxState finalized)
       throws ChainUnavailableException {
-    boolean isAnyAwaited = listener.isAwaitingEvents();
+    // A pending entry gets its outcome without a change of the Inbox's count.
+    boolean isAnyAwaited = listener.isAwaitingEvents() || werePending;
     long head = latest.at().number();
     if (finalizedEvents.isAt(latestEvents)) {
       finalizedEvents.read(

@@ -42,6 +42,14 @@ public interface LinkListener {
   void onInbox(InboxState latest, InboxState finalized);
 
   /**
+   * Called in place of {@link #onInbox} while the finalized state has accepted entries without an
+   * outcome. Only the bundles up to {@code settled} count as executed ([AVM-3]).
+   */
+  default void onPendingInbox(InboxState latest, InboxState finalized, InboxState settled) {
+    onInbox(latest, settled);
+  }
+
+  /**
    * Called with the remote validator set that the Inbox trusts at the finalized block ([EPOCH-6]):
    * after the first read, and whenever the Inbox adopts another set.
    */

@@ -81,6 +81,7 @@ public final class MallardNode implements AutoCloseable {
       store.close();
       throw e;
     }
+    chain.useStoredEntries(new JournalEntries(store));
     if (chain.hasPrivatePayloads()) {
       store.startErasing();
     }

@@ -94,6 +94,24 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
+   * Returns the latest state of a stream up to which every entry has its outcome, at the block of
+   * the given state. It differs from that state only if the Inbox accepts entries before it
+   * executes them ([AVM-3]). The node fetches and keeps all later bundles.
+   *
+   * @param accepted a finalized state that {@link #inbox} returned
+   */
+  default InboxState settled(StreamId incoming, InboxState accepted)
+      throws ChainUnavailableException {
+    return accepted;
+  }
+
+  /**
+   * Gives the connector the node's stored incoming bundles, so that it can execute entries that the
+   * Inbox has only accepted. It is called once, before {@link #submitter}. Never blocks.
+   */
+  default void useStoredEntries(StoredEntries stored) {}
+
+  /**
    * Returns the number of entries sent on an outgoing stream up to a block. A connector may fetch
    * this count as part of {@link #inbox}; the result is empty unless the preceding call of that
    * method did so for the same block. The count is unverified, so use it only for warnings. Never
@@ -152,11 +170,14 @@ public interface ChainConnector extends AutoCloseable {
     return InboxRecovery.NONE;
   }
 
-  /** Returns the remote validator set that the Inbox trusts in the given state. */
+  /**
+   * Returns the remote validator set that the Inbox trusts in the given state. It may certify every
+   * bundle that is not settled.
+   */
   default BelievedTable believed(RsmId source, InboxState inbox) throws ChainUnavailableException {
     StakeTable table = remoteStakeTable(source, inbox.epoch());
     return new BelievedTable(
-        new EpochStart(table, inbox.sequence() + 1),
+        new EpochStart(table, settled(new StreamId(source, rsm()), inbox).sequence() + 1),
         believesUntil(source, inbox.at()).map(Instant::toEpochMilli));
   }
 

@@ -55,6 +55,14 @@ public interface DeliverySubmitter {
   }
 
   /**
+   * Returns the maximum number of entries in a delivery. A delivery of a single bundle may exceed
+   * it.
+   */
+  default int entriesMax() {
+    return Integer.MAX_VALUE;
+  }
+
+  /**
    * Returns whether the chain produces blocks without transactions; see {@link
    * ChainConnector#hasEmptyBlocks}.
    */

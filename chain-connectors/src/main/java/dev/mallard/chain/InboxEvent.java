@@ -17,10 +17,11 @@ public sealed interface InboxEvent {
   Hash32 transaction();
 
   /**
-   * The Inbox accepted entries of an incoming stream, each with its outcome.
+   * The Inbox accepted entries of an incoming stream, each with its outcome. An Inbox that executes
+   * entries later ([AVM-3]) reports outcomes in any order, and may accept a bundle without any.
    *
-   * @param firstIndex the first entry that this transaction newly accepted
-   * @param sequence the last bundle accepted
+   * @param firstIndex the entry of the first outcome
+   * @param sequence the last bundle accepted; 0 if the event only reports outcomes
    * @param submitter the account that sent the transaction
    */
   record Delivered(

@@ -129,6 +129,12 @@ final class LinkEvents implements LinkListener {
   }
 
   @Override
+  public void onPendingInbox(InboxState latest, InboxState finalized, InboxState settled) {
+    pruning.onFinalizedState();
+    destination.onInbox(latest, finalized, settled);
+  }
+
+  @Override
   public void onLatestInbox(InboxState latest, String reason) {
     pruning.onMissingState(reason, clock.nowMillis());
     destination.onLatestInbox(latest);
@@ -159,14 +165,18 @@ final class LinkEvents implements LinkListener {
     for (InboxEvent event : events) {
       switch (event) {
         case InboxEvent.Delivered delivered -> {
-          destination.onDelivered(delivered.sequence(), delivered.submitter());
-          index.onOutcomes(
-              incoming,
-              delivered.firstIndex(),
-              delivered.outcomes(),
-              MessageStage.EXECUTED,
-              delivered.transaction(),
-              wall);
+          if (delivered.sequence() > 0) {
+            destination.onDelivered(delivered.sequence(), delivered.submitter());
+          }
+          if (!delivered.outcomes().isEmpty()) {
+            index.onOutcomes(
+                incoming,
+                delivered.firstIndex(),
+                delivered.outcomes(),
+                MessageStage.EXECUTED,
+                delivered.transaction(),
+                wall);
+          }
         }
         case InboxEvent.EntryFailed failed -> {
           index.onFailure(incoming, failed.index(), failed.reason());
@@ -257,7 +267,9 @@ final class LinkEvents implements LinkListener {
 
   private void onFinal(
       StreamId stream, long first, List<Outcome> outcomes, MessageStage stage, InboxEvent event) {
-    index.onFinal(stream, first, outcomes, stage, event.transaction(), chainMillis(event));
+    if (!outcomes.isEmpty()) {
+      index.onFinal(stream, first, outcomes, stage, event.transaction(), chainMillis(event));
+    }
   }
 
   private static long chainMillis(InboxEvent event) {

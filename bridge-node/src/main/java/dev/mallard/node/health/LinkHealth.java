@@ -78,11 +78,11 @@ final class LinkHealth {
 
   Health destination(DestinationStatus stream, long nowMillis) {
     // Sample the executed count at each health poll, to measure the time since the last delivery.
-    var _ = deliveries.observe(stream.executedCount(), nowMillis);
+    var _ = deliveries.observe(stream.acceptedCount(), nowMillis);
     long waited = waited(stream, nowMillis);
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
-          stream.held() > stream.executed()
+          stream.held() > stream.delivered()
               ? "fix the reported error; if it is always another replica's turn to deliver, check"
                   + " the accounts that pay for deliveries, and whether the Inbox is paused"
               : "the nodes that hold it do not respond: see /v1/peers";
@@ -157,12 +157,13 @@ final class LinkHealth {
     return new NodeView.StreamWait(
         stream.stream(),
         waited(stream, nowMillis),
-        deliveries.observe(stream.executedCount(), nowMillis));
+        deliveries.observe(stream.acceptedCount(), nowMillis));
   }
 
   private long waited(DestinationStatus stream, long nowMillis) {
+    // A pending entry is no fault of this node: any sender can cause one.
     long known = Math.max(stream.announced(), stream.held());
-    return executed.waited(known, stream.executed(), nowMillis);
+    return executed.waited(known, stream.delivered(), nowMillis);
   }
 
   private static Health waiting(StreamId stream, long waitedMillis, String reason, String remedy) {

@@ -70,7 +70,7 @@ final class OverdueWatch {
     SourceStatus source = replica.source().status();
     DestinationStatus destination = replica.destination().status();
     long known = Math.max(destination.announced(), destination.held());
-    OptionalLong arriving = undelivered.overdue(known, destination.executed(), nowMillis);
+    OptionalLong arriving = undelivered.overdue(known, destination.delivered(), nowMillis);
     Optional<Reason> blocked =
         arriving.isPresent() ? Optional.of(incoming(destination, findings)) : Optional.empty();
 
@@ -132,7 +132,7 @@ final class OverdueWatch {
     if (own.isPresent()) {
       return own.get();
     }
-    if (stream.held() <= stream.executed()) {
+    if (stream.held() <= stream.delivered()) {
       return new Reason(
           Cause.REMOTE_CHAIN,
           stream.stream().source(),

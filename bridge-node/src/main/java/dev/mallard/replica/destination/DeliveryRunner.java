@@ -241,7 +241,9 @@ final class DeliveryRunner {
   }
 
   private DeliveryAssembly assemble(long from, long to) throws StoreException {
-    DeliveryAssembly assembly = new DeliveryAssembly(limits, submitter.entriesBytesMax());
+    DeliveryAssembly assembly =
+        new DeliveryAssembly(
+            limits.withEntriesAtMost(submitter.entriesMax()), submitter.entriesBytesMax());
     for (long sequence = from; sequence <= to; sequence++) {
       Optional<CertifiedBundle> bundle = journal.readInbound(stream, sequence);
       if (bundle.isEmpty() || !assembly.add(bundle.get())) {

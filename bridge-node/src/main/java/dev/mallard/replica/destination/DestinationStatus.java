@@ -8,12 +8,15 @@ import dev.mallard.stake.StreamId;
  *
  * @param announced the highest bundle that source replicas have announced
  * @param held the number up to which all bundles are stored durably on this node
- * @param executed the last bundle that the Inbox has accepted, at the newest block
- * @param executedFinal the last bundle that the Inbox has accepted, at the finalized block
- * @param executedCount the number of entries that the Inbox has accepted, at the newest block
+ * @param executed the last bundle that the Inbox has executed, at the newest block
+ * @param executedFinal the last bundle that the Inbox has executed, at the finalized block
+ * @param executedCount the number of entries that the Inbox has executed, at the newest block
  * @param submitted the number of deliveries that this node has sent to the chain
  * @param submittedFailed how many of those deliveries were mined and reverted
  * @param unable why no RPC has accepted this node's last several transactions; empty otherwise
+ * @param delivered the last bundle for which this node has nothing left to receive or submit. It
+ *     exceeds {@code executed} only while the Inbox has pending entries ([AVM-3])
+ * @param acceptedCount the number of entries that the Inbox has accepted, including pending ones
  */
 public record DestinationStatus(
     StreamId stream,
@@ -27,10 +30,43 @@ public record DestinationStatus(
     long submittedFailed,
     String unable,
     String waitsOn,
-    String halted) {
+    String halted,
+    long delivered,
+    long acceptedCount) {
   /**
    * The separator in {@code waitsOn} that precedes the error of this node's last delivery attempt.
    * The error must not be shown to the public, only to this node's operator.
    */
   public static final String LOCAL_ERROR_MARKER = "; here: ";
+
+  /** Creates the status of a stream without pending entries. */
+  public DestinationStatus(
+      StreamId stream,
+      long announced,
+      long held,
+      long executed,
+      long executedFinal,
+      long executedCount,
+      long crossed,
+      long submitted,
+      long submittedFailed,
+      String unable,
+      String waitsOn,
+      String halted) {
+    this(
+        stream,
+        announced,
+        held,
+        executed,
+        executedFinal,
+        executedCount,
+        crossed,
+        submitted,
+        submittedFailed,
+        unable,
+        waitsOn,
+        halted,
+        executed,
+        executedCount);
+  }
 }

@@ -79,6 +79,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   private boolean isCheckingForgery;
   private long crossed;
   private long finalCount;
+
+  /** The settled state, while the Inbox has pending entries after it. */
+  private Optional<InboxState> pendingAfter = Optional.empty();
+
   private volatile String halted = "";
   private volatile DestinationStatus status;
   private long statusDueAt = Long.MIN_VALUE;
@@ -193,12 +197,21 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
 
   /** Updates the Inbox's latest and finalized state after a new local block. */
   public void onInbox(InboxState latest, InboxState finalized) {
+    onInbox(latest, finalized, finalized);
+  }
+
+  /**
+   * Updates the state of an Inbox that may have pending entries ([AVM-3]). Delivery turns and the
+   * check for forgeries follow the accepted entries. Only settled bundles count as executed.
+   */
+  public void onInbox(InboxState latest, InboxState finalized, InboxState settled) {
     loop.post(() -> {
+      pendingAfter = Optional.of(settled).filter(state -> !state.equals(finalized));
       delivery.onInbox(latest);
-      renewal.onExecuted(latest.sequence());
+      renewal.onExecuted(executed());
       if (inbox.onFinalized(finalized)) {
-        finalCount = finalized.count();
-        step(new Input.InboxFinalized(finalized.sequence(), finalized.count()));
+        finalCount = settled.count();
+        step(new Input.InboxFinalized(settled.sequence(), settled.count()));
       }
     });
   }
@@ -210,7 +223,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   public void onLatestInbox(InboxState latest) {
     loop.post(() -> {
       delivery.onInbox(latest);
-      renewal.onExecuted(latest.sequence());
+      renewal.onExecuted(executed());
     });
   }
 
@@ -332,14 +345,14 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
 
   /**
    * Handles a bundle whose certifying validator set is no longer trusted, which is no peer's fault.
-   * If the Inbox still lacks the bundle, requests a renewed certificate, and verifies the bundle
-   * again if one is already available. In all other cases the bundle is dropped, and is resent if
-   * it is still needed ([LOSS-1]).
+   * If the Inbox has not executed the bundle, requests a renewed certificate, and verifies the
+   * bundle again if one is already available. In all other cases the bundle is dropped, and is
+   * resent if it is still needed ([LOSS-1]).
    */
   private void renew(Effect.VerifyBundle verify) {
     OfferedBundle old = verify.bundle();
     long sequence = old.header().sequence();
-    if (sequence <= delivery.executed()) {
+    if (sequence <= executed()) {
       refuse(verify, Optional.empty());
       return;
     }
@@ -448,21 +461,28 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     status = snapshot();
   }
 
+  /** Returns the last bundle that the Inbox has executed at the newest block. */
+  private long executed() {
+    return pendingAfter.map(InboxState::sequence).orElseGet(delivery::executed);
+  }
+
   private DestinationStatus snapshot() {
     long announced = core.status().announcedTop();
     return new DestinationStatus(
         stream,
         announced,
         core.held(),
-        delivery.executed(),
+        executed(),
         core.executed(),
-        delivery.executedCount(),
+        pendingAfter.map(InboxState::count).orElseGet(delivery::executedCount),
         crossed,
         delivery.submitted(),
         delivery.failed(),
         delivery.persistentError(),
         waitsOn(announced),
-        halted);
+        halted,
+        pendingAfter.isPresent() ? Math.min(delivery.executed(), core.held()) : delivery.executed(),
+        delivery.executedCount());
   }
 
   /** Describes what the oldest unexecuted bundle is waiting for. */
@@ -483,10 +503,18 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
                   + localError)
           .orElse("");
     }
+    String pending =
+        pendingAfter
+            .map(settled -> "the Inbox has pending entries after bundle " + settled.sequence())
+            .orElse("");
     if (announced > core.held()) {
-      return "bundle " + (core.held() + 1) + " was announced and has not arrived";
+      // Pending entries can be the cause, because they limit the receive window.
+      return "bundle "
+          + (core.held() + 1)
+          + " was announced and has not arrived"
+          + (pending.isEmpty() ? "" : "; " + pending);
     }
-    return "";
+    return pending;
   }
 
   /** Returns the state machine, for the simulator's checks. Call only on the event loop. */

@@ -77,6 +77,7 @@ class DeliveryRunnerTest {
   private static final class ScriptedSubmitter implements DeliverySubmitter {
     private final List<Long> submitted = new ArrayList<>();
     private Epoch certifiedIn = Epoch.FIRST;
+    private int entriesMax = Integer.MAX_VALUE;
     private ScriptedResponse<Submission> onSubmit = () -> new Submission.Sent(Blocks.hash(1), 1);
     private ScriptedResponse<SubmissionStatus> onCheck = ScriptedSubmitter::pending;
 
@@ -89,6 +90,11 @@ class DeliveryRunnerTest {
       submitted.add(delivery.sequence());
       certifiedIn = delivery.epoch();
       return onSubmit.get();
+    }
+
+    @Override
+    public int entriesMax() {
+      return entriesMax;
     }
 
     @Override
@@ -177,6 +183,14 @@ class DeliveryRunnerTest {
     }
     assertEquals(List.of(3L), chain.submitted);
     assertEquals(1, runner.submitted());
+  }
+
+  @Test
+  @Tag("AVM-3")
+  void aDeliveryHasAtMostTheEntriesThatTheSubmitterAllows() {
+    chain.entriesMax = 2;
+    hold();
+    assertEquals(List.of(2L, 3L), chain.submitted);
   }
 
   @Test

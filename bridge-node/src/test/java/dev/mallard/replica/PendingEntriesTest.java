@@ -1,0 +1,261 @@
+package dev.mallard.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.c3b.stream.OfferedBundle;
+import dev.mallard.certify.Attestations;
+import dev.mallard.certify.Validators;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.Outcome;
+import dev.mallard.node.health.ChainMonitor;
+import dev.mallard.node.health.NodeClock;
+import dev.mallard.replica.destination.DestinationStatus;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.index.NoOpIndex;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.wire.PeerMessage;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a node whose Inbox accepts bundles before it executes them. */
+@Tag("AVM-3")
+class PendingEntriesTest {
+  private static final StreamId INCOMING = Blocks.STREAM;
+  private static final List<BuiltBundle> BUNDLES = Blocks.bundles(3);
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  private final Validators sources = Validators.ofSource(INCOMING, 10);
+  private final TwoStageChain chain = new TwoStageChain(sources, BUNDLES);
+  private final List<Long> outcomes = new ArrayList<>();
+  private BridgeStore store;
+  private ManualReplica node;
+  private ChainMonitor monitor;
+  private long now;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    BridgeAddress key = Validators.key(1).address();
+    store =
+        BridgeStore.open(
+            folder,
+            new StoreIdentity(INCOMING.destination(), key, List.of(INCOMING, INCOMING.reverse())),
+            StoreLimits.defaults());
+    // The submitter fails the test if the node delivers a bundle that the Inbox has accepted.
+    node =
+        new ManualReplica(
+            Validators.ofDestination(INCOMING, 10).table(),
+            sources.table(),
+            store,
+            new UnusedSubmitter());
+    NoOpIndex index =
+        new NoOpIndex() {
+          @Override
+          public void onOutcomes(
+              StreamId stream,
+              long first,
+              List<Outcome> reported,
+              MessageStage stage,
+              Hash32 tx,
+              long millis) {
+            outcomes.add(first);
+          }
+        };
+    NodeClock clock =
+        new NodeClock() {
+          @Override
+          public long nowMillis() {
+            return now;
+          }
+
+          @Override
+          public long wallMillis() {
+            return now;
+          }
+        };
+    monitor =
+        new ChainMonitor(chain, new ChainMonitor.Settings(key, 1_000, 60, 60, 0), index, clock);
+    monitor.add(new ChainMonitor.Link(node.replica, Optional.empty(), 0, false, _ -> {}));
+    nextBlock();
+  }
+
+  @AfterEach
+  void stop() {
+    store.close();
+  }
+
+  private void nextBlock() {
+    chain.block++;
+    int _ = monitor.follower().poll(true);
+    pass(1_000);
+  }
+
+  private void pass(long millis) {
+    now += millis;
+    node.advance(millis);
+  }
+
+  private void receive(int sequence) {
+    BuiltBundle bundle = BUNDLES.get(sequence - 1);
+    OfferedBundle offered =
+        new OfferedBundle(bundle.header(), bundle.body(), sources.certificate(bundle, 0));
+    node.receive(sources.replica(0), new PeerMessage.BundleMessage(offered, 3, 0));
+    pass(1_000);
+  }
+
+  private DestinationStatus status() {
+    return node.replica.destination().status();
+  }
+
+  private long acknowledged() {
+    return node.sent(PeerMessage.AckMessage.class).stream()
+        .mapToLong(ack -> ack.ack().cumulative())
+        .max()
+        .orElse(0);
+  }
+
+  private NodeStatus.Health health() {
+    return monitor.health().stream()
+        .filter(check -> check.component().equals("stream " + INCOMING))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void bundlesThatWereAcceptedFirstAreFetchedBeforeTheyAreAcknowledged() throws Exception {
+    chain.accepted = 3;
+    nextBlock();
+    for (int i = 0; i < 5; i++) {
+      node.receive(sources.replica(0), new PeerMessage.AnnounceMessage(INCOMING, 3, 3));
+      pass(1_000);
+    }
+    assertEquals(0, acknowledged());
+    assertEquals(1, node.sent(PeerMessage.FetchMessage.class).getFirst().from());
+
+    List.of(1, 2, 3).forEach(this::receive);
+    assertEquals(3, acknowledged());
+    assertTrue(store.readInbound(INCOMING, 1).isPresent());
+    assertEquals(
+        List.of(0L, 0L, 3L),
+        List.of(status().executed(), status().executedCount(), status().delivered()));
+  }
+
+  @Test
+  void onlySettledBundlesArePruned() throws Exception {
+    chain.accepted = 3;
+    nextBlock();
+    List.of(1, 2, 3).forEach(this::receive);
+    chain.settled = 2;
+    nextBlock();
+    assertEquals(List.of(2L, 2L), List.of(status().executed(), status().executedFinal()));
+    assertFalse(store.readInbound(INCOMING, 1).isPresent());
+    assertTrue(store.readInbound(INCOMING, 3).isPresent());
+
+    chain.settled = 3;
+    nextBlock();
+    assertEquals(List.of(3L, 3L), List.of(status().executed(), status().executedFinal()));
+  }
+
+  @Test
+  void anEntryThatIsPendingForAnHourIsNoFault() {
+    chain.accepted = 3;
+    nextBlock();
+    List.of(1, 2, 3).forEach(this::receive);
+    assertTrue(health().ok());
+    pass(HOUR_MILLIS);
+    nextBlock();
+    assertTrue(health().ok(), health().detail());
+    assertEquals(List.of(), monitor.overdue());
+    assertEquals("the Inbox has pending entries after bundle 0", status().waitsOn());
+  }
+
+  @Test
+  void lackingAPendingBundleForAnHourIsAFault() {
+    chain.accepted = 3;
+    nextBlock();
+    receive(1);
+    assertTrue(health().ok());
+    pass(HOUR_MILLIS);
+    nextBlock();
+    assertFalse(health().ok());
+    assertTrue(health().detail().contains("bundle 2 was announced"), health().detail());
+  }
+
+  @Test
+  @Tag("EPOCH-8")
+  void aPendingBundleOfAFormerEpochIsCertifiedAgain() {
+    chain.accepted = 3;
+    chain.epoch = Epoch.FIRST.next();
+    nextBlock();
+    receive(1);
+    assertEquals(0, acknowledged());
+    assertEquals(
+        List.of(new PeerMessage.RenewMessage(INCOMING, chain.epoch, 1)),
+        node.sent(PeerMessage.RenewMessage.class));
+
+    var renewed = Attestations.of(BUNDLES.getFirst().header()).withEpoch(chain.epoch);
+    node.receive(
+        sources.replica(0), new PeerMessage.AttestationMessage(sources.attest(0, renewed)));
+    nextBlock();
+    receive(1);
+    assertEquals(1, acknowledged());
+    assertEquals(List.of(), node.faults);
+  }
+
+  @Test
+  void theTrustedSetMayCertifyEveryPendingBundle() throws Exception {
+    chain.accepted = 3;
+    chain.settled = 1;
+    InboxState accepted = chain.inbox(INCOMING, chain.heads().finalized().ref());
+    assertEquals(2, chain.believed(INCOMING.source(), accepted).start().bundle());
+  }
+
+  @Test
+  void anOutcomeIsReadFromABlockWithoutADelivery() throws Exception {
+    chain.accepted = 3;
+    chain.events = List.of(delivered(3, List.of()));
+    nextBlock();
+    assertEquals(List.of(), outcomes);
+
+    chain.settled = 3;
+    chain.events = List.of(delivered(0, List.of(Outcome.EXECUTED)));
+    nextBlock();
+    assertEquals(List.of(1L), outcomes);
+
+    nextBlock();
+    assertEquals(List.of(1L), outcomes, "events are not read while nothing is pending");
+  }
+
+  @Test
+  @Tag("EPOCH-9")
+  void aPendingEntryDoesNotHideAForgery() {
+    chain.accepted = 3;
+    chain.forgedAcc = Optional.of(Blocks.hash(666));
+    nextBlock();
+    List.of(1, 2, 3).forEach(this::receive);
+    assertFalse(node.replica.destination().inbox().divergence().isEmpty());
+  }
+
+  private InboxEvent delivered(long sequence, List<Outcome> reported) {
+    return new InboxEvent.Delivered(
+        chain.heads().latest(), Blocks.hash(1), 1, sequence, BridgeAddress.ZERO, reported);
+  }
+}

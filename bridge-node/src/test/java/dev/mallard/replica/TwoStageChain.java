@@ -1,0 +1,106 @@
+package dev.mallard.replica;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.certify.Validators;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+import java.util.Optional;
+
+/** A fake chain with instant finality, whose Inbox accepts bundles before it executes them. */
+final class TwoStageChain implements ChainConnector {
+  long block = 100;
+  int accepted;
+  int settled;
+  Epoch epoch = Epoch.FIRST;
+  Optional<Hash32> forgedAcc = Optional.empty();
+
+  /** The events that are returned for any range of blocks. */
+  List<InboxEvent> events = List.of();
+
+  private final Validators sources;
+  private final List<BuiltBundle> bundles;
+
+  TwoStageChain(Validators sources, List<BuiltBundle> bundles) {
+    this.sources = sources;
+    this.bundles = bundles;
+  }
+
+  @Override
+  public RsmId rsm() {
+    return Blocks.STREAM.destination();
+  }
+
+  @Override
+  public ChainHeads heads() {
+    BlockHead head =
+        new BlockHead(new BlockRef(block, Blocks.hash(block)), Blocks.hash(block - 1), block);
+    return new ChainHeads(head, head);
+  }
+
+  @Override
+  public OutboxCursor start(StreamId stream) {
+    return new OutboxCursor(new BlockRef(1, Blocks.hash(1)), 0, Hash32.ZERO);
+  }
+
+  @Override
+  public OutboxRead readOutbox(StreamId stream, OutboxCursor cursor, BlockHead to, int blocksMax) {
+    return new OutboxRead.Progress(List.of(), new OutboxCursor(to.ref(), 0, Hash32.ZERO));
+  }
+
+  @Override
+  public InboxState inbox(StreamId stream, BlockRef at) {
+    return new InboxState(at, accepted, accepted, epoch, forgedAcc.orElse(accAfter(accepted)));
+  }
+
+  @Override
+  public InboxState settled(StreamId incoming, InboxState state) {
+    return settled == accepted
+        ? state
+        : new InboxState(state.at(), settled, settled, Epoch.FIRST, accAfter(settled));
+  }
+
+  private Hash32 accAfter(int sequence) {
+    return sequence == 0 ? Hash32.ZERO : bundles.get(sequence - 1).header().accAfter();
+  }
+
+  @Override
+  public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock) {
+    return events;
+  }
+
+  @Override
+  public StakeTable remoteStakeTable(RsmId source, Epoch wanted) {
+    return sources.inEpoch(wanted);
+  }
+
+  @Override
+  public DeliverySubmitter submitter(StreamId incoming) {
+    return new UnusedSubmitter();
+  }
+
+  @Override
+  public void onHeadHint(Runnable hint) {}
+
+  @Override
+  public ChainHealth health() {
+    return new ChainHealth(List.of(), 0);
+  }
+
+  @Override
+  public void close() {}
+}
