@@ -38,7 +38,7 @@ public abstract sealed class AlgodException extends IOException {
 
   /** The response is too long, cannot be decoded, or fails a check. */
   public static final class Malformed extends AlgodException {
-    Malformed(String message) {
+    public Malformed(String message) {
       super(message);
     }
   }
