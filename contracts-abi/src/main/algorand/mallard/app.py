@@ -20,6 +20,16 @@ FAILED = 2
 EXPIRED = 3
 
 
+class Rejected(arc4.Struct):
+    """Emit this event in `_on_message` to fail the message at once, with up to 256 bytes of reason.
+
+    Nothing is rolled back, so emit it before any change. An abort also fails the message, but only
+    after its window, and without a reason.
+    """
+
+    reason: Bytes
+
+
 class MallardApp(ARC4Contract):
     """Accepts calls only from the Inbox. A subclass must still check who sent a message."""
 

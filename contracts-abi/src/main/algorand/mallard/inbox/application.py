@@ -3,7 +3,7 @@
 from algopy import Application, Bytes, Global, Txn, UInt64, arc4, gtxn, op, size_of, subroutine, urange, zero_bytes
 
 from mallard import validator_sets
-from mallard.arithmetic import DAY, larger, saturating_sub
+from mallard.arithmetic import DAY, larger, saturating_sub, smaller
 from mallard.base import box_deposit, chain_of, require_role, take
 from mallard.entries import (
     EXECUTED,
@@ -28,8 +28,10 @@ from mallard.system_payloads import ANSWER, CANCELLATION, encode_reason, kind_of
 # The longest trusting period from a set's arrival, unless the source's first set had a longer one.
 TABLE_SECONDS_MAX = 31 * DAY
 WINDOW_ROUNDS_MAX = 100_000
-# One delivery can touch two pages.
-PAGES_MIN = 2
+FIRST_TABLE_SECONDS_MAX = 3_660 * DAY
+# A sender can occupy each page for two windows. With a page for this many rounds of the window, the
+# other chain's whole backlog still passes within days. One more page is needed, as a delivery can touch two.
+WINDOW_ROUNDS_PER_PAGE = 25
 
 
 class Accepted(arc4.Struct):
@@ -74,7 +76,9 @@ class Inbox(SystemEntries):
         """
         require_role(self.outbox, Bytes(b"admin"))
         assert source not in self.sources, "the chain is already connected"
-        assert pages >= PAGES_MIN, "a stream needs at least two pages"
+        assert saturating_sub(pages, UInt64(1)) * WINDOW_ROUNDS_PER_PAGE >= self.window_rounds, (
+            "the window needs more pages"
+        )
         assert validator_sets.epoch_of(table) != 0, "the validator set is invalid"
         boxes = (
             box_deposit(9 + size_of(Source))
@@ -88,7 +92,9 @@ class Inbox(SystemEntries):
         state.domain = attestation_domain(self.chain, application_address(Global.current_application_id), remote_outbox)
         first_seconds = saturating_sub(validator_sets.end_of(table), Global.latest_timestamp)
         assert first_seconds != 0, "the validator set has expired"
-        state.table_seconds_max = larger(UInt64(TABLE_SECONDS_MAX), first_seconds)
+        state.table_seconds_max = larger(
+            UInt64(TABLE_SECONDS_MAX), smaller(first_seconds, UInt64(FIRST_TABLE_SECONDS_MAX))
+        )
         state.pages_max = pages
         self.sources[source] = state.copy()
         assert self.tables.box(source).create(size=validator_sets.BYTES_MAX)
@@ -150,7 +156,7 @@ class Inbox(SystemEntries):
         arc4.emit(Accepted(source, accepted + 1, count, sequence, Hash(acc)))
         if has_flag(last, UInt64(FLAG_SYSTEM)) and not _is_receipt(last):
             assert is_payload_of(last, last_payload), "the payload differs from its hash"
-            _is_valid = self._follow_update(source, last_payload)
+            self._follow_update(source, last_payload)
 
     @arc4.abimethod
     def execute(
@@ -259,7 +265,7 @@ class Inbox(SystemEntries):
 
     @subroutine
     def _require_isolated(self, source: UInt64) -> None:
-        """Abort during a pause, or if the caller could put code of its own around an application's call ([DLV-1])."""
+        """Abort during a pause, or unless the group consists of top-level calls of the Inbox ([DLV-1])."""
         self._require_running(source)
         assert Global.caller_application_id == 0, "an application may not settle entries"
         # Each call checks the whole group, unless a call before it has just done so.

@@ -1,7 +1,8 @@
 """The execution of an application's message, and the answer to its sender ([DLV-4], [AVM-4])."""
 
-from algopy import Application, Bytes, Global, UInt64, arc4, itxn, op, subroutine
+from algopy import Application, Bytes, Global, UInt64, arc4, itxn, op, subroutine, urange
 
+from mallard.arithmetic import smaller
 from mallard.entries import (
     ARGUMENT_BYTES_MAX,
     EXECUTED,
@@ -27,6 +28,11 @@ ON_MESSAGE = "on_message(uint64,uint64,byte[20],byte[])byte[]"
 RETURN_PREFIX = b"\x15\x1f\x7c\x75"
 # That prefix, and the length of a `byte[]`.
 RETURN_HEAD_BYTES = 6
+# The ARC-28 event by which a recipient fails a message at once. Its selector is followed by an offset, a
+# length, and the reason.
+REJECTED = "Rejected(byte[])"
+EVENT_HEAD_BYTES = 8
+REASON_BYTES_MAX = 256
 
 
 class Messages(Receipts):
@@ -35,19 +41,23 @@ class Messages(Receipts):
     @subroutine
     def _execute_message(self, source: UInt64, index: UInt64, header: Header, payload: Bytes) -> tuple[UInt64, Bytes]:
         """Return the outcome and the reason of a failure. If the recipient fails, the AVM aborts the group."""
-        if header.deadline != 0 and Global.latest_timestamp > header.deadline:
-            self._answer_failure(source, index, header, UInt64(EXPIRED), Bytes(), payload)
-            return UInt64(EXPIRED), Bytes()
+        # This comes before the deadline, because a cancellation cannot report an expiry.
         if payload.length > PAYLOAD_BYTES_MAX:
             reason = Bytes(b"the payload is too long")
+        elif header.deadline != 0 and Global.latest_timestamp > header.deadline:
+            self._answer_failure(source, index, header, UInt64(EXPIRED), Bytes(), payload)
+            return UInt64(EXPIRED), Bytes()
         elif has_flag(header, UInt64(FLAG_ASK)):
             reason = Bytes(b"Algorand has no read-only calls")
         else:
             recipient = self._callable(header.recipient)
             if recipient != 0:
-                answer = _call_recipient(recipient, source, index, header, payload)
+                is_rejected, result = _call_recipient(recipient, source, index, header, payload)
+                if is_rejected:
+                    self._answer_failure(source, index, header, UInt64(FAILED), result, payload)
+                    return UInt64(FAILED), result
                 if has_flag(header, UInt64(FLAG_ANSWER)):
-                    self._send(source, encode_answer(index, UInt64(EXECUTED), header.sender, answer, payload))
+                    self._send(source, encode_answer(index, UInt64(EXECUTED), header.sender, result, payload))
                 return UInt64(EXECUTED), Bytes()
             reason = Bytes(b"the recipient is no application")
         self._answer_failure(source, index, header, UInt64(FAILED), encode_reason(reason), payload)
@@ -82,8 +92,10 @@ class Messages(Receipts):
 
 
 @subroutine
-def _call_recipient(recipient: UInt64, source: UInt64, index: UInt64, header: Header, payload: Bytes) -> Bytes:
-    """Return the recipient's result, or nothing if its last log is no ARC-4 result."""
+def _call_recipient(
+    recipient: UInt64, source: UInt64, index: UInt64, header: Header, payload: Bytes
+) -> tuple[bool, Bytes]:
+    """Return whether the recipient has rejected the message, and its reason or its ARC-4 result, if any."""
     call = itxn.ApplicationCall(
         app_id=Application(recipient),
         app_args=(
@@ -95,7 +107,12 @@ def _call_recipient(recipient: UInt64, source: UInt64, index: UInt64, header: He
         ),
         fee=0,
     ).submit()
+    for place in urange(call.num_logs):
+        event = call.logs(place)
+        if event.length >= EVENT_HEAD_BYTES and op.extract(event, 0, 4) == arc4.arc4_signature(REJECTED):
+            end = smaller(event.length, UInt64(EVENT_HEAD_BYTES + REASON_BYTES_MAX))
+            return True, op.substring(event, EVENT_HEAD_BYTES, end)
     log = call.last_log
     if log.length < RETURN_HEAD_BYTES or op.extract(log, 0, 4) != RETURN_PREFIX:
-        return Bytes()
-    return op.substring(log, RETURN_HEAD_BYTES, log.length)
+        return False, Bytes()
+    return False, op.substring(log, RETURN_HEAD_BYTES, log.length)

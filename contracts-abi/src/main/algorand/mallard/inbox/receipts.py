@@ -2,7 +2,7 @@
 
 from algopy import BigUInt, Bytes, Global, OnCompleteAction, Txn, UInt64, arc4, gtxn, op, subroutine
 
-from mallard.entries import FLAG_RECEIPT, Address20, Header, has_flag
+from mallard.entries import FLAG_KEEP, FLAG_RECEIPT, Address20, Header, has_flag
 from mallard.inbox.pending import PendingEntries
 from mallard.outbox.application import Outbox
 from mallard.system_payloads import encode_outcomes
@@ -37,7 +37,8 @@ class Receipts(PendingEntries):
         arc4.emit(Settled(source, index, outcome, submitter, reason))
         self.outcomes += op.extract(op.itob(outcome), 7, 1)
         self.outcome_fees += header.fee.as_biguint()
-        if has_flag(header, UInt64(FLAG_RECEIPT)):
+        # A failed message cannot be kept here, so a sender that asked for that learns the outcome instead.
+        if has_flag(header, UInt64(FLAG_RECEIPT | FLAG_KEEP)):
             self.is_receipt_due = True
         if _next_call_continues(index):
             return

@@ -116,15 +116,11 @@ class Sources(BridgeApplication):
         assert proof.app_args(2) == op.sha256(keys), "the signatures are by other keys"
 
     @subroutine
-    def _follow_update(self, source: UInt64, table: Bytes) -> bool:
-        """Adopt the set of the next epoch. Return whether the update is valid or already superseded."""
-        epoch = validator_sets.epoch_of(table)
-        if epoch != self.sources[source].epoch + 1:
-            return 0 < epoch <= self.sources[source].epoch
-        if not self._adopt(source, table):
-            return False
-        self._confirm(source)
-        return True
+    def _follow_update(self, source: UInt64, payload: Bytes) -> None:
+        """Adopt the payload of a system entry if it is a valid set of the next epoch."""
+        epoch = validator_sets.epoch_of(payload)
+        if epoch != 0 and epoch - 1 == self.sources[source].epoch and self._adopt(source, payload):
+            self._confirm(source)
 
     @subroutine
     def _adopt(self, source: UInt64, table: Bytes) -> bool:

@@ -2,6 +2,7 @@
 
 from algopy import Application, Bytes, UInt64, arc4, itxn, op, subroutine
 
+from mallard import validator_sets
 from mallard.arithmetic import saturate
 from mallard.entries import Address20, Hash, Header
 from mallard.inbox.messages import Messages
@@ -47,7 +48,7 @@ class Kept(arc4.Struct):
 
 
 class SystemEntries(Messages):
-    """Applies receipts, answers, validator sets and notices. Their order of execution does not matter."""
+    """Applies receipts, answers, confirmations and notices. Their order of execution does not matter."""
 
     @subroutine
     def _execute_system(self, source: UInt64, index: UInt64, header: Header, hashed: Bytes, payload: Bytes) -> bool:
@@ -60,7 +61,8 @@ class SystemEntries(Messages):
             self._tell_sender(source, message, outcome, sender, answer, sent)
             arc4.emit(AnswerReceived(source, message, outcome, index))
         elif kind == TABLE:
-            return self._follow_update(source, payload)
+            # Only `accept` adopts a set, because the signers of a pending entry may no longer be trusted.
+            return 0 < validator_sets.epoch_of(payload) <= self.sources[source].epoch
         elif kind == CONFIRMATION:
             arc4.abi_call(Outbox.receive_confirmation, source, op.extract_uint64(payload, 1), app_id=self.outbox)
         elif kind == DISTURBANCE:

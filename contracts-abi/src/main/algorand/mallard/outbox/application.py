@@ -15,16 +15,15 @@ from mallard.entries import (
     Header,
     Uint96,
 )
+from mallard.outbox.backlog import SEGMENTS_MAX
 from mallard.outbox.fees import SHARES_BYTES
 from mallard.outbox.kept import KeptEntries
 from mallard.outbox.prices import KEPT_DEPOSIT, LONE_GAS, MESSAGE_GAS_MAX, PRICE_MAX
-from mallard.outbox.streams import SEGMENT_ENTRIES, BundleLimits, Stream, caller_address, system_header
+from mallard.outbox.streams import BundleLimits, Stream, caller_address, system_header
 from mallard.system_payloads import encode_confirmation
 
 # The list of destinations must fit one value of the global state.
 DESTINATIONS_MAX = 14
-# Messages are refused while this many entries lack a receipt ([OUT-6]).
-BACKLOG_ENTRIES_MAX = 8 * SEGMENT_ENTRIES
 FIRST_RESERVE = 16 * KEPT_DEPOSIT
 
 # These equal the limits of `Outbox.sol`.
@@ -160,7 +159,7 @@ class Outbox(KeptEntries):
             flags |= FLAG_ANSWER | FLAG_RECEIPT
         fee, total = self._quote(destination, gas_limit, flags, payload.length)
         assert now >= self.streams[destination].paused_until, "the stream is paused"
-        assert self._backlog(destination) < BACKLOG_ENTRIES_MAX, "the stream is full"
+        assert self.streams[destination].segments < SEGMENTS_MAX, "the stream is full"
         take(payment, total)
         self.streams[destination].held += fee
         self.streams[destination].reserve += total - fee
@@ -174,8 +173,7 @@ class Outbox(KeptEntries):
             Hash(op.keccak256(payload)),
         )
         index = self._append(destination, header, payload)
-        if self._backlog(destination) >= BACKLOG_ENTRIES_MAX:
-            self._disturb(destination)
+        self._count_message(destination)
         return index
 
     @arc4.abimethod

@@ -2,7 +2,7 @@
 
 from algopy import BigUInt, BoxMap, Bytes, UInt64, arc4, op, subroutine
 
-from mallard.arithmetic import larger, saturate, smaller
+from mallard.arithmetic import saturate, smaller
 from mallard.base import BOX_DEPOSIT, BYTE_DEPOSIT, key_account, pay
 from mallard.entries import Address20
 from mallard.outbox.prices import Prices
@@ -44,8 +44,7 @@ class Fees(Prices):
             submitter: the bridge key of the validator that delivered, or zeros for an outsider
         """
         self._require_caller(self.inbox)
-        covered = smaller(last_index, self.streams[chain].count)
-        self.streams[chain].receipted = larger(self.streams[chain].receipted, covered)
+        self._note_receipt(chain, last_index)
         credited = smaller(fees, self.streams[chain].held)
         if credited == 0:
             return

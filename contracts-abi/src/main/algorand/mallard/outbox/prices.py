@@ -5,8 +5,7 @@ from algopy import Global, UInt64, arc4, subroutine
 from mallard.arithmetic import DAY, larger, smaller
 from mallard.base import BOX_DEPOSIT, BYTE_DEPOSIT
 from mallard.entries import FLAG_ANSWER, FLAG_ASK, FLAG_RECEIPT, FLAG_REFUND
-from mallard.outbox.notices import Notices
-from mallard.outbox.streams import SEGMENT_ENTRIES
+from mallard.outbox.backlog import Backlog
 
 # These three equal the constants of `Prices.sol`.
 ANSWER_BYTES_MAX = 1_024
@@ -27,7 +26,7 @@ PRICE_SMALL = 100_000
 KEPT_DEPOSIT = BOX_DEPOSIT + 33 * BYTE_DEPOSIT
 
 
-class Prices(Notices):
+class Prices(Backlog):
     """Quotes messages."""
 
     @arc4.abimethod
@@ -77,14 +76,10 @@ class Prices(Notices):
             payload_bytes += ANSWER_BYTES_MAX
         gas = gas_limit + payload_bytes * BYTE_GAS + self.streams[destination].message_gas
         fee = (gas * self.streams[destination].price + (GAS_PER_PRICE - 1)) // GAS_PER_PRICE
-        total = fee * (1 + self._backlog(destination) // SEGMENT_ENTRIES)
+        total = fee * (1 + self.streams[destination].segments)
         if flags & (FLAG_RECEIPT | FLAG_REFUND | FLAG_ANSWER | FLAG_ASK):
             total += KEPT_DEPOSIT
         return fee, total
-
-    @subroutine
-    def _backlog(self, destination: UInt64) -> UInt64:
-        return self.streams[destination].count - self.streams[destination].receipted
 
     @subroutine
     def _is_in_range(self, destination: UInt64, price: UInt64) -> bool:

@@ -1,6 +1,8 @@
 """The Outbox's roles, and a count and an accumulator for each destination ([OUT-1])."""
 
-from algopy import Application, BoxMap, Bytes, Global, Struct, Txn, UInt64, arc4, op, subroutine
+import typing
+
+from algopy import Application, BoxMap, Bytes, FixedBytes, Global, Struct, Txn, UInt64, arc4, op, subroutine
 
 from mallard.base import BridgeApplication
 from mallard.entries import (
@@ -16,10 +18,10 @@ from mallard.entries import (
 )
 from mallard.system_payloads import encode_confirmation
 
-# A receipt is requested after this many entries, so that the backlog shrinks whatever their flags.
-SEGMENT_ENTRIES = 500
 # A call logs at most 1,024 bytes, so only payloads up to this length are logged.
 LOGGED_PAYLOAD_BYTES_MAX = 33
+
+SegmentEnds: typing.TypeAlias = FixedBytes[typing.Literal[64]]
 
 
 class BundleLimits(Struct, frozen=True):
@@ -66,6 +68,11 @@ class Stream(Struct, kw_only=True):
     waiting: UInt64
     # What pays for the boxes of kept entries ([AVM-5]).
     reserve: UInt64
+    # The backlog: how many messages the newest segment has, how many complete segments lack a receipt, and the
+    # last index of each of those, oldest first.
+    segment_messages: UInt64
+    segments: UInt64
+    segment_ends: SegmentEnds
 
 
 class Sent(arc4.Struct):
@@ -103,13 +110,6 @@ class Streams(BridgeApplication):
         assert Global.caller_application_id == application.id, "only the bridge's applications may call this"
 
     @subroutine
-    def _append(self, destination: UInt64, header: Header, payload: Bytes) -> UInt64:
-        index = self._extend(destination, header, payload)
-        if index % SEGMENT_ENTRIES == 0:
-            self._request_receipt(destination)
-        return index
-
-    @subroutine
     def _append_system(self, destination: UInt64, payload: Bytes) -> None:
         _index = self._append(destination, system_header(Address20(op.bzero(20)), UInt64(0), payload), payload)
 
@@ -118,10 +118,10 @@ class Streams(BridgeApplication):
         """Append a confirmation of epoch 0, which every Inbox ignores and answers ([OUT-6])."""
         payload = encode_confirmation(UInt64(0))
         header = system_header(Address20(op.bzero(20)), UInt64(FLAG_RECEIPT), payload)
-        _index = self._extend(destination, header, payload)
+        _index = self._append(destination, header, payload)
 
     @subroutine
-    def _extend(self, destination: UInt64, header: Header, payload: Bytes) -> UInt64:
+    def _append(self, destination: UInt64, header: Header, payload: Bytes) -> UInt64:
         index = self.streams[destination].count + 1
         hashed = entry_hash(self.chain, destination, index, header)
         acc = Hash(op.keccak256(self.streams[destination].acc.bytes + hashed))

@@ -101,19 +101,17 @@ class StakeRegistry(Epochs):
         self.bonds[key] = record.copy()
         self._set_endpoint(key, endpoint.bytes)
         if self.state.value.epoch != 0:
-            if self.state.value.listed == self.rules.validators_max:
-                weakest = self._weakest()
-                least = larger(least, weakest.stake + 1)
-                assert stake >= least, "the bond must exceed the weakest candidate's"
-                self._leave(weakest.key)
-            self._use_allowance(stake, least)
+            self._use_allowance(stake, larger(least, self._make_room(stake)))
             self._insert(key)
         arc4.emit(Bonded(key, stake))
 
     @arc4.abimethod
     def add_stake(self, payment: gtxn.PaymentTransaction, key: Address20) -> None:
-        """Add to a candidate's bond; for its owner."""
+        """Add to a candidate's bond; for its owner. A bond that has left in this epoch returns by it."""
         self._require_owner(key)
+        if self.bonds[key].left_from > self.state.value.epoch:
+            _least = self._make_room(self.bonds[key].stake + amount_of(payment))
+            self._insert(key)
         row = self._listed_row(key)
         self._use_allowance(amount_of(payment), UInt64(0))
         self.bonds[key].stake += payment.amount
@@ -171,6 +169,16 @@ class StakeRegistry(Epochs):
         self.bonds[key].is_slashed = True
         arc4.emit(Slashed(key, stake))
         pay(Txn.sender, stake // REWARD_PARTS)
+
+    @subroutine
+    def _make_room(self, stake: UInt64) -> UInt64:
+        """Remove the weakest candidate if all places are taken. Return the least stake that gets a place."""
+        if self.state.value.listed < self.rules.validators_max:
+            return UInt64(0)
+        weakest = self._weakest()
+        assert stake > weakest.stake, "the bond must exceed the weakest candidate's"
+        self._leave(weakest.key)
+        return weakest.stake + 1
 
     @subroutine
     def _is_liable(self, key: Address20) -> bool:

@@ -145,13 +145,15 @@ class Candidates(BridgeApplication):
         candidate = Candidate(
             key=key,
             stake=self.bonds[key].stake,
-            active_stake=UInt64(0),
+            active_stake=self.bonds[key].active_stake,
             awake_at=UInt64(0),
             bonded_at=Global.latest_timestamp,
         )
         self.candidates.splice(CANDIDATE_BYTES * self._row_of(key), 0, candidate.bytes)
         self.state.value.listed += 1
         self.bonds[key].is_listed = True
+        self.bonds[key].left_from = UInt64(0)
+        self.bonds[key].free_at = UInt64(0)
 
     @subroutine
     def _leave(self, key: Address20) -> None:
