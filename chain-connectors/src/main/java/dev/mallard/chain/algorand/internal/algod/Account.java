@@ -3,7 +3,7 @@ package dev.mallard.chain.algorand.internal.algod;
 /** The balance and the minimum balance of an account after a round, in microALGO. */
 public record Account(long round, long amount, long minBalance) {
   static Account of(Json json) {
-    return new Account(json.uint64("round"), json.uint64("amount"), json.uint64("min-balance"));
+    return new Account(json.uint63("round"), json.uint63("amount"), json.uint63("min-balance"));
   }
 
   public long spendable() {

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
@@ -51,8 +50,13 @@ public final class Algod {
 
   /** Returns the status when a later round exists, or after 60 seconds without one. */
   public NodeStatus waitForBlockAfter(long round) throws AlgodException {
-    return longPoll.get(
-        "/v2/status/wait-for-block-after/" + round, body -> NodeStatus.of(Json.parse(body)));
+    try {
+      return longPoll.get(
+          "/v2/status/wait-for-block-after/" + round, body -> NodeStatus.of(Json.parse(body)));
+    } catch (AlgodException.Rejected e) {
+      // This algod does not support the protocol of the next round, but others do.
+      throw unreachable(String.valueOf(e.getMessage()));
+    }
   }
 
   /** Returns parameters that are valid from the last round, for as long as the protocol allows. */
@@ -63,10 +67,10 @@ public final class Algod {
             new TransactionParams(
                 json.text("genesis-id"),
                 Bytes32.wrap(json.bytes("genesis-hash")),
-                json.uint64("min-fee"),
-                json.uint64("fee"),
-                json.uint64("last-round"),
-                json.uint64("last-round") + TransactionParams.LIFETIME_MAX));
+                json.uint63("min-fee"),
+                json.uint63("fee"),
+                json.uint63("last-round"),
+                json.uint63("last-round") + TransactionParams.LIFETIME_MAX));
   }
 
   public Bytes32 genesisHash() throws AlgodException {
@@ -90,7 +94,12 @@ public final class Algod {
               + Long.toUnsignedString(applicationId)
               + "/box?name="
               + parameter(name),
-          json -> Optional.of(new Box(json.uint64("round"), json.bytes("value"))));
+          json -> {
+            if (!json.bytes("name").equals(name)) {
+              throw new IllegalArgumentException("algod returned another box");
+            }
+            return Optional.of(new Box(json.uint63("round"), json.bytes("value")));
+          });
     } catch (AlgodException.NotFound e) {
       // A proxy's 404 says nothing about the box.
       if (String.valueOf(e.getMessage()).endsWith("box not found")) {
@@ -156,18 +165,22 @@ public final class Algod {
 
   /**
    * Puts a group into algod's pool. This also succeeds if the same group is already in the pool or
-   * in a block, so it is safe to repeat.
+   * in one of the last 1,000 blocks, so it is safe to repeat. Equal transactions with equal valid
+   * rounds are the same group, and run once.
    *
    * @throws AlgodException.Rejected if the group fails
+   * @throws AlgodException.Unreachable also if the pool is full, or demands a higher fee
    */
   public void send(SignedGroup group) throws AlgodException {
     try {
       http.post("/v2/transactions", "application/x-binary", group.encoded(), Function.identity());
     } catch (AlgodException.Rejected e) {
-      String duplicate = "transaction already in ledger: " + group.ids().getFirst();
-      // A group that holds its first transaction twice is refused in the same words.
-      boolean isDistinct = Set.copyOf(group.ids()).size() == group.ids().size();
-      if (!isDistinct || !String.valueOf(e.getMessage()).contains(duplicate)) {
+      String reason = String.valueOf(e.getMessage());
+      PoolRefusal refusal = PoolRefusal.of(reason);
+      if (refusal == PoolRefusal.BUSY) {
+        throw unreachable(reason);
+      }
+      if (refusal == PoolRefusal.FAILED || !isInPoolOrBlock(group)) {
         throw e;
       }
     }
@@ -186,8 +199,7 @@ public final class Algod {
     while (!isConfirmed(group, round)) {
       long next = waitForBlockAfter(round).lastRound();
       if (next <= round) {
-        throw new AlgodException.Unreachable(
-            "algod at " + name() + ": no block after round " + round);
+        throw unreachable("no block after round " + round);
       }
       round = next;
     }
@@ -208,10 +220,13 @@ public final class Algod {
         "/v2/transactions/pending/" + id + "?format=msgpack",
         body -> {
           MsgpackMap result = MsgpackValue.parse(body).map();
+          if (!TransactionId.of(result.get("txn").map().get("txn").map()).equals(id)) {
+            throw new IllegalArgumentException("algod returned another transaction");
+          }
           return new PendingTransaction(
               result.get("confirmed-round").uint64(),
               http.printable(result.get("pool-error").text()),
-              ExecutedTransaction.ofResult(result));
+              ExecutedTransaction.ofResult(result, new TransactionCount()));
         });
   }
 
@@ -232,6 +247,18 @@ public final class Algod {
           }
           return simulation;
         });
+  }
+
+  private boolean isInPoolOrBlock(SignedGroup group) throws AlgodException {
+    try {
+      return pendingTransaction(group.ids().getFirst()).poolError().isEmpty();
+    } catch (AlgodException.NotFound e) {
+      return false;
+    }
+  }
+
+  private AlgodException unreachable(String reason) {
+    return new AlgodException.Unreachable("algod at " + name() + ": " + reason);
   }
 
   private boolean isConfirmed(SignedGroup group, long lastRound) throws AlgodException {

@@ -45,11 +45,12 @@ public record Block(
       throw new IllegalArgumentException("the block has no valid header");
     }
     List<Entry> entries = new ArrayList<>();
+    TransactionCount count = new TransactionCount();
     List<Bytes32> leaves = new ArrayList<>();
     for (MsgpackValue encoded : block.get("txns").list(Function.identity())) {
       MsgpackMap entry = encoded.map();
       TransactionId id = id(entry, header);
-      entries.add(new Entry(id, ExecutedTransaction.ofBlockEntry(entry)));
+      entries.add(new Entry(id, ExecutedTransaction.ofBlockEntry(entry, count)));
       leaves.add(Sha512t256.hash("TL", id.bytes(), Sha512t256.hash("STIB", encoded.encoded())));
     }
     // The genesis block has no transactions, and commits to that in an older format.

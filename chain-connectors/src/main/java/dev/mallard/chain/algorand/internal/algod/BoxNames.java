@@ -32,6 +32,6 @@ public record BoxNames(long round, List<Bytes> names, boolean hasMore) {
       }
       previous = name;
     }
-    return new BoxNames(json.uint64("round"), names, hasMore);
+    return new BoxNames(json.uint63("round"), names, hasMore);
   }
 }

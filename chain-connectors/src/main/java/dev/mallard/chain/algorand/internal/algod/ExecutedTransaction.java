@@ -44,22 +44,24 @@ public record ExecutedTransaction(
   }
 
   /** Reads the form that blocks use. */
-  static ExecutedTransaction ofBlockEntry(MsgpackMap entry) {
+  static ExecutedTransaction ofBlockEntry(MsgpackMap entry, TransactionCount count) {
+    count.add();
     MsgpackMap effects = entry.get("dt").map();
     return of(
         entry.get("txn").map(),
         entry.get("apid").uint64(),
         effects.get("lg"),
-        effects.get("itx").list(each -> ofBlockEntry(each.map())));
+        effects.get("itx").list(each -> ofBlockEntry(each.map(), count)));
   }
 
   /** Reads the form that pending and simulated transactions use. */
-  static ExecutedTransaction ofResult(MsgpackMap result) {
+  static ExecutedTransaction ofResult(MsgpackMap result, TransactionCount count) {
+    count.add();
     return of(
         result.get("txn").map().get("txn").map(),
         result.get("application-index").uint64(),
         result.get("logs"),
-        result.get("inner-txns").list(each -> ofResult(each.map())));
+        result.get("inner-txns").list(each -> ofResult(each.map(), count)));
   }
 
   private static ExecutedTransaction of(

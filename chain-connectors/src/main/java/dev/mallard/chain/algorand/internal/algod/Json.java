@@ -54,6 +54,15 @@ record Json(JsonNode node) {
     return value.bigIntegerValue().longValue();
   }
 
+  /** Returns a round or an amount of microALGO, which callers compare as a signed number. */
+  long uint63(String field) {
+    long value = uint64(field);
+    if (value < 0) {
+      throw new IllegalArgumentException(field + " is too large");
+    }
+    return value;
+  }
+
   String text(String field) {
     if (!node.path(field).isString()) {
       throw new IllegalArgumentException(field + " is not a string");

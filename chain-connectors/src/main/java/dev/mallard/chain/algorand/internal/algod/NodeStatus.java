@@ -12,7 +12,7 @@ public record NodeStatus(
     long lastRound, String consensusVersion, Duration sinceLastRound, boolean isCatchingUp) {
   static NodeStatus of(Json json) {
     return new NodeStatus(
-        json.uint64("last-round"),
+        json.uint63("last-round"),
         Printable.of(json.text("last-version")),
         Duration.ofNanos(json.uint64("time-since-last-round")),
         json.uint64("catchup-time") != 0);

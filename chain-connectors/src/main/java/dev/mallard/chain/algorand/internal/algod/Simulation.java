@@ -34,6 +34,9 @@ public record Simulation(
 
   private static final int REFERENCES_MAX = Group.SIZE_MAX * References.COUNT_MAX;
 
+  /** A full group can name fewer pairs of an account with an asset or an application than this. */
+  private static final int UNDECLARED_MAX = 1_000;
+
   /** Which limits a simulation applies. Signatures made with keys are never needed. */
   public enum Mode {
     /** Applies all limits of the chain. */
@@ -73,15 +76,16 @@ public record Simulation(
 
   static Simulation parse(byte[] body, UnaryOperator<String> printable) {
     MsgpackMap response = MsgpackValue.parse(body).map();
-    List<MsgpackMap> groups = response.get("txn-groups").list(MsgpackValue::map);
+    List<MsgpackMap> groups = response.get("txn-groups").list(1, MsgpackValue::map);
     if (groups.size() != 1) {
       throw new IllegalArgumentException("expected the simulation of one group");
     }
     MsgpackMap group = groups.getFirst();
-    List<MsgpackMap> results = group.get("txn-results").list(MsgpackValue::map);
+    List<MsgpackMap> results = group.get("txn-results").list(Group.SIZE_MAX, MsgpackValue::map);
+    TransactionCount count = new TransactionCount();
     List<ExecutedTransaction> transactions =
         results.stream()
-            .map(each -> ExecutedTransaction.ofResult(each.get("txn-result").map()))
+            .map(each -> ExecutedTransaction.ofResult(each.get("txn-result").map(), count))
             .toList();
     return new Simulation(
         response.get("last-round").uint64(),
@@ -116,23 +120,29 @@ public record Simulation(
     return Stream.of(
             unnamed
                 .get("asset-holdings")
-                .list(each ->
-                    account(each.map().get("account"))
-                        .and(References.asset(each.map().get("asset").uint64()))),
+                .list(
+                    UNDECLARED_MAX,
+                    each ->
+                        account(each.map().get("account"))
+                            .and(References.asset(each.map().get("asset").uint64()))),
             unnamed
                 .get("app-locals")
-                .list(each ->
-                    account(each.map().get("account"))
-                        .and(References.application(each.map().get("app").uint64()))),
+                .list(
+                    UNDECLARED_MAX,
+                    each ->
+                        account(each.map().get("account"))
+                            .and(References.application(each.map().get("app").uint64()))),
             unnamed
                 .get("boxes")
-                .list(each ->
-                    References.box(
-                        new BoxReference(
-                            each.map().get("app").uint64(), each.map().get("name").bytes()))),
-            unnamed.get("apps").list(id -> References.application(id.uint64())),
-            unnamed.get("assets").list(id -> References.asset(id.uint64())),
-            unnamed.get("accounts").list(Simulation::account),
+                .list(
+                    UNDECLARED_MAX,
+                    each ->
+                        References.box(
+                            new BoxReference(
+                                each.map().get("app").uint64(), each.map().get("name").bytes()))),
+            unnamed.get("apps").list(UNDECLARED_MAX, id -> References.application(id.uint64())),
+            unnamed.get("assets").list(UNDECLARED_MAX, id -> References.asset(id.uint64())),
+            unnamed.get("accounts").list(UNDECLARED_MAX, Simulation::account),
             Collections.nCopies((int) extraBoxes, References.box(BoxReference.EXTRA_IO)))
         .flatMap(kind -> kind.stream().sorted(Comparator.comparing(References::toString)))
         .toList();

@@ -31,6 +31,8 @@ public final class MsgpackValue {
   /** A full block of 5 MiB holds fewer transactions than this. */
   private static final int ELEMENTS_MAX = 200_000;
 
+  private static final int FIELDS_MAX = 256;
+
   private final byte[] buffer;
   private final int offset;
   private final int size;
@@ -83,9 +85,10 @@ public final class MsgpackValue {
 
   /** Returns the raw bytes of a binary or a string. Logs are strings that need not be UTF-8. */
   public Bytes bytes() {
-    return isNil()
-        ? Bytes.EMPTY
-        : read(in -> Bytes.wrap(in.readPayload(in.unpackRawStringHeader())));
+    Bytes bytes =
+        isNil() ? Bytes.EMPTY : read(in -> Bytes.wrap(in.readPayload(in.unpackRawStringHeader())));
+    // A block can hold millions of empty logs, which then share one object.
+    return bytes.isEmpty() ? Bytes.EMPTY : bytes;
   }
 
   public Bytes32 bytes32() {
@@ -98,26 +101,31 @@ public final class MsgpackValue {
 
   /** Returns the elements of an array, each converted by the given function. */
   public <T> List<T> list(Function<MsgpackValue, T> convert) {
+    return list(ELEMENTS_MAX, convert);
+  }
+
+  /** Returns the converted elements of an array, and refuses one that has more than the limit. */
+  public <T> List<T> list(int sizeMax, Function<MsgpackValue, T> convert) {
     if (isNil()) {
       return List.of();
     }
     return read(in -> {
       List<T> elements = new ArrayList<>();
-      for (int left = in.unpackArrayHeader(); left > 0; left--) {
+      for (int left = atMost(sizeMax, in.unpackArrayHeader()); left > 0; left--) {
         elements.add(convert.apply(next(in)));
       }
       return List.copyOf(elements);
     });
   }
 
-  /** Returns a map whose keys are distinct strings. */
+  /** Returns a structure: a map of at most 256 fields, whose keys are distinct strings. */
   public MsgpackMap map() {
     if (isNil()) {
       return MsgpackMap.EMPTY;
     }
     return read(in -> {
       SortedMap<String, MsgpackValue> fields = new TreeMap<>();
-      for (int left = in.unpackMapHeader(); left > 0; left--) {
+      for (int left = atMost(FIELDS_MAX, in.unpackMapHeader()); left > 0; left--) {
         if (fields.put(next(in).text(), next(in)) != null) {
           throw new IllegalArgumentException("a msgpack map has a duplicate key");
         }
@@ -132,6 +140,14 @@ public final class MsgpackValue {
 
   private boolean isNil() {
     return buffer[offset] == MessagePack.Code.NIL;
+  }
+
+  private static int atMost(int max, int elements) {
+    if (elements > max) {
+      throw new IllegalArgumentException(
+          "expected at most " + max + " elements, but got " + elements);
+    }
+    return elements;
   }
 
   private static byte[] exactly32(Bytes bytes) {

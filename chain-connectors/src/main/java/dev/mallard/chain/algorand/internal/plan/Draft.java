@@ -64,7 +64,11 @@ final class Draft {
     return transactions().size();
   }
 
-  /** Returns the group with the given fee on the payer's first transaction. */
+  /**
+   * Returns the group with the given fee on the payer's first transaction. If the pool is
+   * congested, each of the payer's transactions gets its own price out of that fee, or in excess of
+   * it.
+   */
   Group group(long fee) throws AlgodException.Rejected {
     List<Transaction> transactions = transactions();
     while (!declareReferences(transactions)) {
@@ -74,9 +78,18 @@ final class Draft {
     if (transactions.size() > Group.SIZE_MAX) {
       throw new AlgodException.Rejected("the calls and their fee need more than 16 transactions");
     }
+    List<Long> own = payersCongestionFees(new Group(transactions, params));
+    long rest = Math.max(0, fee - sum(own));
     int paying = transactions.stream().map(this::isFromPayer).toList().indexOf(true);
-    transactions.set(paying, transactions.get(paying).withFee(fee));
+    for (int i = 0; i < transactions.size(); i++) {
+      transactions.set(i, transactions.get(i).withFee(own.get(i) + (i == paying ? rest : 0)));
+    }
     return new Group(transactions, params);
+  }
+
+  /** Returns the least that the payer's transactions in a group must pay to enter the pool. */
+  long congestionFee(Group group) {
+    return sum(payersCongestionFees(group));
   }
 
   /** Returns what the payer spends or locks by its own calls, without the fee. */
@@ -155,6 +168,18 @@ final class Draft {
       transactions.set(best.get(), transactions.get(best.get()).plus(needed));
     }
     return true;
+  }
+
+  /** Other senders pay nothing, because they need not have a balance. */
+  private List<Long> payersCongestionFees(Group group) {
+    List<Long> fees = group.congestionFees();
+    return IntStream.range(0, fees.size())
+        .mapToObj(i -> isFromPayer(group.transactions().get(i)) ? fees.get(i) : 0L)
+        .toList();
+  }
+
+  private static long sum(List<Long> fees) {
+    return fees.stream().mapToLong(Long::longValue).sum();
   }
 
   private static int slots(Transaction call, References needed) {

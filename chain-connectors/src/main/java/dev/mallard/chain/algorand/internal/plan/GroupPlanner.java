@@ -24,6 +24,9 @@ import java.util.function.IntFunction;
  *
  * <p>A plan fits the state of the last round. It does not account for groups in the pool: {@link
  * #assemble} completes a group that depends on one.
+ *
+ * <p>A congested pool demands a fee of each transaction. The planner pays it only on the payer's,
+ * so a group with another sender waits until the congestion ends.
  */
 public final class GroupPlanner {
   /**
@@ -105,6 +108,9 @@ public final class GroupPlanner {
    */
   public Group assemble(List<Transaction> calls, Needs needs, TransactionParams params)
       throws AlgodException.Rejected {
+    if (needs.innerTransactions() > Group.INNER_TRANSACTIONS_MAX) {
+      throw new AlgodException.Rejected("the calls need more than 256 inner transactions");
+    }
     Draft draft = new Draft(calls, payer, filler, params);
     draft.addReferences(needs.references());
     Group unpaid = draft.group(0);
@@ -115,7 +121,7 @@ public final class GroupPlanner {
         || addBudget(draft, needs));
     long inner =
         Fees.usage(needs.innerTransactions() + draft.innerCalls(), needs.innerSurchargedBytes());
-    return draft.group(fee(unpaid, inner));
+    return draft.group(fee(draft, unpaid, inner));
   }
 
   /** Adds the opcode budget that stated needs lack, and returns whether the draft has changed. */
@@ -155,10 +161,8 @@ public final class GroupPlanner {
       if (addWhatIsMissing(draft, unpaid, relaxed)) {
         continue;
       }
-      long fee =
-          fee(
-              unpaid,
-              relaxed.innerTransactions().stream().mapToLong(ExecutedTransaction::feeUsage).sum());
+      List<ExecutedTransaction> inner = relaxed.innerTransactions();
+      long fee = fee(draft, unpaid, inner.stream().mapToLong(ExecutedTransaction::feeUsage).sum());
       Group group = draft.group(fee);
       Simulation strict = algod.simulate(group, Simulation.Mode.STRICT);
       if (strict.failure().isEmpty()) {
@@ -168,8 +172,8 @@ public final class GroupPlanner {
         return new Plan.Failed(strict.failure().get());
       }
       // The total suffices, but a program runs out before its own inner calls add their budget.
-      int inner = relaxed.innerTransactions().size();
-      draft.addBudget(Math.clamp(Group.INNER_TRANSACTIONS_MAX - inner, 1, budgetStep), inner);
+      draft.addBudget(
+          Math.clamp(Group.INNER_TRANSACTIONS_MAX - inner.size(), 1, budgetStep), inner.size());
       budgetStep *= 2;
     }
     return new Plan.Failed(
@@ -224,8 +228,10 @@ public final class GroupPlanner {
     return Math.ceilDiv(bytes, LogicSignature.BYTES_PER_TRANSACTION);
   }
 
-  private static long fee(Group group, long innerUsage) throws AlgodException.Rejected {
-    long fee = Fees.microAlgos(group.feeUsage() + innerUsage, group.params().minFee());
+  private static long fee(Draft draft, Group group, long innerUsage)
+      throws AlgodException.Rejected {
+    long pooled = Fees.microAlgos(group.feeUsage() + innerUsage, group.params().minFee());
+    long fee = Math.max(pooled, draft.congestionFee(group));
     if (fee > FEE_MAX) {
       throw new AlgodException.Rejected(
           "the fee of " + fee + " microALGO exceeds the limit of 1 ALGO");

@@ -18,6 +18,12 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
   /** The opcode budget that each top-level or inner application call adds. */
   public static final int BUDGET_PER_CALL = 700;
 
+  /**
+   * Covers the fee field, and an Ed25519 signature or the framing of a logic signature with 20
+   * arguments.
+   */
+  private static final int ENVELOPE_BYTES_MAX = 100;
+
   public Group {
     if (transactions.isEmpty() || transactions.size() > SIZE_MAX) {
       throw new IllegalArgumentException(
@@ -36,6 +42,19 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
     int programBytes = logicSignatures().stream().mapToInt(logic -> logic.program().size()).sum();
     return transactions.stream().mapToLong(each -> Fees.usage(each.fields(params))).sum()
         + Fees.logicSignatureUsage(programBytes, transactions.size());
+  }
+
+  /**
+   * Returns the fee that a congested pool demands of each transaction itself, or up to about 1,000
+   * bytes' worth more. The pool does not count what other transactions of the group pay.
+   */
+  public List<Long> congestionFees() {
+    // A higher price gives a fee that no account can pay, and could overflow.
+    long price = Math.min(params.feePerByte(), 1L << 40);
+    List<MsgpackMap> fields = fields();
+    return IntStream.range(0, fields.size())
+        .mapToObj(i -> price * signedSizeMax(transactions.get(i).sender(), fields.get(i)))
+        .toList();
   }
 
   public List<LogicSignature> logicSignatures() {
@@ -67,6 +86,12 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
                 ? logic.sign(fields.get(i))
                 : MsgpackMap.EMPTY.with("txn", fields.get(i)))
         .toList();
+  }
+
+  private static int signedSizeMax(Signer sender, MsgpackMap fields) {
+    int content =
+        sender instanceof LogicSignature logic ? logic.program().size() + logic.argumentBytes() : 0;
+    return fields.without("fee").encoded().size() + content + ENVELOPE_BYTES_MAX;
   }
 
   private List<MsgpackMap> fields() {

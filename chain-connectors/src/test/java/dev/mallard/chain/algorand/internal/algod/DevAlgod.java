@@ -34,7 +34,7 @@ public final class DevAlgod implements AutoCloseable {
       """
       {
         "Genesis": {
-          "NetworkName": "mallard", "DevMode": true, "RewardsPoolBalance": 0, "LastPartKeyRound": 100,
+          "NetworkName": "mallard", "DevMode": DEV_MODE, "RewardsPoolBalance": 0, "LastPartKeyRound": 100,
           "Wallets": [
             {"Name": "online", "Stake": 50, "Online": true},
             {"Name": "faucet", "Stake": 50, "Online": false}
@@ -61,8 +61,11 @@ public final class DevAlgod implements AutoCloseable {
   private int accounts;
   private long secondsPerBlock;
 
-  private DevAlgod(Path folder) throws IOException {
-    Path template = Files.writeString(folder.resolve("template.json"), TEMPLATE);
+  private DevAlgod(Path folder, boolean isDevMode) throws IOException {
+    Path template =
+        Files.writeString(
+            folder.resolve("template.json"),
+            TEMPLATE.replace("DEV_MODE", Boolean.toString(isDevMode)));
     Path network = folder.resolve("network");
     Process goal =
         launch(
@@ -93,9 +96,24 @@ public final class DevAlgod implements AutoCloseable {
 
   /** Creates a network in an empty folder, and returns when its algod has made a block. */
   public static DevAlgod start(Path folder) throws IOException {
-    DevAlgod algod = new DevAlgod(folder);
+    return start(folder, true);
+  }
+
+  /**
+   * Starts an algod that has a real pool, and makes a block every few seconds as the only voter.
+   * Tests cannot move its time.
+   */
+  public static DevAlgod startWithConsensus(Path folder) throws IOException {
+    return start(folder, false);
+  }
+
+  private static DevAlgod start(Path folder, boolean isDevMode) throws IOException {
+    DevAlgod algod = new DevAlgod(folder, isDevMode);
     try {
       algod.connect();
+      if (isDevMode) {
+        algod.setSecondsPerBlock(0);
+      }
       return algod;
     } catch (IOException | RuntimeException e) {
       algod.close();
@@ -184,7 +202,6 @@ public final class DevAlgod implements AutoCloseable {
     client = new Algod(url(), token(), DEADLINE);
     // The first block takes its timestamp from the clock.
     makeBlock();
-    setSecondsPerBlock(0);
   }
 
   /** Replaces an address in the genesis file, because goal keeps its keys in SQLite files. */

@@ -26,12 +26,13 @@ public final class SampleApp {
   public static final AbiMethod ECHO = AbiMethod.of("echo(pay,byte[])byte[]");
   public static final AbiEvent ACCEPTED = AbiEvent.of("Accepted(uint64,byte[2])");
 
+  static final Path SOURCE = Path.of("src/test/resources/algorand/sample.teal");
+
   private SampleApp() {}
 
   /** Compiles the application, with the given number of unreachable bytes at its end. */
   public static Programs programs(DevAlgod algod, int padding) throws IOException {
-    Bytes approval =
-        algod.compile(Files.readString(Path.of("src/test/resources/algorand/sample.teal")));
+    Bytes approval = algod.compile(Files.readString(SOURCE));
     Bytes clearState = algod.compile("#pragma version 12\nint 1");
     return new Programs(
         Bytes.concatenate(approval, Bytes.wrap(new byte[padding])), clearState, 1, 1);

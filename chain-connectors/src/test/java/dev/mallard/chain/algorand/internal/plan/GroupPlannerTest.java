@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
-import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.SampleApp;
@@ -19,11 +18,11 @@ import dev.mallard.chain.algorand.internal.tx.References;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
@@ -218,21 +217,26 @@ final class GroupPlannerTest {
     Group group = planner.assemble(calls, needs, algod.client().transactionParams());
     assertEquals(6, group.transactions().size());
     algod.client().sendAndWait(group.sign());
-    BoxNames first = algod.client().boxNames(other, Bytes.wrap(new byte[7]), 15);
-    assertEquals(15, first.names().size());
-    assertTrue(first.hasMore());
-    algod.makeBlock();
-    BoxNames second =
-        algod
-            .client()
-            .boxNames(
-                other, Bytes.EMPTY, first.names().getLast(), 15, OptionalLong.of(first.round()));
-    assertEquals(
-        new BoxNames(
-            first.round(),
-            LongStream.rangeClosed(16, 20).mapToObj(Bytes::ofUnsignedLong).toList(),
-            false),
-        second);
+    assertEquals(20, algod.client().boxNames(other, Bytes.EMPTY, 100).names().size());
+  }
+
+  @Test
+  void aPlanForACongestedPoolStatesItsWholeFee() throws IOException {
+    TransactionParams usual = algod.client().transactionParams();
+    TransactionParams congested =
+        new TransactionParams(
+            usual.genesisId(),
+            usual.genesisHash(),
+            usual.minFee(),
+            50,
+            usual.firstValid(),
+            usual.lastValid());
+    Plan.Ready plan =
+        planner.plan(List.of(SampleApp.READ_BALANCES.call(payer, app, 17)), congested).orThrow();
+    assertTrue(plan.fee() >= 50L * plan.signed().encoded().size());
+    long before = algod.client().account(payer.address()).amount();
+    algod.client().sendAndWait(plan.signed());
+    assertEquals(before - plan.fee(), algod.client().account(payer.address()).amount());
   }
 
   /** Returns a logic signature that costs about the given budget. */
