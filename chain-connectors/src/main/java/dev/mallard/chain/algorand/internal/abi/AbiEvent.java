@@ -5,10 +5,12 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** An ARC-28 event: a log that holds a selector and a tuple. */
 public final class AbiEvent {
+  private final String signature;
   private final Bytes selector;
   private final AbiTuple fields;
 
   private AbiEvent(String signature) {
+    this.signature = signature;
     this.selector = AbiMethod.selectorOf(signature);
     this.fields = AbiTuple.of(signature.substring(Math.max(0, signature.indexOf('('))));
   }
@@ -29,5 +31,10 @@ public final class AbiEvent {
    */
   public Optional<AbiValues> decode(Bytes log) {
     return AbiMethod.after(selector, log).map(fields::decode);
+  }
+
+  @Override
+  public String toString() {
+    return signature;
   }
 }

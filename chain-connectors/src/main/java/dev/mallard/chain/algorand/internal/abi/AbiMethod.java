@@ -4,24 +4,27 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import java.util.Arrays;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * An ARC-4 method. Arguments are given as {@code Long} or {@code Integer} (uint64), {@code Boolean},
- * {@link Bytes} (byte[] and byte[N]), {@link Address} and {@code String}. A {@code pay} argument is
- * not among them: it is the transaction before the call.
+ * An ARC-4 method. Arguments are given as {@code Long} (unsigned), {@code Integer}, {@code
+ * BigInteger}, {@link RsmId} or {@link Epoch} (uintN); {@link Bytes}, {@link Hash32} or {@link
+ * BridgeAddress} (byte[] and byte[N]); {@code Boolean}, {@link Address}, {@code String}, and {@link
+ * List} (tuples). A {@code pay} argument is not among them: it is the transaction before the call.
  */
 public final class AbiMethod {
-  private static final Pattern SIGNATURE = Pattern.compile("\\w+\\(([^()]*)\\)(.+)");
+  private static final Pattern SIGNATURE = Pattern.compile("\\w+\\((.*?)\\)(\\(.*\\)|\\w[^(),]*)");
   private static final Bytes RETURN_PREFIX = Bytes.fromHexString("151f7c75");
   private static final int SELECTOR_BYTES = 4;
 
@@ -41,10 +44,10 @@ public final class AbiMethod {
     this.signature = signature;
     this.selector = selectorOf(signature);
     this.parameters =
-        AbiType.list(
-            Arrays.stream(parts.group(1).split(",", -1))
-                .filter(name -> !name.equals("pay"))
-                .collect(Collectors.joining(",")));
+        AbiType.split(parts.group(1)).stream()
+            .filter(name -> !name.equals("pay"))
+            .map(AbiType::of)
+            .toList();
     this.result = resultDecoder(parts.group(2));
     if (parameters.size() > ARGUMENTS_MAX) {
       throw new IllegalArgumentException(signature + " has more than 15 arguments");
@@ -77,10 +80,14 @@ public final class AbiMethod {
   }
 
   /** Returns the sender's payment to the application, followed by the call that it pays for. */
-  public List<Transaction> payAndCall(Signer sender, long applicationId, long microAlgos, Object... values) {
+  public List<Transaction> payAndCall(
+      Signer sender, long applicationId, long microAlgos, Object... values) {
+    List<Bytes> arguments = encode(values);
+    // The note keeps equal payments for different calls of one group from having the same id.
+    Bytes note = Sha512t256.hash("", Bytes.concatenate(arguments)).slice(0, Long.BYTES);
     return List.of(
-        Transaction.pay(sender, Address.ofApplication(applicationId), microAlgos),
-        call(sender, applicationId, values));
+        Transaction.pay(sender, Address.ofApplication(applicationId), microAlgos).withNote(note),
+        Transaction.call(sender, applicationId, arguments));
   }
 
   /**
@@ -94,7 +101,8 @@ public final class AbiMethod {
       return Optional.empty();
     }
     return Optional.of(
-        AbiTuple.decodeEach(parameters, arguments.stream().skip(1).limit(parameters.size()).toList()));
+        AbiTuple.decodeEach(
+            parameters, arguments.stream().skip(1).limit(parameters.size()).toList()));
   }
 
   /**
@@ -131,7 +139,7 @@ public final class AbiMethod {
       AbiTuple tuple = AbiTuple.of(name);
       return logs -> tuple.decode(returned(logs));
     }
-    AbiType type = new AbiType(name);
+    AbiType type = AbiType.of(name);
     return logs -> new AbiValues(List.of(type.decode(returned(logs))));
   }
 

@@ -1,6 +1,9 @@
 package dev.mallard.chain.algorand.internal.abi;
 
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -10,9 +13,28 @@ public record AbiValues(List<Object> values) {
     values = List.copyOf(values);
   }
 
-  /** Returns a {@code uint64}. Values from 2^63 are negative as a {@code long}. */
+  /** Returns a number of up to 64 bits. Values from 2^63 are negative as a {@code long}. */
   public long uint64(int index) {
     return (Long) values.get(index);
+  }
+
+  /** Returns a number of more than 64 bits. */
+  public BigInteger wide(int index) {
+    return (BigInteger) values.get(index);
+  }
+
+  public AbiValues tuple(int index) {
+    return (AbiValues) values.get(index);
+  }
+
+  /** Returns a {@code byte[32]}. */
+  public Hash32 hash(int index) {
+    return Hash32.of(bytes(index).toArray());
+  }
+
+  /** Returns a {@code byte[20]}. */
+  public BridgeAddress bridgeAddress(int index) {
+    return BridgeAddress.of(bytes(index).toArray());
   }
 
   public boolean bool(int index) {

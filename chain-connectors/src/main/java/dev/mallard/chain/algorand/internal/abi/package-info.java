@@ -1,4 +1,7 @@
-/** Encodes ARC-4 method calls, and decodes their arguments, return values and ARC-28 events. This package is internal and may change in any release. */
+/**
+ * Encodes ARC-4 method calls, and decodes their arguments, return values and ARC-28 events. This
+ * package is internal and may change in any release.
+ */
 @NullMarked
 package dev.mallard.chain.algorand.internal.abi;
 

@@ -1,0 +1,78 @@
+package dev.mallard.chain.algorand.internal.app;
+
+import dev.mallard.chain.TableUpdate;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.stake.RsmId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Creates the three applications, and connects them to other chains, with the administrator's key.
+ */
+public record Deployer(Algod algod, Signer admin) {
+  /**
+   * The parameters of a deployment. Only the guardian can be changed later.
+   *
+   * @param noticeSeconds the notice before a remote validator set is replaced
+   * @param windowRounds how long an accepted entry can be executed before it may be given up
+   */
+  public record Settings(
+      RsmId chain, Address guardian, long noticeSeconds, long windowRounds, RegistryRules rules) {}
+
+  /** Deploys in four groups. After an interruption, the unfinished applications are never used. */
+  public BridgeApps deploy(Settings settings) throws AlgodException {
+    long outbox =
+        create(
+            CompiledApp.OUTBOX,
+            OutboxClient.create(
+                admin, settings.chain(), settings.guardian(), settings.noticeSeconds()));
+    long registry =
+        create(CompiledApp.REGISTRY, RegistryClient.create(admin, outbox, settings.rules()));
+    long inbox =
+        create(CompiledApp.INBOX, InboxClient.create(admin, outbox, settings.windowRounds()));
+    BridgeApps apps = BridgeApps.of(outbox, inbox, registry);
+    execute(
+        apps,
+        apps.outbox().setWriters(admin, apps.inbox().id(), apps.registry().id()),
+        apps.registry().initialize(admin, settings.rules()));
+    return apps;
+  }
+
+  /**
+   * Opens the streams to and from a chain, in one group. The first local epoch must have begun.
+   *
+   * @param pages how many pages of 64 entries may hold pending entries; at least 2
+   * @param table the chain's validator set, in the form of {@link TableUpdate#write}
+   */
+  public void connect(BridgeApps apps, OutboxClient.Route route, long pages, Bytes table)
+      throws AlgodException {
+    if (table.size() > StoredTable.size(StoredTable.VALIDATORS_MAX)) {
+      throw new AlgodException.Rejected("Algorand cannot verify a set of more than 126 validators");
+    }
+    execute(
+        apps,
+        apps.outbox().open(admin, route),
+        apps.inbox().addSource(admin, route.chain(), pages, table));
+  }
+
+  private void execute(BridgeApps apps, List<Transaction> first, List<Transaction> second)
+      throws AlgodException {
+    apps.execute(algod, admin, Stream.concat(first.stream(), second.stream()).toList());
+  }
+
+  private long create(CompiledApp program, Transaction creation) throws AlgodException {
+    try {
+      return new GroupPlanner(algod, admin).execute(List.of(creation)).getFirst().applicationId();
+    } catch (AlgodException.Rejected e) {
+      throw new AlgodException.Rejected(
+          BridgeApps.explain(String.valueOf(e.getMessage()), id -> Optional.of(program)));
+    }
+  }
+}

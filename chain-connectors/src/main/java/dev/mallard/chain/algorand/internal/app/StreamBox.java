@@ -1,0 +1,84 @@
+package dev.mallard.chain.algorand.internal.app;
+
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.algorand.internal.abi.AbiTuple;
+import dev.mallard.chain.algorand.internal.abi.AbiValues;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The Outbox's state of the stream to one chain. Times are in seconds, and amounts in microALGO.
+ *
+ * @param receipted the highest index that a receipt has covered
+ * @param confirmedEpoch the newest local epoch that the other chain has adopted
+ * @param isAnnounced whether this chain has announced a replacement of the other's validator set
+ * @param price microALGO for a million gas
+ * @param held the fees that no receipt has credited yet
+ * @param shared the fees that the other chain's validators share by stake, including {@code
+ *     sharesPaid}
+ * @param waiting the delivery fees that go to the next validator that delivers
+ * @param reserve what pays for the boxes of kept entries ([AVM-5])
+ */
+public record StreamBox(
+    long count,
+    Hash32 acc,
+    long receipted,
+    long firstEpoch,
+    long confirmedEpoch,
+    BridgeAddress remoteOutbox,
+    BridgeAddress remoteInbox,
+    BundleLimits limits,
+    long pausedUntil,
+    long announcedAt,
+    boolean isAnnounced,
+    boolean isAnnouncedThere,
+    long noticeIndex,
+    long disturbedUntil,
+    long price,
+    long messageGas,
+    long priceSetAt,
+    long priceCentre,
+    long priceCentreMovedAt,
+    long held,
+    long shared,
+    long sharesPaid,
+    long waiting,
+    long reserve) {
+  static final AbiTuple LAYOUT =
+      AbiTuple.of(
+          "(uint64,byte[32],uint64,uint64,uint64,byte[20],byte[20],(uint64,uint64,uint64),"
+              + "uint64,uint64,bool,bool"
+              + ",uint64".repeat(12)
+              + ")");
+
+  public static StreamBox decode(Bytes box) {
+    AbiValues v = LAYOUT.decode(box);
+    AbiValues limits = v.tuple(7);
+    return new StreamBox(
+        v.uint64(0),
+        v.hash(1),
+        v.uint64(2),
+        v.uint64(3),
+        v.uint64(4),
+        v.bridgeAddress(5),
+        v.bridgeAddress(6),
+        new BundleLimits((int) limits.uint64(1), (int) limits.uint64(2), limits.uint64(0)),
+        v.uint64(8),
+        v.uint64(9),
+        v.bool(10),
+        v.bool(11),
+        v.uint64(12),
+        v.uint64(13),
+        v.uint64(14),
+        v.uint64(15),
+        v.uint64(16),
+        v.uint64(17),
+        v.uint64(18),
+        v.uint64(19),
+        v.uint64(20),
+        v.uint64(21),
+        v.uint64(22),
+        v.uint64(23));
+  }
+}
