@@ -761,7 +761,7 @@
                 </goals>
                 <configuration>
                   <groups>system</groups>
-                  <excludedGroups>alone,compute,long</excludedGroups>
+                  <excludedGroups>alone,compute,long,clients</excludedGroups>
                   <!-- A waiting network costs CPU too, so more forks only slow each other down. -->
                   <forkCount>2</forkCount>
                   <!-- The longest start early then. -->
@@ -775,6 +775,7 @@
                 </goals>
                 <configuration>
                   <groups>system &amp; alone</groups>
+                  <excludedGroups>clients</excludedGroups>
                 </configuration>
               </execution>
             </executions>
