@@ -27,7 +27,10 @@ public sealed interface AppEvent {
   /** From the next entry on, this epoch's validator set certifies a source's stream. */
   record TableAdopted(RsmId source, long epoch) implements AppEvent {}
 
-  /** An entry has its outcome. The reason is ASCII text, and empty unless the entry failed. */
+  /**
+   * An entry has its outcome. The reason is printable, may be chosen by the recipient, and is empty
+   * unless the entry failed.
+   */
   record Settled(RsmId source, long index, Outcome outcome, BridgeAddress submitter, String reason)
       implements AppEvent {}
 

@@ -24,7 +24,15 @@ public record Deployer(Algod algod, Signer admin) {
    * @param windowRounds how long an accepted entry can be executed before it may be given up
    */
   public record Settings(
-      RsmId chain, Address guardian, long noticeSeconds, long windowRounds, RegistryRules rules) {}
+      RsmId chain, Address guardian, long noticeSeconds, long windowRounds, RegistryRules rules) {
+    /**
+     * Returns the fewest pages that a stream may have: one for each 25 rounds of the window, and
+     * one more.
+     */
+    public long pagesMin() {
+      return Math.ceilDiv(windowRounds, 25) + 1;
+    }
+  }
 
   /** Deploys in four groups. After an interruption, the unfinished applications are never used. */
   public BridgeApps deploy(Settings settings) throws AlgodException {
@@ -48,7 +56,8 @@ public record Deployer(Algod algod, Signer admin) {
   /**
    * Opens the streams to and from a chain, in one group. The first local epoch must have begun.
    *
-   * @param pages how many pages of 64 entries may hold pending entries; at least 2
+   * @param pages how many pages of 64 entries may hold pending entries; at least {@link
+   *     Settings#pagesMin}
    * @param table the chain's validator set, in the form of {@link TableUpdate#write}
    */
   public void connect(BridgeApps apps, OutboxClient.Route route, long pages, Bytes table)

@@ -108,7 +108,7 @@ public final class EventDecoder {
   }
 
   private static AppEvent settled(AbiValues v) {
-    String reason = Printable.of(new String(v.bytes(4).toArray(), StandardCharsets.US_ASCII));
+    String reason = Printable.of(new String(v.bytes(4).toArray(), StandardCharsets.UTF_8));
     return new AppEvent.Settled(chain(v), v.uint64(1), outcome(v), v.bridgeAddress(3), reason);
   }
 

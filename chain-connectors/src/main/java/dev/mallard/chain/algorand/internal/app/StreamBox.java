@@ -19,6 +19,8 @@ import org.apache.tuweni.bytes.Bytes;
  *     sharesPaid}
  * @param waiting the delivery fees that go to the next validator that delivers
  * @param reserve what pays for the boxes of kept entries ([AVM-5])
+ * @param segments how many complete segments of 500 messages lack a receipt
+ * @param segmentEnds the last index of each of those, in 8 bytes, oldest first
  */
 public record StreamBox(
     long count,
@@ -44,13 +46,16 @@ public record StreamBox(
     long shared,
     long sharesPaid,
     long waiting,
-    long reserve) {
+    long reserve,
+    long segmentMessages,
+    long segments,
+    Bytes segmentEnds) {
   static final AbiTuple LAYOUT =
       AbiTuple.of(
           "(uint64,byte[32],uint64,uint64,uint64,byte[20],byte[20],(uint64,uint64,uint64),"
               + "uint64,uint64,bool,bool"
-              + ",uint64".repeat(12)
-              + ")");
+              + ",uint64".repeat(14)
+              + ",byte[64])");
 
   public static StreamBox decode(Bytes box) {
     AbiValues v = LAYOUT.decode(box);
@@ -79,6 +84,9 @@ public record StreamBox(
         v.uint64(20),
         v.uint64(21),
         v.uint64(22),
-        v.uint64(23));
+        v.uint64(23),
+        v.uint64(24),
+        v.uint64(25),
+        v.bytes(26));
   }
 }
