@@ -51,6 +51,16 @@ updates:
       slither:
         update-types: [minor, patch]
 
+  - package-ecosystem: pip
+    directory: /contracts-abi
+    schedule:
+      interval: monthly
+    groups:
+      algorand:
+        update-types: [minor, patch]
+        # These can change the applications' bytecode, so each needs its own review and `.ci/algorand --save`.
+        exclude-patterns: [puyapy, algorand-python]
+
   - package-ecosystem: github-actions
     directory: /
     schedule:

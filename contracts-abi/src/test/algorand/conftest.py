@@ -1,0 +1,27 @@
+"""Fixtures: an empty chain, a bridge in its first epoch, and a connected remote chain."""
+
+import pytest
+from algopy import Account
+from algopy_testing import algopy_testing_context
+
+from harness import codec
+from harness.bridge import Bridge
+from harness.chain import Chain
+
+
+@pytest.fixture
+def chain(monkeypatch):
+    # Without a default sender, the emulator builds HTTP clients to generate one, which is slow.
+    with algopy_testing_context(default_sender=Account().public_key) as context:
+        codec.install(monkeypatch)
+        yield Chain(context, monkeypatch)
+
+
+@pytest.fixture
+def bridge(chain):
+    return Bridge(chain).activate()
+
+
+@pytest.fixture
+def link(bridge):
+    return bridge.connect()
