@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * context class loader.
  */
 final class PluginsTest {
-  private static final String BUILT_IN = "cometbft, evm, ledger";
+  private static final String BUILT_IN = "algorand, cometbft, evm, ledger";
 
   private final ClassLoader originalLoader = Thread.currentThread().getContextClassLoader();
   @TempDir private Path folder = Path.of("");

@@ -15,8 +15,10 @@ import java.math.RoundingMode;
  * @param delivery the balance in wei that the account needs in order to submit a maximum-size
  *     delivery at the current gas price. It is an upper bound: the fee actually paid is usually
  *     less
+ * @param payee the address to which an operator sends native tokens, in the chain's own notation
  */
-public record Funds(BridgeAddress account, int chains, BigInteger balance, BigInteger delivery) {
+public record Funds(
+    BridgeAddress account, int chains, BigInteger balance, BigInteger delivery, String payee) {
   /**
    * The balance counts as low if it cannot pay for this many maximum-size deliveries from each
    * remote chain. The operator is then warned, and one chain's deliveries may not spend the funds
@@ -33,6 +35,11 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
 
   private static final int DECIMALS = 18;
   private static final int DIGITS = 3;
+
+  /** Creates the funds of an account that receives native tokens at its own 20-byte address. */
+  public Funds(BridgeAddress account, int chains, BigInteger balance, BigInteger delivery) {
+    this(account, chains, balance, delivery, account.toString());
+  }
 
   /**
    * Returns whether the balance can pay for the given number of maximum-size deliveries from each
@@ -53,7 +60,7 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
             ? ""
             : ", enough for " + balance.divide(delivery) + " of the largest deliveries";
     return "account "
-        + account
+        + payee
         + " has "
         + formatNativeTokens(balance, RoundingMode.DOWN)
         + " native tokens"
@@ -66,7 +73,7 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
         + formatNativeTokens(
             cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)
         + " native tokens or more to "
-        + account
+        + payee
         + " on this chain: otherwise other validators must submit this node's deliveries";
   }
 

@@ -34,6 +34,14 @@ public interface ChainUnderTest extends AutoCloseable {
    */
   Delivery delivery(long first, long last);
 
+  /**
+   * Returns whether the Inbox accepts entries by their hashes, and executes them later ([AVM-3]).
+   * It then reports each outcome on its own, and sees only the last entry of a delivery.
+   */
+  default boolean executesLater() {
+    return false;
+  }
+
   /** Makes the chain unreachable for all connectors. */
   void disconnect() throws Exception;
 

@@ -151,18 +151,31 @@ public abstract class ConnectorKit {
     assertEquals(3, state.count());
     assertEquals(3, state.sequence());
     assertEquals(0, connector.inbox(incoming(), before.latest().ref()).count());
+    List<InboxEvent> events =
+        connector.inboxEvents(incoming(), mined.block().number(), mined.block().number()).stream()
+            .filter(event -> !(event instanceof InboxEvent.EntryFailed))
+            .toList();
     InboxEvent.Delivered delivered =
-        assertInstanceOf(
-            InboxEvent.Delivered.class,
-            connector
-                .inboxEvents(incoming(), mined.block().number(), mined.block().number())
-                .stream()
-                .filter(event -> !(event instanceof InboxEvent.EntryFailed))
-                .findFirst()
-                .orElseThrow());
+        assertInstanceOf(InboxEvent.Delivered.class, events.getFirst());
     assertEquals(1, delivered.firstIndex());
-    assertEquals(3, delivered.outcomes().size());
     assertEquals(mined.block(), delivered.block().ref());
+    if (chain.executesLater()) {
+      assertEquals(3, delivered.sequence());
+      assertEquals(List.of(1L, 2L, 3L), indexesWithOutcome(events));
+    } else {
+      assertEquals(3, delivered.outcomes().size());
+    }
+    assertEquals(state, connector.settled(incoming(), state));
+  }
+
+  private static List<Long> indexesWithOutcome(List<InboxEvent> events) {
+    return events.stream()
+        .map(event -> assertInstanceOf(InboxEvent.Delivered.class, event))
+        .flatMapToLong(
+            each -> LongStream.range(each.firstIndex(), each.firstIndex() + each.outcomes().size()))
+        .sorted()
+        .boxed()
+        .toList();
   }
 
   @Test

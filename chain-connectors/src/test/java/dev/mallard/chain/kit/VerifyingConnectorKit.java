@@ -117,7 +117,10 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
     List<OutboxEntry> stream =
         List.of(remote().announcement(1, SECOND, Long.MAX_VALUE), message(2));
     assertRejected("a set that announces itself", remote().draft(stream.subList(0, 1), 1, SECOND));
-    assertRejected("the old set beyond the announcement", remote().draft(stream, 1, Epoch.FIRST));
+    if (!chain().executesLater()) {
+      // An Inbox that sees only hashes cannot find an announcement inside a delivery.
+      assertRejected("the old set beyond the announcement", remote().draft(stream, 1, Epoch.FIRST));
+    }
     changeValidators(Long.MAX_VALUE);
     assertEquals(SECOND, inbox().epoch());
     chain().makeFinal();

@@ -1,0 +1,342 @@
+package dev.mallard.chain.algorand;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.Funds;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxRecovery;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.LieReport;
+import dev.mallard.chain.Mistake;
+import dev.mallard.chain.NamedOutboxes;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.chain.SignedStatement;
+import dev.mallard.chain.StoredEntries;
+import dev.mallard.chain.ValidatorDuties;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.read.AlgodPool;
+import dev.mallard.chain.algorand.internal.read.BlockReader;
+import dev.mallard.chain.algorand.internal.read.BridgeState;
+import dev.mallard.chain.algorand.internal.read.HeadWatcher;
+import dev.mallard.chain.algorand.internal.read.InboxEvents;
+import dev.mallard.chain.algorand.internal.read.OutboxReader;
+import dev.mallard.chain.algorand.internal.read.RoundStates;
+import dev.mallard.chain.algorand.internal.read.SentHistory;
+import dev.mallard.chain.algorand.internal.registry.RegistryDuties;
+import dev.mallard.chain.algorand.internal.registry.RegistryReader;
+import dev.mallard.chain.algorand.internal.registry.RegistryReport;
+import dev.mallard.chain.algorand.internal.send.AlgorandSubmitter;
+import dev.mallard.chain.algorand.internal.send.GroupSender;
+import dev.mallard.chain.algorand.internal.send.Settler;
+import dev.mallard.chain.algorand.internal.send.Settlers;
+import dev.mallard.chain.spi.NodeContext;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Connects an Algorand network through algod's REST API. Every block is final. The Inbox accepts
+ * entries before it executes them ([AVM-3]), so this connector also settles pending entries, from
+ * the first call of {@link #onHeadHint} on. See docs/CONNECTORS.md.
+ */
+public final class AlgorandConnector implements ChainConnector {
+  /** The cap on the end of a trusting period, which prevents an overflow in milliseconds. */
+  private static final long END_SECONDS_MAX = Long.MAX_VALUE / 2_000;
+
+  /** {@link Funds} counts in units of 10^-18, and a microALGO is 10^-6. */
+  private static final BigInteger UNITS_PER_MICROALGO = BigInteger.TEN.pow(12);
+
+  private final AlgorandOptions options;
+  private final InstantSource clock;
+  private final AlgodPool pool;
+  private final BridgeState state;
+  private final BlockReader blocks;
+  private final RoundStates rounds;
+  private final SentHistory history = new SentHistory();
+  private final OutboxReader outbox;
+  private final RegistryReader registry;
+  private final GroupSender sender;
+  private final RegistryDuties duties;
+  private final Settlers settlers;
+  private final HeadWatcher watcher;
+  private final AtomicBoolean isStarted = new AtomicBoolean();
+  private final AtomicLong suspectReads = new AtomicLong();
+  private volatile Runnable headHint = () -> {};
+  private volatile StoredEntries stored = (_, _) -> List.of();
+
+  /**
+   * Creates a connector without sending any request.
+   *
+   * @param key the bridge key, whose account pays for this node's transactions
+   * @param poll the interval between requests while algod sends no new-head notification
+   */
+  public AlgorandConnector(
+      RsmId chain,
+      AlgorandOptions options,
+      BridgeAddress key,
+      NodeContext.Signer signer,
+      Duration poll,
+      InstantSource clock) {
+    this.options = options;
+    this.clock = clock;
+    this.pool = new AlgodPool(chain, options.genesisHash(), options.algods(), clock);
+    this.state = new BridgeState(pool, options.apps());
+    this.blocks = new BlockReader(pool, state.apps());
+    this.rounds = new RoundStates(state, blocks);
+    this.outbox = new OutboxReader(state, blocks, history, options.deploymentRound());
+    this.registry = new RegistryReader(state);
+    this.sender = new GroupSender(pool, state.apps(), key, signer);
+    this.duties = new RegistryDuties(state, blocks, registry, sender);
+    this.settlers = new Settlers(blocks, poll);
+    this.watcher = new HeadWatcher(pool, poll, this::onHead);
+  }
+
+  @Override
+  public RsmId rsm() {
+    return pool.chain();
+  }
+
+  @Override
+  public ChainHeads heads() throws ChainUnavailableException {
+    BlockHead head = rounds.captureLatest();
+    return new ChainHeads(head, head);
+  }
+
+  // --- Outbox ---
+
+  @Override
+  public OutboxCursor start(StreamId stream) throws ChainUnavailableException {
+    return outbox.start();
+  }
+
+  @Override
+  public OutboxRead readOutbox(
+      StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax)
+      throws ChainUnavailableException {
+    OutboxRead read = outbox.read(stream, cursor, finalized, blocksMax);
+    if (read instanceof OutboxRead.Suspect) {
+      suspectReads.incrementAndGet();
+    }
+    return read;
+  }
+
+  @Override
+  public OutboxCursor resume(
+      StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
+      throws ChainUnavailableException {
+    return outbox.resume(stream, block, count, acc, finalized);
+  }
+
+  @Override
+  public OptionalLong sentCount(StreamId outgoing, BlockRef at) {
+    return rounds.cached(outgoing.destination(), at).stream()
+        .mapToLong(known -> known.stream().count())
+        .findFirst();
+  }
+
+  @Override
+  public Epoch firstEpoch(StreamId outgoing) throws ChainUnavailableException {
+    return new Epoch(stream(outgoing).firstEpoch());
+  }
+
+  @Override
+  public BundleLimits bundleLimits(StreamId outgoing) throws ChainUnavailableException {
+    return stream(outgoing).limits();
+  }
+
+  @Override
+  public Optional<NamedOutboxes> namedOutboxes(StreamId outgoing) throws ChainUnavailableException {
+    return Optional.of(
+        new NamedOutboxes(
+            ShortAddresses.ofApplication(options.outbox()), stream(outgoing).remoteOutbox()));
+  }
+
+  @Override
+  public boolean isAllReported(StreamId outgoing) throws ChainUnavailableException {
+    return stream(outgoing).held() == 0;
+  }
+
+  @Override
+  public long receipted(StreamId outgoing, BlockRef at) throws ChainUnavailableException {
+    return rounds.at(outgoing.destination(), at).stream().receipted();
+  }
+
+  private StreamBox stream(StreamId outgoing) throws ChainUnavailableException {
+    return state.stream(outgoing.destination()).value();
+  }
+
+  // --- Inbox ---
+
+  @Override
+  public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
+    SourceBox source = rounds.at(stream.source(), at).source();
+    return new InboxState(
+        at, source.count(), source.sequence(), new Epoch(source.epoch()), source.acc());
+  }
+
+  @Override
+  public InboxState settled(StreamId incoming, InboxState accepted)
+      throws ChainUnavailableException {
+    return rounds
+        .at(incoming.source(), accepted.at())
+        .oldestBase()
+        .map(base ->
+            new InboxState(
+                accepted.at(), base.count(), base.sequence(), new Epoch(base.epoch()), base.acc()))
+        .orElse(accepted);
+  }
+
+  @Override
+  public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
+      throws ChainUnavailableException {
+    return new InboxEvents(blocks, registry::keyOf).read(incoming.source(), fromBlock, toBlock);
+  }
+
+  @Override
+  public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
+    SourceBox inbox = state.source(source).value();
+    if (inbox.epoch() != epoch.number()) {
+      throw pool.unavailable(
+          "the Inbox holds epoch "
+              + inbox.epoch()
+              + " of chain "
+              + source
+              + ", not epoch "
+              + epoch.number());
+    }
+    return state.trustedTable(source, inbox);
+  }
+
+  @Override
+  public Optional<Instant> believesUntil(RsmId source, BlockRef at)
+      throws ChainUnavailableException {
+    long end = rounds.at(source, at).source().tableEnd();
+    return Optional.of(
+        Instant.ofEpochSecond(end < 0 ? END_SECONDS_MAX : Math.min(end, END_SECONDS_MAX)));
+  }
+
+  /** Returns the number of replacements. This Inbox cannot be rewound. */
+  @Override
+  public InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
+    return new InboxRecovery(rounds.at(incoming.source(), at).source().replacements(), 0, 0);
+  }
+
+  @Override
+  public void useStoredEntries(StoredEntries entries) {
+    stored = entries;
+  }
+
+  @Override
+  public DeliverySubmitter submitter(StreamId incoming) {
+    Settler settler =
+        settlers.of(
+            incoming, stream -> new Settler(state, sender, stream, stored, duties::turnsAhead));
+    return new AlgorandSubmitter(state, blocks, sender, settler, incoming.source());
+  }
+
+  /** Settles what is due at the newest block, as the settler's thread does. */
+  void settle() throws ChainUnavailableException {
+    settlers.settle();
+  }
+
+  // --- Validators ---
+
+  @Override
+  public Optional<ValidatorList> validators() {
+    return Optional.of(registry);
+  }
+
+  @Override
+  public ValidatorDuties duties() {
+    return duties;
+  }
+
+  @Override
+  public LieReport report(BridgeAddress signer, List<SignedStatement> signed) {
+    return new RegistryReport(
+        new RegistryReport.Chain(state, blocks, outbox, history, registry, sender, clock),
+        signer,
+        signed);
+  }
+
+  // --- Health and lifecycle ---
+
+  @Override
+  public List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
+    return pool.call(algod -> new DeploymentCheck(options).mistakes(algod, rsm()));
+  }
+
+  @Override
+  public Optional<Funds> funds(BridgeAddress key, int chains) throws ChainUnavailableException {
+    Address account = BridgeKeyAccount.address(key);
+    long spendable = pool.call(algod -> algod.account(account)).spendable();
+    return Optional.of(
+        new Funds(
+            key, chains, units(spendable), units(GroupSender.GROUP_FEE_MAX), account.toString()));
+  }
+
+  private static BigInteger units(long microAlgos) {
+    return BigInteger.valueOf(microAlgos).multiply(UNITS_PER_MICROALGO);
+  }
+
+  @Override
+  public Optional<SendingProblem> sendingProblem() {
+    return settlers.problem();
+  }
+
+  @Override
+  public List<EndpointStatus> endpoints() {
+    return pool.endpoints();
+  }
+
+  @Override
+  public ChainHealth health() {
+    return new ChainHealth(pool.health(), suspectReads.get());
+  }
+
+  @Override
+  public void onHeadHint(Runnable hint) {
+    headHint = hint;
+    if (isStarted.compareAndSet(false, true)) {
+      watcher.start();
+      settlers.start();
+    }
+  }
+
+  private void onHead() {
+    headHint.run();
+    settlers.onHead();
+  }
+
+  @Override
+  public void close() {
+    watcher.close();
+    settlers.close();
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mallard.chain.algorand;
+
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import java.net.URI;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes32;
+
+/**
+ * Where a connector finds an Algorand network and the bridge's applications on it.
+ *
+ * @param algodUrls the algods, in order of preference; each is trusted to follow the consensus
+ * @param token the API token of every algod; empty if they need none
+ * @param genesisHash the hash that identifies the network
+ * @param deploymentRound a round before the Outbox's first entry
+ */
+public record AlgorandOptions(
+    List<URI> algodUrls,
+    String token,
+    Bytes32 genesisHash,
+    long outbox,
+    long inbox,
+    long registry,
+    long deploymentRound) {
+  public AlgorandOptions {
+    algodUrls = List.copyOf(algodUrls);
+    if (algodUrls.isEmpty()) {
+      throw new IllegalArgumentException("a connector needs at least one algod");
+    }
+  }
+
+  /** Omits the token and the URLs, which may hold credentials. */
+  @Override
+  public String toString() {
+    return "AlgorandOptions[genesisHash="
+        + genesisHash.toBase64String()
+        + ", outbox="
+        + outbox
+        + ", inbox="
+        + inbox
+        + ", registry="
+        + registry
+        + "]";
+  }
+
+  List<Algod> algods() {
+    return algodUrls.stream().map(url -> new Algod(url, token)).toList();
+  }
+
+  BridgeApps apps() {
+    return BridgeApps.of(outbox, inbox, registry);
+  }
+}

@@ -1,0 +1,98 @@
+package dev.mallard.chain.algorand.internal.read;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.Block;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import java.io.IOException;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads blocks, and follows the newest by its parent links. Every block is final. Thread-safe. */
+public final class BlockReader {
+  /** The number of cached blocks, and the longest step of the head whose links are checked. */
+  private static final int RECENT_BLOCKS = 16;
+
+  private final AlgodPool pool;
+  private final BridgeApps apps;
+  private final NavigableMap<Long, BridgeBlock> recent = new TreeMap<>();
+  private @Nullable BlockHead head;
+
+  public BlockReader(AlgodPool pool, BridgeApps apps) {
+    this.pool = pool;
+    this.apps = apps;
+  }
+
+  /** Returns the newest block, which never moves back. */
+  public BlockHead latest() throws ChainUnavailableException {
+    Optional<BlockHead> known = known();
+    return advance(
+        pool.atLastRound(
+            known.map(last -> last.ref().number()).orElse(0L),
+            round -> algod -> follow(algod, known, round)));
+  }
+
+  /** Returns a block, or empty if it is pruned or does not exist yet. */
+  Optional<BridgeBlock> find(long round) throws ChainUnavailableException {
+    Optional<BridgeBlock> cached = cached(round);
+    return cached.isPresent() ? cached : pool.find(algod -> fetch(algod, round));
+  }
+
+  /** Returns a block that algod should still have. */
+  public BridgeBlock get(long round) throws ChainUnavailableException {
+    return find(round).orElseThrow(() -> pool.unavailable("no algod has block " + round));
+  }
+
+  private BlockHead follow(Algod algod, Optional<BlockHead> known, long round) throws IOException {
+    if (known.isEmpty() || round - known.get().ref().number() > RECENT_BLOCKS) {
+      return remember(fetch(algod, round)).head();
+    }
+    BlockHead last = known.get();
+    while (last.ref().number() < round) {
+      BridgeBlock next = fetch(algod, last.ref().number() + 1);
+      if (!next.parent().equals(last.ref())) {
+        throw new AlgodPool.FaultException(
+            EndpointStatus.State.FORKED,
+            algod,
+            "its block " + next.round() + " does not follow the final block " + last.ref());
+      }
+      last = remember(next).head();
+    }
+    return last;
+  }
+
+  private BridgeBlock fetch(Algod algod, long round) throws IOException {
+    Block block = algod.block(round);
+    if (!block.genesisHash().equals(pool.genesisHash())) {
+      throw AlgodPool.otherNetwork(algod, block.genesisHash());
+    }
+    return BridgeBlock.of(block, apps);
+  }
+
+  private synchronized Optional<BlockHead> known() {
+    return Optional.ofNullable(head);
+  }
+
+  private synchronized BlockHead advance(BlockHead found) {
+    if (head == null || found.ref().number() > head.ref().number()) {
+      head = found;
+    }
+    return head;
+  }
+
+  private synchronized Optional<BridgeBlock> cached(long round) {
+    return Optional.ofNullable(recent.get(round));
+  }
+
+  private synchronized BridgeBlock remember(BridgeBlock block) {
+    recent.put(block.round(), block);
+    if (recent.size() > RECENT_BLOCKS) {
+      recent.pollFirstEntry();
+    }
+    return block;
+  }
+}

@@ -1,0 +1,254 @@
+package dev.mallard.chain.algorand.internal.read;
+
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Reads outgoing entries from blocks, and checks them against the logged accumulators and the
+ * Outbox's state ([OUT-2]). A block that algod has pruned is skipped only if it is shown to hold no
+ * unread entry. Thread-safe.
+ */
+public final class OutboxReader {
+  /** The most blocks that one call reads forwards, so that the caller can also serve the Inbox. */
+  private static final int SCAN_BLOCKS_MAX = 128;
+
+  /** The most blocks that are searched backwards for an entry. Algod keeps about 1,000. */
+  private static final int SEARCH_BLOCKS_MAX = 2_048;
+
+  /** After a search has failed, it is not repeated for this many rounds. */
+  private static final int SEARCH_PAUSE_ROUNDS = 100;
+
+  private final BridgeState state;
+  private final BlockReader blocks;
+  private final SentHistory history;
+  private final long deploymentRound;
+  private final Map<StreamId, FailedSearch> failedSearches = new ConcurrentHashMap<>();
+
+  private record FailedSearch(long index, long round) {}
+
+  public OutboxReader(
+      BridgeState state, BlockReader blocks, SentHistory history, long deploymentRound) {
+    this.state = state;
+    this.blocks = blocks;
+    this.history = history;
+    this.deploymentRound = deploymentRound;
+  }
+
+  /** Returns the cursor at the deployment. Its block hash is zero if that block is pruned. */
+  public OutboxCursor start() throws ChainUnavailableException {
+    BlockRef block =
+        blocks
+            .find(deploymentRound)
+            .map(found -> found.head().ref())
+            .orElse(new BlockRef(deploymentRound, Hash32.ZERO));
+    return new OutboxCursor(block, 0, Hash32.ZERO);
+  }
+
+  /** Implements {@link ChainConnector#readOutbox}. */
+  public OutboxRead read(StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax)
+      throws ChainUnavailableException {
+    long last = finalized.ref().number();
+    if (cursor.block().number() >= last) {
+      return cursor.block().number() == last && differs(cursor.block(), finalized.ref())
+          ? new OutboxRead.FinalityBroken(cursor.block(), finalized.ref())
+          : new OutboxRead.Progress(List.of(), cursor);
+    }
+    Optional<BridgeBlock> next = blocks.find(cursor.block().number() + 1);
+    if (next.isPresent() && differs(cursor.block(), next.get().parent())) {
+      return new OutboxRead.FinalityBroken(cursor.block(), next.get().parent());
+    }
+    At<StreamBox> outbox = state.stream(stream.destination());
+    if (outbox.round() < last || outbox.value().count() < cursor.count()) {
+      return new OutboxRead.Suspect(
+          "algod's Outbox has "
+              + outbox.value().count()
+              + " entries at round "
+              + outbox.round()
+              + ", and this node has read "
+              + cursor.count()
+              + " on its way to round "
+              + last);
+    }
+    history.onAccumulator(stream, cursor.count(), cursor.acc());
+    OutboxCursor from = cursor;
+    if (next.isEmpty() && outbox.value().count() > cursor.count()) {
+      BlockRef before =
+          blockOfNextEntry(stream, cursor.count(), cursor.acc(), outbox.round()).parent();
+      from =
+          new OutboxCursor(
+              before.number() < last ? before : finalized.ref(), cursor.count(), cursor.acc());
+    }
+    return scan(stream, from, finalized.ref(), outbox.value(), blocksMax);
+  }
+
+  /** Implements {@link ChainConnector#resume}. The result is already verified. */
+  public OutboxCursor resume(
+      StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
+      throws ChainUnavailableException {
+    Optional<BridgeBlock> kept = blocks.find(block.number());
+    if (kept.isPresent()) {
+      boolean isTrue =
+          kept.get().head().ref().equals(block)
+              && kept.get().sent(stream.destination()).stream()
+                  .anyMatch(sent -> sent.entry().index() == count && sent.acc().equals(acc));
+      if (!isTrue) {
+        throw contradicted(count);
+      }
+      return new OutboxCursor(kept.get().parent(), count, acc);
+    }
+    At<StreamBox> outbox = state.stream(stream.destination());
+    if (outbox.value().count() > count) {
+      BlockRef before = blockOfNextEntry(stream, count, acc, outbox.round()).parent();
+      return new OutboxCursor(
+          before.number() < finalized.ref().number() ? before : finalized.ref(), count, acc);
+    }
+    if (outbox.round() < finalized.ref().number()
+        || outbox.value().count() != count
+        || !outbox.value().acc().equals(acc)) {
+      throw contradicted(count);
+    }
+    return new OutboxCursor(finalized.ref(), count, acc);
+  }
+
+  /**
+   * Reads the entries from {@code index} on into the history, as far as algod still has their
+   * blocks.
+   */
+  public void recall(StreamId stream, long index, long fromRound) throws ChainUnavailableException {
+    var _ = searchBackwards(stream, index, fromRound);
+  }
+
+  private OutboxRead scan(
+      StreamId stream, OutboxCursor from, BlockRef finalized, StreamBox outbox, int blocksMax)
+      throws ChainUnavailableException {
+    List<BlockEntries> found = new ArrayList<>();
+    OutboxCursor at = from;
+    long end = Math.min(finalized.number(), from.block().number() + SCAN_BLOCKS_MAX);
+    while (at.count() < outbox.count() && at.block().number() < end && found.size() < blocksMax) {
+      BridgeBlock block = blocks.get(at.block().number() + 1);
+      if (differs(at.block(), block.parent())) {
+        return new OutboxRead.Suspect("block " + block.round() + " does not follow " + at.block());
+      }
+      long count = at.count();
+      List<BridgeBlock.Sent> sent =
+          block.sent(stream.destination()).stream()
+              .filter(each -> each.entry().index() > count)
+              .toList();
+      List<OutboxEntry> entries = sent.stream().map(BridgeBlock.Sent::entry).toList();
+      List<Hash32> accs = new KeccakAccumulator().chain(stream, at.acc(), entries);
+      for (int i = 0; i < sent.size(); i++) {
+        if (entries.get(i).index() != count + i + 1 || !sent.get(i).acc().equals(accs.get(i + 1))) {
+          return new OutboxRead.Suspect(
+              "block "
+                  + block.round()
+                  + " does not continue the stream after entry "
+                  + (count + i)
+                  + (count == 0 ? ": check chain.deployment-block" : ""));
+        }
+      }
+      if (!sent.isEmpty()) {
+        history.onSent(stream, sent);
+        found.add(
+            new BlockEntries(
+                block.head(),
+                entries,
+                sent.stream().map(BridgeBlock.Sent::transaction).toList(),
+                accs));
+      }
+      at = new OutboxCursor(block.head().ref(), count + sent.size(), accs.getLast());
+    }
+    if (at.block().number() == finalized.number() && differs(at.block(), finalized)) {
+      return new OutboxRead.Suspect("the blocks lead to " + at.block() + ", not to " + finalized);
+    }
+    if (at.count() < outbox.count()) {
+      return new OutboxRead.Progress(found, at);
+    }
+    // The later blocks hold no entry, because the Outbox has no more.
+    return at.count() == outbox.count() && at.acc().equals(outbox.acc())
+        ? new OutboxRead.Progress(found, new OutboxCursor(finalized, at.count(), at.acc()))
+        : new OutboxRead.Suspect(
+            "the entries up to " + at.count() + " do not match the Outbox's accumulator");
+  }
+
+  /** Returns the block of the entry after {@code count}, which must continue the accumulator. */
+  private BridgeBlock blockOfNextEntry(StreamId stream, long count, Hash32 acc, long fromRound)
+      throws ChainUnavailableException {
+    long index = count + 1;
+    FailedSearch failed = failedSearches.get(stream);
+    if (failed != null
+        && failed.index() == index
+        && fromRound < failed.round() + SEARCH_PAUSE_ROUNDS) {
+      throw pruned(index);
+    }
+    Optional<BridgeBlock> block = searchBackwards(stream, index, fromRound);
+    if (block.isEmpty()) {
+      failedSearches.put(stream, new FailedSearch(index, fromRound));
+      throw pruned(index);
+    }
+    boolean isContinued =
+        block.get().sent(stream.destination()).stream()
+            .anyMatch(sent ->
+                sent.entry().index() == index
+                    && sent.acc()
+                        .equals(new KeccakAccumulator().extend(stream, acc, sent.entry())));
+    if (!isContinued) {
+      throw contradicted(count);
+    }
+    return block.get();
+  }
+
+  private Optional<BridgeBlock> searchBackwards(StreamId stream, long index, long fromRound)
+      throws ChainUnavailableException {
+    Optional<BridgeBlock> block = Optional.of(blocks.get(fromRound));
+    for (int i = 0; i < SEARCH_BLOCKS_MAX && block.isPresent(); i++) {
+      List<BridgeBlock.Sent> sent = block.get().sent(stream.destination());
+      history.onSent(stream, sent);
+      if (!sent.isEmpty() && sent.getFirst().entry().index() <= index) {
+        return block;
+      }
+      if (block.get().round() <= deploymentRound) {
+        break;
+      }
+      BlockRef parent = block.get().parent();
+      block = blocks.find(parent.number());
+      if (block.isPresent() && differs(parent, block.get().head().ref())) {
+        throw state
+            .pool()
+            .unavailable("algod's block " + parent.number() + " is not the parent of the next one");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean differs(BlockRef known, BlockRef found) {
+    return !known.hash().equals(Hash32.ZERO) && !known.equals(found);
+  }
+
+  private ChainUnavailableException pruned(long index) {
+    return state
+        .pool()
+        .unavailable(
+            "algod has pruned the block of entry "
+                + index
+                + ". Add an archival algod to chain.algod-urls, or wait for a checkpoint from the other chain's nodes");
+  }
+
+  private ChainUnavailableException contradicted(long count) {
+    return state.pool().unavailable("the Outbox had another accumulator after entry " + count);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mallard.chain.algorand.internal.registry;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.send.GroupSender;
+import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends one group at a time, so that no step is paid for twice. Not thread-safe. */
+final class RegistryCalls {
+  private static final Logger LOG = LoggerFactory.getLogger(RegistryCalls.class);
+
+  private final GroupSender sender;
+  private Optional<SignedGroup> pending = Optional.empty();
+
+  RegistryCalls(GroupSender sender) {
+    this.sender = sender;
+  }
+
+  /** Returns whether the last group may still be included in a block. */
+  boolean isBusy() throws ChainUnavailableException {
+    if (pending.isPresent()
+        && !(sender.status(pending.get()) instanceof GroupSender.Status.Pending)) {
+      pending = Optional.empty();
+    }
+    return pending.isPresent();
+  }
+
+  /** Sends the calls if they pass a simulation, and otherwise returns the reason. */
+  Optional<String> send(List<Transaction> calls, String purpose) throws ChainUnavailableException {
+    return switch (sender.plan(calls)) {
+      case Plan.Failed(String reason) -> Optional.of(reason);
+      case Plan.Ready ready -> {
+        // The group may reach algod even if the request fails.
+        pending = Optional.of(ready.signed());
+        Optional<String> refusal = sender.send(ready.signed());
+        if (refusal.isPresent()) {
+          pending = Optional.empty();
+        } else {
+          LOG.info(
+              "sent {} in transaction {}",
+              purpose,
+              ready.signed().ids().get(ready.firstCall() + calls.size() - 1));
+        }
+        yield refusal;
+      }
+    };
+  }
+}

@@ -1,0 +1,231 @@
+package dev.mallard.chain.algorand.internal.send;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.read.BlockReader;
+import dev.mallard.chain.algorand.internal.read.BridgeState;
+import dev.mallard.chain.algorand.internal.send.Executions.Candidate;
+import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Has a stream's deliveries accepted. The same group executes those of the first entries that pass
+ * a simulation, and the {@link Settler} does the rest.
+ */
+public final class AlgorandSubmitter implements DeliverySubmitter {
+  /** A group also needs the verifier's call, {@code accept} and a call that adds budget. */
+  private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 3;
+
+  private static final int ATTEMPTS_KEPT_MAX = 32;
+
+  private final BridgeState state;
+  private final BlockReader blocks;
+  private final GroupSender sender;
+  private final Settler settler;
+  private final RsmId source;
+  private final Executions executions;
+
+  /** The recent groups, by the number that {@link Submission.Sent} reports as its nonce. */
+  private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
+
+  private long submissions;
+  private Optional<Delivery> lastSent = Optional.empty();
+
+  /**
+   * The last entry of a group that was lost. A recipient can pass a simulation and fail in the next
+   * round, so entries up to this one are accepted without being executed.
+   */
+  private final AtomicLong lostUpTo = new AtomicLong();
+
+  private record Attempt(SignedGroup group, long lastIndex) {}
+
+  /** A planned group, and the entries that it executes. */
+  private record Choice(Plan.Ready plan, List<Candidate> executed) {}
+
+  public AlgorandSubmitter(
+      BridgeState state, BlockReader blocks, GroupSender sender, Settler settler, RsmId source) {
+    this.state = state;
+    this.blocks = blocks;
+    this.sender = sender;
+    this.settler = settler;
+    this.source = source;
+    this.executions = new Executions(sender, state.apps().inbox(), source);
+  }
+
+  @Override
+  public int entriesMax() {
+    return InboxClient.DELIVERY_ENTRIES_MAX;
+  }
+
+  @Override
+  public synchronized Submission submit(Delivery delivery) throws ChainUnavailableException {
+    SourceBox inbox = state.source(source).value();
+    if (inbox.count() >= delivery.lastIndex()) {
+      return new Submission.AlreadyDelivered();
+    }
+    Optional<Delivery> pending =
+        lastSent.filter(sent ->
+            sent.lastIndex() + 1 == delivery.firstIndex() && sent.lastIndex() > inbox.count());
+    if (pending.isEmpty()) {
+      return submit(delivery, inbox, inbox.count());
+    }
+    if (delivery.lastIndex() - inbox.count() > entriesMax()
+        || delivery.epoch().number() != inbox.epoch()
+        || pending.get().firstIndex() > inbox.count() + 1) {
+      return new Submission.NotYet("the previous delivery is not in a block yet");
+    }
+    return submit(overlapping(pending.get(), delivery, inbox), inbox, pending.get().lastIndex());
+  }
+
+  @Override
+  public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
+    Attempt attempt = attempts.get(sent.nonce());
+    if (attempt == null) {
+      return new SubmissionStatus.Dropped();
+    }
+    return switch (sender.status(attempt.group())) {
+      case GroupSender.Status.Pending _ -> new SubmissionStatus.Pending(sent);
+      case GroupSender.Status.Confirmed(long round) ->
+          new SubmissionStatus.Mined(sent.transaction(), blocks.get(round).head().ref(), true, 0);
+      case GroupSender.Status.Lost _ -> onLost(sent, attempt);
+    };
+  }
+
+  /** Checks that algod responds, and that the key signs. */
+  @Override
+  public boolean hasRecovered() throws ChainUnavailableException {
+    return sender.plan(List.of(state.apps().inbox().pad(sender.account(), 0)))
+        instanceof Plan.Ready;
+  }
+
+  /**
+   * Returns the delivery with the entries of a pending one in front. A simulation ignores the pool,
+   * and the Inbox skips accepted entries, so the result passes with and without the pending group.
+   */
+  private static Delivery overlapping(Delivery pending, Delivery next, SourceBox inbox) {
+    List<OutboxEntry> entries =
+        Stream.concat(pending.entries().stream(), next.entries().stream())
+            .filter(entry -> entry.index() > inbox.count())
+            .toList();
+    return new Delivery(
+        next.stream(),
+        inbox.sequence(),
+        inbox.acc(),
+        entries,
+        next.epoch(),
+        next.sequence(),
+        next.header(),
+        next.signers(),
+        next.signatures());
+  }
+
+  /** Sends a delivery. Entries up to {@code acceptedBefore} are not executed in its group. */
+  private Submission submit(Delivery delivery, SourceBox inbox, long acceptedBefore)
+      throws ChainUnavailableException {
+    StakeTable table = state.trustedTable(source, inbox);
+    BridgeAddress remoteOutbox = state.stream(source).value().remoteOutbox();
+    List<Transaction> accept;
+    try {
+      accept = state.apps().inbox().accept(sender.account(), delivery, table, remoteOutbox);
+    } catch (IllegalArgumentException e) {
+      return new Submission.Refused(String.valueOf(e.getMessage()));
+    }
+    Plan plan = sender.plan(accept);
+    if (!(plan instanceof Plan.Ready alone)) {
+      return refusal(delivery, ((Plan.Failed) plan).reason());
+    }
+    long skipped = Math.max(acceptedBefore, lostUpTo.get());
+    List<Candidate> candidates =
+        delivery.entries().stream()
+            .filter(entry -> entry.index() > skipped && InboxClient.canShow(entry))
+            .limit(EXECUTIONS_MAX)
+            .map(entry -> new Candidate(entry, Bytes.EMPTY))
+            .toList();
+    Choice choice = extend(accept, alone.fee(), new Choice(alone, List.of()), candidates);
+    settler.onSubmitting(delivery.firstIndex(), delivery.lastIndex());
+    Optional<String> refusal = sender.send(choice.plan().signed());
+    if (refusal.isPresent() && !choice.executed().isEmpty()) {
+      choice = new Choice(alone, List.of());
+      refusal = sender.send(alone.signed());
+    }
+    return refusal.isPresent() ? refusal(delivery, refusal.get()) : onSent(delivery, choice.plan());
+  }
+
+  /** Adds the candidates that pass and fit, which bisection finds. */
+  private Choice extend(
+      List<Transaction> accept, long acceptFee, Choice chosen, List<Candidate> more)
+      throws ChainUnavailableException {
+    if (more.isEmpty()) {
+      return chosen;
+    }
+    List<Candidate> all = Stream.concat(chosen.executed().stream(), more.stream()).toList();
+    if (executions.plan(accept, acceptFee, all) instanceof Plan.Ready ready) {
+      return new Choice(ready, all);
+    }
+    if (more.size() == 1) {
+      return chosen;
+    }
+    int half = more.size() / 2;
+    return extend(
+        accept,
+        acceptFee,
+        extend(accept, acceptFee, chosen, more.subList(0, half)),
+        more.subList(half, more.size()));
+  }
+
+  private Submission onSent(Delivery delivery, Plan.Ready plan) {
+    long number = ++submissions;
+    attempts.put(number, new Attempt(plan.signed(), delivery.lastIndex()));
+    attempts.remove(number - ATTEMPTS_KEPT_MAX);
+    lastSent = Optional.of(delivery);
+    // The verifier's call comes first, and `accept` second.
+    return new Submission.Sent(
+        Hash32.of(plan.signed().ids().get(plan.firstCall() + 1).bytes().toArray()), number);
+  }
+
+  private Submission refusal(Delivery delivery, String reason) throws ChainUnavailableException {
+    if (state.source(source).value().count() >= delivery.lastIndex()) {
+      return new Submission.AlreadyDelivered();
+    }
+    if (reason.contains("the entries are already accepted")) {
+      return new Submission.NotYet("algod's pool holds another delivery of these entries");
+    }
+    if (reason.contains("overspend") || reason.contains("below min")) {
+      return new Submission.CannotPay(
+          "the account cannot pay for a delivery: send ALGO to " + sender.account().address());
+    }
+    return new Submission.Refused(reason);
+  }
+
+  private SubmissionStatus onLost(Submission.Sent sent, Attempt attempt)
+      throws ChainUnavailableException {
+    BridgeReader.At<SourceBox> inbox = state.source(source);
+    if (inbox.value().count() >= attempt.lastIndex()) {
+      // Another delivery came first. A failed group is in no block, so the newest one is reported.
+      return new SubmissionStatus.Mined(
+          sent.transaction(), blocks.get(inbox.round()).head().ref(), false, 0);
+    }
+    lostUpTo.accumulateAndGet(attempt.lastIndex(), Math::max);
+    return new SubmissionStatus.Dropped();
+  }
+}

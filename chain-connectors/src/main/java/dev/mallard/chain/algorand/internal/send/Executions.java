@@ -1,0 +1,77 @@
+package dev.mallard.chain.algorand.internal.send;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.stake.RsmId;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Plans groups that execute entries, within what the entries' gas limits pay for ([AVM-4]). */
+record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
+  private static final long GAS_PER_TRANSACTION = 10_000;
+
+  /** The gas of a system entry, which pays for an answer's callback, as on EVM chains. */
+  private static final long SYSTEM_GAS = 300_000;
+
+  /**
+   * The transactions that the bridge itself may need for an entry: {@code execute}, the call of the
+   * recipient, an answer, a receipt, their opcode budget, and the surcharge for long arguments.
+   */
+  static final long OVERHEAD_TRANSACTIONS = 10;
+
+  /** A pending entry, with the hashes of its page if a call needs them. */
+  record Candidate(OutboxEntry entry, Bytes pageHashes) {}
+
+  /**
+   * Plans a group that executes the entries after the given calls. Budget and references are pooled
+   * in a group, so only their total is limited. Inner transactions are limited for each entry.
+   *
+   * @param baseFee the fee that the given calls have on their own
+   */
+  Plan plan(List<Transaction> base, long baseFee, List<Candidate> candidates)
+      throws ChainUnavailableException {
+    List<Transaction> calls = new ArrayList<>(base);
+    candidates.forEach(each ->
+        calls.add(
+            inbox.execute(
+                sender.account(), source, sender.key(), each.entry(), each.pageHashes())));
+    Plan plan = sender.plan(calls);
+    if (!(plan instanceof Plan.Ready ready)) {
+      return plan;
+    }
+    long allowed = 0;
+    for (int i = 0; i < candidates.size(); i++) {
+      OutboxEntry entry = candidates.get(i).entry();
+      allowed += transactionsMax(entry);
+      if (ready.simulation().transactions().get(ready.firstCall() + base.size() + i).tree().count()
+          > transactionsMax(entry)) {
+        return new Plan.Failed(
+            "entry " + entry.index() + " needs more transactions than its gas limit pays for");
+      }
+    }
+    return ready.fee() - baseFee <= allowed * ready.group().params().minFee()
+        ? ready
+        : new Plan.Failed(
+            "the fee of " + ready.fee() + " microALGO is more than the gas limit pays for");
+  }
+
+  Plan planGivingUp(Candidate candidate) throws ChainUnavailableException {
+    return sender.plan(
+        List.of(
+            inbox.giveUp(
+                sender.account(),
+                source,
+                sender.key(),
+                candidate.entry(),
+                candidate.pageHashes())));
+  }
+
+  private static long transactionsMax(OutboxEntry entry) {
+    return OVERHEAD_TRANSACTIONS
+        + (entry.has(OutboxEntry.SYSTEM) ? SYSTEM_GAS : entry.gasLimit()) / GAS_PER_TRANSACTION;
+  }
+}

@@ -1,0 +1,157 @@
+package dev.mallard.chain.algorand.internal.send;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.read.AlgodPool;
+import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.spi.NodeContext;
+import dev.mallard.stake.BridgeAddress;
+import java.util.List;
+import java.util.Optional;
+
+/** Plans, sends and tracks the groups that the bridge key's account pays for. Thread-safe. */
+public final class GroupSender {
+  /**
+   * The fee of the largest group, in microALGO: 16 transactions, 256 inner ones, and surcharges.
+   */
+  public static final long GROUP_FEE_MAX = 300_000;
+
+  /** A short validity lets a lost group be replaced soon. */
+  private static final int VALID_ROUNDS = 10;
+
+  private final AlgodPool pool;
+  private final BridgeApps apps;
+  private final BridgeAddress key;
+  private final Signer account;
+
+  /** What has become of a sent group. */
+  public sealed interface Status {
+    /** The group is in algod's pool. */
+    record Pending() implements Status {}
+
+    /** A block includes the group. */
+    record Confirmed(long round) implements Status {}
+
+    /** The group has expired or no longer passes. It has cost nothing. */
+    record Lost(String reason) implements Status {}
+  }
+
+  /** Carries the signer's failure through code that cannot throw a checked exception. */
+  private static final class SigningException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    SigningException(ChainUnavailableException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  public GroupSender(
+      AlgodPool pool, BridgeApps apps, BridgeAddress key, NodeContext.Signer signer) {
+    this.pool = pool;
+    this.apps = apps;
+    this.key = key;
+    this.account =
+        BridgeKeyAccount.signer(
+            key,
+            text -> {
+              try {
+                return signer.sign(text);
+              } catch (ChainUnavailableException e) {
+                throw new SigningException(e);
+              }
+            });
+  }
+
+  public BridgeAddress key() {
+    return key;
+  }
+
+  public Signer account() {
+    return account;
+  }
+
+  /** Returns the account's balance above its minimum, in microALGO. */
+  public long spendable() throws ChainUnavailableException {
+    return pool.call(algod -> algod.account(account.address())).spendable();
+  }
+
+  /** Returns whether algod's pool is so full that it demands more than the minimum fee. */
+  boolean isCongested() throws ChainUnavailableException {
+    return pool.call(Algod::transactionParams).feePerByte() > 0;
+  }
+
+  /**
+   * Completes and signs a group. The reason of a failure names the bridge's check, if one failed.
+   */
+  public Plan plan(List<Transaction> calls) throws ChainUnavailableException {
+    try {
+      Plan plan = pool.call(algod -> plan(algod, calls));
+      return plan instanceof Plan.Failed(String reason)
+          ? new Plan.Failed(apps.explain(reason))
+          : plan;
+    } catch (SigningException e) {
+      throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Puts a group into algod's pool, and returns the reason if algod refuses it. */
+  public Optional<String> send(SignedGroup group) throws ChainUnavailableException {
+    return pool.call(algod -> send(algod, group));
+  }
+
+  /** Returns a sent group's status. If algod has lost the group, it is sent again. */
+  public Status status(SignedGroup group) throws ChainUnavailableException {
+    return pool.call(algod -> status(algod, group));
+  }
+
+  private Plan plan(Algod algod, List<Transaction> calls) throws AlgodException {
+    TransactionParams offered = algod.transactionParams();
+    // The pinned hash keeps the signatures from being valid on another network.
+    TransactionParams params =
+        new TransactionParams(
+            offered.genesisId(),
+            pool.genesisHash(),
+            offered.minFee(),
+            offered.feePerByte(),
+            offered.firstValid(),
+            offered.firstValid() + VALID_ROUNDS);
+    try {
+      return apps.planner(algod, account).plan(calls, params);
+    } catch (AlgodException.Malformed e) {
+      // A recipient can make a simulation exceed the client's limits, which must not stop other
+      // calls.
+      return new Plan.Failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Status status(Algod algod, SignedGroup group) throws AlgodException {
+    try {
+      PendingTransaction first = algod.pendingTransaction(group.ids().getFirst());
+      if (first.confirmedRound() != 0) {
+        return new Status.Confirmed(first.confirmedRound());
+      }
+      return first.poolError().isEmpty()
+          ? new Status.Pending()
+          : new Status.Lost(apps.explain(first.poolError()));
+    } catch (AlgodException.NotFound unknown) {
+      return send(algod, group).<Status>map(Status.Lost::new).orElseGet(Status.Pending::new);
+    }
+  }
+
+  private Optional<String> send(Algod algod, SignedGroup group) throws AlgodException {
+    try {
+      algod.send(group);
+      return Optional.empty();
+    } catch (AlgodException.Rejected e) {
+      return Optional.of(apps.explain(String.valueOf(e.getMessage())));
+    }
+  }
+}

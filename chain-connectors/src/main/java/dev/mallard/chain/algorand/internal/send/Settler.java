@@ -1,0 +1,247 @@
+package dev.mallard.chain.algorand.internal.send;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.chain.StoredEntries;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.read.BridgeState;
+import dev.mallard.chain.algorand.internal.send.Executions.Candidate;
+import dev.mallard.chain.algorand.internal.send.Schedule.Pending;
+import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Executes the pending entries of one stream, and gives up those that still fail after their window
+ * ([AVM-4]). It keeps nothing on disk: the Inbox's pages and the node's bundles are enough after
+ * any restart. One thread calls {@link #settle}.
+ */
+public final class Settler {
+  private static final Logger LOG = LoggerFactory.getLogger(Settler.class);
+
+  /** One call of a group adds budget, and one more may be needed for references. */
+  private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 2;
+
+  /** An entry is given up once this many executions after its window were planned in vain. */
+  private static final int LATE_SENDS_MAX = 3;
+
+  private final BridgeState state;
+  private final GroupSender sender;
+  private final StreamId stream;
+  private final StoredEntries stored;
+  private final IntSupplier turnsAhead;
+  private final Executions executions;
+  private final Schedule schedule = new Schedule();
+  private final Map<Long, Page> pages = new HashMap<>();
+  private volatile Range submitted = new Range(0, 0);
+  private volatile Optional<SendingProblem> problem = Optional.empty();
+  private long scannedCount = -1;
+  private long windowRounds;
+
+  private record Range(long first, long last) {}
+
+  private record Task(Pending pending, Candidate candidate) {}
+
+  /**
+   * Creates a settler.
+   *
+   * @param turnsAhead the number of nodes that try an entry of another submitter before this one
+   */
+  public Settler(
+      BridgeState state,
+      GroupSender sender,
+      StreamId stream,
+      StoredEntries stored,
+      IntSupplier turnsAhead) {
+    this.state = state;
+    this.sender = sender;
+    this.stream = stream;
+    this.stored = stored;
+    this.turnsAhead = turnsAhead;
+    this.executions = new Executions(sender, state.apps().inbox(), stream.source());
+  }
+
+  /** Returns why this node cannot settle entries, if it knows. Never blocks. */
+  public Optional<SendingProblem> problem() {
+    return problem;
+  }
+
+  /** Tries the entries whose time has come. Call it once for each block. */
+  public void settle(BlockHead latest) throws IOException {
+    At<SourceBox> read = state.source(stream.source());
+    SourceBox inbox = read.value();
+    if (inbox.stoppedRound() != 0 && latest.timestampSeconds() < inbox.pausedUntil()) {
+      return;
+    }
+    long clock = inbox.clock(read.round() + 1);
+    if (inbox.count() != scannedCount || inbox.pending() != schedule.size()) {
+      scan(inbox, clock);
+    }
+    List<Pending> firstTries = schedule.firstTries(clock);
+    List<Pending> retries = schedule.retries(clock);
+    if (schedule.size() == 0) {
+      problem = Optional.empty();
+    }
+    if ((firstTries.isEmpty() && retries.isEmpty()) || !canPay()) {
+      return;
+    }
+    StoredPages store = new StoredPages(stored, stream, inbox);
+    List<Task> fresh = tasks(firstTries, store, clock);
+    for (int from = 0; from < fresh.size(); from += EXECUTIONS_MAX) {
+      execute(fresh.subList(from, Math.min(fresh.size(), from + EXECUTIONS_MAX)), clock);
+    }
+    // An entry that has failed gets a group of its own, so that it cannot make others fail.
+    for (Task task : tasks(retries, store, clock)) {
+      execute(List.of(task), clock);
+    }
+  }
+
+  /** Records entries that this node is about to have accepted, so that it tries them first. */
+  void onSubmitting(long first, long last) {
+    Range before = submitted;
+    submitted =
+        new Range(
+            first <= before.last() + 1 ? Math.min(Math.max(1, before.first()), first) : first,
+            last);
+  }
+
+  private void scan(SourceBox inbox, long clock) throws ChainUnavailableException {
+    List<Long> numbers = inbox.pending() == 0 ? List.of() : state.pages(stream.source());
+    Map<Long, Page> found = new HashMap<>();
+    for (long number : numbers) {
+      state
+          .read(reader -> reader.page(stream.source(), number))
+          .ifPresent(page -> found.put(number, page.value()));
+    }
+    Range own = submitted;
+    long delay = Schedule.delay(turnsAhead.getAsInt());
+    pages.clear();
+    pages.putAll(found);
+    schedule.retainPages(found.keySet());
+    found
+        .values()
+        .forEach(page ->
+            schedule.update(
+                page, clock, index -> index >= own.first() && index <= own.last() ? 0 : delay));
+    scannedCount = inbox.count();
+  }
+
+  /** With a low balance, an execution could fail where giving up still passes. */
+  private boolean canPay() throws ChainUnavailableException {
+    boolean canPay = sender.spendable() >= GroupSender.GROUP_FEE_MAX;
+    problem =
+        canPay
+            ? Optional.empty()
+            : Optional.of(
+                new SendingProblem(
+                    "the account cannot pay for executing pending entries",
+                    "send ALGO to " + sender.account().address()));
+    return canPay;
+  }
+
+  /** Returns the tasks in index order, so that consecutive entries share a receipt. */
+  private List<Task> tasks(List<Pending> entries, StoredPages store, long clock)
+      throws IOException {
+    List<Task> tasks = new ArrayList<>();
+    for (Pending entry :
+        entries.stream().sorted(Comparator.comparingLong(Pending::index)).toList()) {
+      Optional<Candidate> candidate =
+          store.find(
+              Objects.requireNonNull(pages.get(Page.numberOf(entry.index()))), entry.index());
+      if (candidate.isEmpty()) {
+        entry.postpone(clock);
+      } else if (InboxClient.canShow(candidate.get().entry()) || !entry.isFirstTry()) {
+        tasks.add(new Task(entry, candidate.get()));
+      } else {
+        entry.onTry(clock);
+      }
+    }
+    return tasks;
+  }
+
+  /** Sends the tasks in one group if they pass together, and otherwise each half on its own. */
+  private void execute(List<Task> tasks, long clock) throws ChainUnavailableException {
+    Task first = tasks.getFirst();
+    if (!InboxClient.canShow(first.candidate().entry())) {
+      giveUpUnshown(first, clock);
+      return;
+    }
+    Plan plan = executions.plan(List.of(), 0, tasks.stream().map(Task::candidate).toList());
+    if (plan instanceof Plan.Failed && tasks.size() > 1) {
+      execute(tasks.subList(0, tasks.size() / 2), clock);
+      execute(tasks.subList(tasks.size() / 2, tasks.size()), clock);
+      return;
+    }
+    tasks.forEach(task -> task.pending().onTry(clock));
+    switch (plan) {
+      case Plan.Failed(String reason) -> onFailure(first, reason, clock);
+      case Plan.Ready ready -> {
+        boolean isHopeless = first.pending().lateSends() >= LATE_SENDS_MAX;
+        tasks.forEach(task -> task.pending().onSent(clock));
+        sender
+            .send(ready.signed())
+            .ifPresent(
+                reason -> LOG.debug("stream {}: algod refused an execution: {}", stream, reason));
+        // The pool runs groups in order, so giving up has no effect if the execution holds.
+        if (isHopeless) {
+          onFailure(first, "it passes simulations, but no block includes it", clock);
+        }
+      }
+    }
+  }
+
+  private void onFailure(Task task, String reason, long clock) throws ChainUnavailableException {
+    LOG.debug("stream {}: entry {} does not execute: {}", stream, task.pending().index(), reason);
+    if (clock > task.pending().due()) {
+      giveUp(task, reason, clock);
+    }
+  }
+
+  private void giveUpUnshown(Task task, long clock) throws ChainUnavailableException {
+    if (windowRounds == 0) {
+      windowRounds = state.read(BridgeReader::globals).settings().windowRounds();
+    }
+    long due = task.pending().due() + windowRounds;
+    if (clock > due) {
+      task.pending().onTry(clock);
+      giveUp(task, "its payload is too long for a call", clock);
+    } else {
+      task.pending().awaitTurnAfter(due + 1);
+    }
+  }
+
+  private void giveUp(Task task, String cause, long clock) throws ChainUnavailableException {
+    // A congested pool can refuse an execution, and still take this smaller group.
+    if (sender.isCongested()) {
+      return;
+    }
+    long index = task.pending().index();
+    switch (executions.planGivingUp(task.candidate())) {
+      case Plan.Ready ready -> {
+        if (sender.send(ready.signed()).isEmpty()) {
+          task.pending().postpone(clock);
+          LOG.info("stream {}: giving up entry {} after its window: {}", stream, index, cause);
+        }
+      }
+      case Plan.Failed(String reason) when reason.endsWith("the entry is not pending") -> {}
+      case Plan.Failed(String reason) ->
+          LOG.warn("stream {}: entry {} cannot be given up, will retry: {}", stream, index, reason);
+    }
+  }
+}

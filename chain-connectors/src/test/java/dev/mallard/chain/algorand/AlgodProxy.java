@@ -1,0 +1,62 @@
+package dev.mallard.chain.algorand;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.fixture.StubHttpServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+
+/** A loopback proxy for an algod, which a test can take down or make lose transactions. */
+final class AlgodProxy implements AutoCloseable {
+  volatile boolean isDown;
+
+  /** Whether sent groups are acknowledged and discarded, as if algod had lost its pool. */
+  volatile boolean isLosingGroups;
+
+  private final HttpEndpoint algod;
+  private final StubHttpServer server;
+
+  AlgodProxy(HttpEndpoint algod) throws IOException {
+    this.algod = algod;
+    this.server = StubHttpServer.start("/", this::handle);
+  }
+
+  URI url() {
+    return URI.create(server.url());
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String path = exchange.getRequestURI().toString();
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      try {
+        if (isDown) {
+          respond(exchange, 503, "down".getBytes(StandardCharsets.UTF_8));
+        } else if (isLosingGroups && path.equals("/v2/transactions")) {
+          respond(exchange, 200, "{}".getBytes(StandardCharsets.UTF_8));
+        } else if (exchange.getRequestMethod().equals("POST")) {
+          respond(
+              exchange,
+              200,
+              algod.post(path, exchange.getRequestHeaders().getFirst("content-type"), body));
+        } else {
+          respond(exchange, 200, algod.getOrThrow(path));
+        }
+      } catch (HttpStatusException e) {
+        respond(exchange, e.status(), e.body().getBytes(StandardCharsets.UTF_8));
+      }
+    }
+  }
+
+  private static void respond(HttpExchange exchange, int status, byte[] body) throws IOException {
+    exchange.sendResponseHeaders(status, body.length);
+    exchange.getResponseBody().write(body);
+  }
+}
