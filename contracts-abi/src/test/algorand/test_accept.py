@@ -35,6 +35,14 @@ def test_entries_are_accepted_in_order_and_once(link):
         link.accept(sequence=1)
 
 
+def test_there_is_no_entry_zero(chain, link):
+    link.append()
+    proof, accept = link.delivery()
+    accept.arguments[2] = bytes(8)
+    with aborts("earlier entries are missing"):
+        chain.submit(proof, accept)
+
+
 def test_an_overlap_is_skipped_and_does_not_revive_a_settled_entry(chain, link):
     """[DLV-3]"""
     first = link.pending()

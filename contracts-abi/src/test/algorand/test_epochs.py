@@ -71,6 +71,35 @@ def test_the_stake_floor_holds(chain):
     bridge.next_epoch(bridge.keys[0])
 
 
+def test_the_floor_starts_at_its_rule_and_rises_to_a_quarter_of_the_stake(chain):
+    """[EPOCH-2]"""
+    with aborts("below the floor"):
+        Bridge(chain, stake_floor=10 * ALGO + 1).activate([10 * ALGO])
+    bridge = Bridge(chain, stake_floor=ALGO).activate([100 * ALGO])
+    assert bridge.state().stake_floor == 25 * ALGO
+
+
+def test_a_member_is_left_out_after_30_days_of_silence(chain):
+    """[EPOCH-2]: the silence counts from the first epoch."""
+    bridge = Bridge(chain).activate([10 * ALGO, 90 * ALGO])
+    chain.now += 23 * DAY
+    bridge.next_epoch(bridge.keys[1])
+    assert bridge.state().active_stake == 100 * ALGO
+    bridge.next_epoch(bridge.keys[1])
+    assert bridge.state().active_stake == 90 * ALGO
+
+
+def test_only_more_than_half_of_the_stake_leaves_the_silent_out(chain):
+    """[EPOCH-2]"""
+    bridge = Bridge(chain).activate([50 * ALGO, 50 * ALGO])
+    chain.now += 30 * DAY
+    with aborts(ASLEEP):
+        bridge.next_epoch(bridge.keys[0])
+    bridge.registry.add_stake(1, bridge.keys[0].address)
+    bridge.next_epoch(bridge.keys[0])
+    assert bridge.state().active_stake == 50 * ALGO + 1
+
+
 def test_an_expired_set_returns_its_deposit_to_the_payer(chain, bridge):
     balance = chain.balances[OTHER]
     chain.now += 7 * DAY

@@ -3,6 +3,7 @@
 import dataclasses
 
 import pytest
+from algopy import OnCompleteAction
 
 from harness import evm
 from harness.applications import Logger, Proxy
@@ -196,13 +197,15 @@ def test_a_receipt_is_due_for_a_fee_or_a_flag_only(link):
     assert link.sent_payloads() == [evm.outcomes(*receipt) for receipt in receipts]
 
 
-@pytest.mark.parametrize("change", ["index", "submitter", "source", "method", "pad"])
+@pytest.mark.parametrize("change", ["index", "submitter", "source", "method", "pad", "action"])
 def test_a_receipt_ends_where_the_next_call_does_not_continue_it(chain, bridge, link, change):
     other = bridge.connect(2)
     first, second, third = link.pending_many(3, fee=5)
     elsewhere = other.pending_many(2, fee=5)[1]
     chain.round += WINDOW + 1
+    clearing = dataclasses.replace(link.settling("execute", second), on_completion=OnCompleteAction.ClearState)
     following = {
+        "action": [clearing, link.settling("execute", third)],
         "index": [link.settling("execute", third)],
         "submitter": [link.settling("execute", second, submitter=b"v" * 20)],
         "source": [other.settling("execute", elsewhere)],

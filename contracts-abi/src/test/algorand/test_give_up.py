@@ -71,6 +71,14 @@ def test_without_its_payload_a_message_is_cancelled_after_a_second_window(chain,
     assert link.sent_payloads() == [evm.cancellation(entry)]
 
 
+def test_a_sender_that_asked_for_a_receipt_gets_a_cancellation_too(chain, link):
+    """[AVM-4]"""
+    entry = link.pending(flags=evm.RECEIPT)
+    chain.round += 2 * WINDOW + 1
+    link.give_up(entry, payload=b"")
+    assert link.sent_payloads() == [evm.cancellation(entry), evm.outcomes(1, 0, [FAILED])]
+
+
 def test_an_entry_still_executes_after_its_window(chain, link):
     entry = link.pending()
     chain.round += 10 * WINDOW
@@ -153,6 +161,8 @@ def test_a_claim_tells_the_sender_once(chain, link):
         claim(link, cancellation, entry)
     told = [tuple(vars(event).values()) for event in chain.emitted("Told")]
     assert told == [(THERE, 1, FAILED, evm.reason("cancelled"), b"sent")]
+    answered = {"destination": THERE, "index": 1, "outcome": FAILED, "entry": cancellation.index}
+    assert [vars(event) for event in chain.emitted("AnswerReceived")] == [answered]
     assert link.stream().reserve == reserve
 
 
@@ -173,12 +183,13 @@ def test_a_claim_needs_a_cancellation_of_an_entry_that_was_sent(link):
         claim(link, link.pending_system(evm.cancellation(entry)), entry)
 
 
-def test_a_claim_sends_a_cancelled_answer_again(link):
+@pytest.mark.parametrize("size", [1, 4_094], ids=["answer", "cancellation"])
+def test_a_claim_sends_a_cancelled_system_entry_again(link, size):
     """[DLV-6]"""
-    link.execute(link.pending(flags=evm.ANSWER))
-    cancellation, answer = cancelled(link)
-    claim(link, cancellation, answer)
-    assert link.sent_payloads() == [answer.payload] * 2
+    link.execute(link.pending(bytes(size), flags=evm.ANSWER | REFUND))
+    cancellation, entry = cancelled(link)
+    claim(link, cancellation, entry)
+    assert link.sent_payloads() == [entry.payload] * 2
 
 
 def test_a_claim_does_not_repeat_a_receipt(link):

@@ -3,7 +3,7 @@
 import pytest
 
 from harness import evm
-from harness.bridge import DAY, HOUR, NOTICE, THERE
+from harness.bridge import DAY, HOUR, NOTICE, THERE, Bridge
 from harness.chain import ADMIN, GUARDIAN, aborts
 
 BEGUN, ENDED = evm.notice(is_announced=True), evm.notice(is_announced=False)
@@ -111,6 +111,14 @@ def test_what_restarts_the_notice(chain, link, event, remaining):
     chain.now += DAY
     event(link)
     assert_ready_after(link, remaining)
+
+
+def test_a_remote_disturbance_at_most_doubles_a_short_notice(chain, monkeypatch):
+    monkeypatch.setattr("harness.bridge.NOTICE", DAY)
+    link = Bridge(chain).activate().connect()
+    announce(link)
+    link.deliver_system(evm.DISTURBANCE)
+    assert_ready_after(link, 2 * DAY)
 
 
 def test_the_newest_remote_notice_counts_in_any_order_of_execution(link):

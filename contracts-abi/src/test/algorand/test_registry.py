@@ -104,7 +104,7 @@ def test_a_bond_returns_only_in_the_epoch_in_which_it_left(chain):
 
 def test_a_tenth_of_the_stake_may_come_in_each_period(chain):
     """[EPOCH-2]"""
-    bridge = Bridge(chain, growth_seconds=10 * DAY).activate([1_000 * ALGO])
+    bridge = Bridge(chain, growth_seconds=10 * DAY).activate([1_000 * ALGO - 9])
     with aborts(TOO_FAST):
         bridge.register(NEW, 100 * ALGO + 1)
     bridge.register(NEW, 60 * ALGO)

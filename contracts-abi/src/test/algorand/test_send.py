@@ -126,6 +126,14 @@ def test_a_receipt_releases_the_segments_that_it_covers_and_no_future_ones(link)
     assert states == [(ends[1], 2), (ends[1], 2), (ends[3] - 1, 1), (ends[3] + 1, 0)]
 
 
+def test_a_receipt_covers_an_entry_for_each_outcome(chain, link):
+    link.fill_segment()
+    link.deliver_system(evm.outcomes(7, 0, [evm.EXECUTED] * 3), recipient=SUBMITTER)
+    assert link.stream().receipted == 9
+    events = [vars(event) for event in chain.emitted("ReceiptReceived")]
+    assert events == [{"destination": THERE, "first_index": 7, "outcomes": 3}]
+
+
 def test_the_price_is_free_until_the_first_entry(link):
     set_price(link, 10**12, after=0)
     with aborts("too high"):
@@ -155,6 +163,8 @@ def test_a_price_of_zero_can_rise(bridge):
     with aborts("changes too much"):
         set_price(link, 100_001)
     set_price(link, 100_000)
+    set_price(link, 200_000, after=30 * DAY)
+    assert link.stream().price_centre == 20_000
 
 
 @pytest.mark.parametrize(
@@ -171,7 +181,7 @@ def test_the_price_range_moves_twofold_in_30_days(link, steps, beyond, centre):
     with aborts("outside its range"):
         set_price(link, beyond, after=26 * DAY - 1)
     set_price(link, beyond, after=1)
-    assert link.stream().price_centre == centre
+    assert (link.stream().price_centre, link.stream().price_centre_moved_at) == (centre, link.chain.now)
     assert link.sent_payloads()[-1] == evm.DISTURBANCE
 
 

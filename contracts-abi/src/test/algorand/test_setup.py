@@ -111,6 +111,11 @@ def test_each_of_at_most_14_chains_opens_once_and_gets_each_validator_set(chain,
     assert [event.destination for event in chain.emitted("Sent")] == list(range(1, 15))
 
 
+def test_a_new_stream_starts_with_the_current_epoch(bridge):
+    bridge.next_epoch(*bridge.keys)
+    assert bridge.connect().stream().first_epoch == bridge.outbox.confirmed_epoch() == 2
+
+
 def test_add_source_refuses_bad_parameters(bridge):
     link = Link(bridge, THERE, (1, 1))
 

@@ -221,6 +221,9 @@ class Chain:
         if call.sender == VERIFIER:
             signatures = map(Bytes, call.signatures)
             assert self.context.execute_logicsig(certificate_verifier, *signatures), "the logic signature refuses"
+        # Clearing a local state runs another program, which approves without any effect.
+        if call.on_completion == OnCompleteAction.ClearState:
+            return None, []
         assert app not in self._stack, "an application cannot be re-entered"
         method = next((method for method in app.methods.values() if method.selector == call.arguments[0]), None)
         assert method, "the application has no such method"
