@@ -180,6 +180,17 @@ class DeploymentTest {
   }
 
   @Test
+  @Tag("AVM-3")
+  void aLongerWindowNeedsMorePages() throws IOException {
+    TestBridge slow = new TestBridge(bridge.algod(), TestBridge.RULES, 101);
+    slow.activate(TestKey.sorted("local", 1));
+    int pages = (int) slow.reader().globals().settings().pagesMin();
+
+    TestBridge.assertRejected("the window needs more pages", () -> slow.connect(1, pages - 1));
+    assertEquals(pages, slow.connect(1, pages).source().pagesMax());
+  }
+
+  @Test
   void aFailedCreationIsExplained() {
     Deployer.Settings settings =
         new Deployer.Settings(TestBridge.CHAIN, Address.ZERO, 0, 0, TestBridge.RULES);

@@ -22,6 +22,7 @@ public record TestRecipient(TestBridge bridge, long id) {
   public static final Bytes RETURN_LONGEST = Bytes.of(4);
   public static final Bytes LOG_NO_RESULT = Bytes.of(5);
   public static final Bytes READ_BOX = Bytes.of(6);
+  public static final Bytes REJECT = Bytes.of(7);
 
   /** What it returns unless it is told otherwise. */
   public static final Bytes OK = utf8("ok");

@@ -51,7 +51,7 @@ public final class TestRemote {
   TestRemote(TestBridge bridge, RsmId chain, int validators) {
     this.bridge = bridge;
     this.incoming = new StreamId(chain, TestBridge.CHAIN);
-    keys.put(1L, TestKey.sorted("remote 1 ", validators));
+    keys.put(1L, newKeys(1, validators));
   }
 
   public RsmId chain() {
@@ -79,7 +79,7 @@ public final class TestRemote {
    * Chooses new keys for an epoch, and returns their set, which is trusted for 30 days from now.
    */
   public Bytes newTable(long epoch, int validators) throws IOException {
-    keys.put(epoch, TestKey.sorted("remote " + epoch + " ", validators));
+    keys.put(epoch, newKeys(epoch, validators));
     return TableUpdate.write(table(epoch), bridge.now() + 30 * TestBridge.DAY);
   }
 
@@ -275,6 +275,11 @@ public final class TestRemote {
         .map(entry -> BridgeAddress.of(entry.recipient().toArray()))
         .distinct()
         .toList();
+  }
+
+  /** Each deployment gets other keys, because their accounts outlive a test on a shared algod. */
+  private List<TestKey> newKeys(long epoch, int validators) {
+    return TestKey.sorted(bridge.outbox().id() + " " + chain() + " " + epoch + " ", validators);
   }
 
   private Bytes pageHashes(long index) throws IOException {
