@@ -1,6 +1,7 @@
 package dev.mallard.chain.algorand.internal.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.SignedStatement;
