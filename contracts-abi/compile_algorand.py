@@ -73,7 +73,7 @@ def main() -> int:
         for name, content in files.items():
             (COMMITTED / name).write_text(content, encoding="utf-8")
     if {path.name: path.read_text(encoding="utf-8") for path in COMMITTED.iterdir()} != files:
-        sys.stderr.write(f"The files in {COMMITTED} do not match the sources: run this script with --save.\n")
+        sys.stderr.write(f"The files in {COMMITTED} do not match the sources: run .ci/algorand --save.\n")
         return 1
     return 0
 

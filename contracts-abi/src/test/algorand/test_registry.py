@@ -32,6 +32,13 @@ def test_a_bond_has_a_minimum(chain, bond_min, least):
     bridge.register(NEW, least)
 
 
+def test_an_unknown_key_has_no_heartbeat_and_no_unbonding(bridge):
+    with aborts("not registered"):
+        bridge.heartbeat(NEW)
+    with aborts("not registered"):
+        bridge.registry.shorten_unbonding(NEW.address)
+
+
 def test_an_endpoint_has_at_most_259_bytes(bridge):
     with aborts("longer than 259 bytes"):
         bridge.register(NEW, 10 * ALGO, endpoint=b"x" * 260)

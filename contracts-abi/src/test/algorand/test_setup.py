@@ -3,6 +3,7 @@
 import pytest
 
 from harness import evm
+from harness.applications import Recorder
 from harness.bridge import (
     DAY,
     HERE,
@@ -27,6 +28,8 @@ def test_creation_refuses_bad_parameters(chain, bridge):
         chain.deploy(Outbox, 0, GUARDIAN, DAY)
     with aborts("the notice is longer than a year"):
         chain.deploy(Outbox, HERE, GUARDIAN, 366 * DAY + 1)
+    with aborts("not an Outbox"):
+        chain.deploy(Inbox, bridge.deploy(Recorder).id, 10)
     for window in (0, 100_001):
         with aborts("the window is out of range"):
             chain.deploy(Inbox, bridge.outbox.id, window)
