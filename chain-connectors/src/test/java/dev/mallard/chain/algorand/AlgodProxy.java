@@ -7,13 +7,15 @@ import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
+import org.apache.tuweni.bytes.Bytes;
 
 /** A loopback proxy for an algod, which a test can take down or make lose transactions. */
 final class AlgodProxy implements AutoCloseable {
   volatile boolean isDown;
 
-  /** Whether sent groups are acknowledged and discarded, as if algod had lost its pool. */
-  volatile boolean isLosingGroups;
+  /** Selects the groups that are acknowledged and discarded, as if algod had lost its pool. */
+  volatile Predicate<Bytes> loses = _ -> false;
 
   private final HttpEndpoint algod;
   private final StubHttpServer server;
@@ -39,7 +41,7 @@ final class AlgodProxy implements AutoCloseable {
       try {
         if (isDown) {
           respond(exchange, 503, "down".getBytes(StandardCharsets.UTF_8));
-        } else if (isLosingGroups && path.equals("/v2/transactions")) {
+        } else if (path.equals("/v2/transactions") && loses.test(Bytes.wrap(body))) {
           respond(exchange, 200, "{}".getBytes(StandardCharsets.UTF_8));
         } else if (exchange.getRequestMethod().equals("POST")) {
           respond(

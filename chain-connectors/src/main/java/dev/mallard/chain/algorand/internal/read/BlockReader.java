@@ -20,6 +20,7 @@ public final class BlockReader {
   private final AlgodPool pool;
   private final BridgeApps apps;
   private final NavigableMap<Long, BridgeBlock> recent = new TreeMap<>();
+  private final Object following = new Object();
   private @Nullable BlockHead head;
 
   public BlockReader(AlgodPool pool, BridgeApps apps) {
@@ -29,11 +30,14 @@ public final class BlockReader {
 
   /** Returns the newest block, which never moves back. */
   public BlockHead latest() throws ChainUnavailableException {
-    Optional<BlockHead> known = known();
-    return advance(
-        pool.atLastRound(
-            known.map(last -> last.ref().number()).orElse(0L),
-            round -> algod -> follow(algod, known, round)));
+    // Several threads ask after each new block, and only the first downloads it.
+    synchronized (following) {
+      Optional<BlockHead> known = Optional.ofNullable(head);
+      long knownRound = known.map(last -> last.ref().number()).orElse(0L);
+      BlockHead found = pool.atLastRound(knownRound, round -> algod -> follow(algod, known, round));
+      head = found;
+      return found;
+    }
   }
 
   /** Returns a block, or empty if it is pruned or does not exist yet. */
@@ -71,17 +75,6 @@ public final class BlockReader {
       throw AlgodPool.otherNetwork(algod, block.genesisHash());
     }
     return BridgeBlock.of(block, apps);
-  }
-
-  private synchronized Optional<BlockHead> known() {
-    return Optional.ofNullable(head);
-  }
-
-  private synchronized BlockHead advance(BlockHead found) {
-    if (head == null || found.ref().number() > head.ref().number()) {
-      head = found;
-    }
-    return head;
   }
 
   private synchronized Optional<BridgeBlock> cached(long round) {

@@ -93,7 +93,7 @@ public final class OutboxReader {
           new OutboxCursor(
               before.number() < last ? before : finalized.ref(), cursor.count(), cursor.acc());
     }
-    return scan(stream, from, finalized.ref(), outbox.value(), blocksMax);
+    return scan(stream, from, finalized.ref(), outbox, blocksMax);
   }
 
   /** Implements {@link ChainConnector#resume}. The result is already verified. */
@@ -134,8 +134,9 @@ public final class OutboxReader {
   }
 
   private OutboxRead scan(
-      StreamId stream, OutboxCursor from, BlockRef finalized, StreamBox outbox, int blocksMax)
+      StreamId stream, OutboxCursor from, BlockRef finalized, At<StreamBox> read, int blocksMax)
       throws ChainUnavailableException {
+    StreamBox outbox = read.value();
     List<BlockEntries> found = new ArrayList<>();
     OutboxCursor at = from;
     long end = Math.min(finalized.number(), from.block().number() + SCAN_BLOCKS_MAX);
@@ -174,6 +175,10 @@ public final class OutboxReader {
     }
     if (at.block().number() == finalized.number() && differs(at.block(), finalized)) {
       return new OutboxRead.Suspect("the blocks lead to " + at.block() + ", not to " + finalized);
+    }
+    if (at.count() < outbox.count() && at.block().number() >= read.round()) {
+      return new OutboxRead.Suspect(
+          "the blocks lack entry " + (at.count() + 1) + ": check chain.deployment-block");
     }
     if (at.count() < outbox.count()) {
       return new OutboxRead.Progress(found, at);

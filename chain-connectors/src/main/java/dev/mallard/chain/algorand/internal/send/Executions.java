@@ -21,7 +21,7 @@ record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
    * The transactions that the bridge itself may need for an entry: {@code execute}, the call of the
    * recipient, an answer, a receipt, their opcode budget, and the surcharge for long arguments.
    */
-  static final long OVERHEAD_TRANSACTIONS = 10;
+  private static final long OVERHEAD_TRANSACTIONS = 7;
 
   /** A pending entry, with the hashes of its page if a call needs them. */
   record Candidate(OutboxEntry entry, Bytes pageHashes) {}

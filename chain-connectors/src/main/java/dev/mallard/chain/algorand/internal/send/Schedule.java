@@ -91,7 +91,7 @@ final class Schedule {
 
   /** Returns how many rounds a node that did not submit an entry waits for those before it. */
   static long delay(int turnsAhead) {
-    return LANDING_ROUNDS + Math.clamp(turnsAhead, 0, TURNS_MAX);
+    return (long) LANDING_ROUNDS + Math.clamp(turnsAhead, 0, TURNS_MAX);
   }
 
   int size() {

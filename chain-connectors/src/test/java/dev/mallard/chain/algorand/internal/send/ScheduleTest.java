@@ -66,7 +66,7 @@ final class ScheduleTest {
 
   @Test
   void failingEntriesDelayNeitherANewEntryNorEachOtherWithoutBound() {
-    int pages = 40;
+    long pages = 40;
     for (int number = 0; number < pages; number++) {
       schedule.update(page(number, Page.ENTRIES, 1_000), 0, _ -> 0L);
     }
