@@ -223,9 +223,12 @@ class EpochRun:
     def leave(self):
         if len(self.model.stakes) > 1:
             address = self.any_candidate()
-            del self.model.stakes[address]
-            if self.chance.random() < 0.5:
+            stake = self.model.stakes.pop(address)
+            if self.chance.random() < 0.6:
                 self.bridge.registry.resign(address)
+                if self.chance.random() < 0.4:
+                    self.bridge.registry.add_stake(0, address)
+                    self.model.stakes[address], self.model.bonded_at[address] = stake, self.chain.now
             else:
                 self.link.report(self.keys[address])
                 self.model.slashed += self.model.before.get(address, 0)

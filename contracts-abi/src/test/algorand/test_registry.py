@@ -187,3 +187,14 @@ def test_unbonding_is_shortened_once_all_chains_have_confirmed(chain):
         assert bridge.bond(key).free_at == free_at
         chain.now += DAY
     bridge.registry.withdraw(key.address)
+
+
+def test_a_returning_bond_keeps_its_heartbeat(chain):
+    """[EPOCH-2]: only 30 days without a heartbeat leave a member out."""
+    bridge = Bridge(chain).activate([40 * ALGO, 60 * ALGO])
+    chain.now += 31 * DAY
+    bridge.heartbeat(*bridge.keys)
+    bridge.registry.resign(bridge.keys[0].address)
+    bridge.registry.add_stake(0, bridge.keys[0].address)
+    bridge.registry.end_epoch(PLENTY)
+    assert bridge.state().active_stake == 100 * ALGO

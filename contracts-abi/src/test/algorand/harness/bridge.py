@@ -23,7 +23,7 @@ MESSAGE_GAS = 550_000
 # More than any deposit or fee. The applications return the change.
 PLENTY = 10_000 * ALGO
 KEPT_DEPOSIT = 15_700
-BOND_DEPOSIT = 143_700
+BOND_DEPOSIT = 146_900
 REMOTE_OUTBOX, REMOTE_INBOX, REMOTE_SENDER, SUBMITTER = (letter * 20 for letter in (b"o", b"i", b"s", b"u"))
 BUNDLE_HEADER = keccak(b"header")
 FALSE_ACC = b"x" * 32

@@ -43,6 +43,8 @@ class Bond(Struct, kw_only=True):
     # The node's host and port, padded with zeros.
     endpoint_length: UInt64
     endpoint: Endpoint
+    # After leaving: the time of the last heartbeat, which counts again if the bond returns.
+    awake_at: UInt64
 
 
 class Candidate(arc4.Struct, kw_only=True):
@@ -146,7 +148,7 @@ class Candidates(BridgeApplication):
             key=key,
             stake=self.bonds[key].stake,
             active_stake=self.bonds[key].active_stake,
-            awake_at=UInt64(0),
+            awake_at=self.bonds[key].awake_at,
             bonded_at=Global.latest_timestamp,
         )
         self.candidates.splice(CANDIDATE_BYTES * self._row_of(key), 0, candidate.bytes)
@@ -159,7 +161,9 @@ class Candidates(BridgeApplication):
     def _leave(self, key: Address20) -> None:
         """Remove a candidate. Its bond stays slashable until the current set has expired ([EPOCH-5])."""
         row = self._listed_row(key)
-        self.bonds[key].active_stake = self._read(row).active_stake
+        candidate = self._read(row)
+        self.bonds[key].active_stake = candidate.active_stake
+        self.bonds[key].awake_at = candidate.awake_at
         self.candidates.splice(CANDIDATE_BYTES * row, CANDIDATE_BYTES, b"")
         self.state.value.listed -= 1
         self.bonds[key].is_listed = False

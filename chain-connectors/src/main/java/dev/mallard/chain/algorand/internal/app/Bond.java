@@ -24,7 +24,7 @@ public record Bond(
     long freeAt,
     String endpoint) {
   static final AbiTuple LAYOUT =
-      AbiTuple.of("(address,uint64,bool,bool,uint64,uint64,uint64,uint64,byte[259])");
+      AbiTuple.of("(address,uint64,bool,bool,uint64,uint64,uint64,uint64,byte[259],uint64)");
 
   public static Bond decode(Bytes box) {
     AbiValues v = LAYOUT.decode(box);
