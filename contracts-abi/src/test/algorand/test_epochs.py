@@ -119,6 +119,20 @@ def test_an_expired_set_returns_its_deposit_to_the_payer(chain, bridge):
         bridge.registry.forget_table(2)
 
 
+def test_the_set_of_a_streams_first_epoch_is_never_deleted(chain, bridge):
+    """A node reads that set at each start."""
+    bridge.connect(1)
+    bridge.next_epoch(*bridge.keys)
+    bridge.next_epoch(*bridge.keys)
+    bridge.connect(2)
+    bridge.next_epoch(*bridge.keys)
+    chain.now += 31 * DAY
+    for epoch in (1, 3):
+        with aborts("a stream begins with this validator set"):
+            bridge.registry.forget_table(epoch)
+    bridge.registry.forget_table(2)
+
+
 def third(total):
     return (total - 1) // 3 if total else 0
 

@@ -6,10 +6,13 @@ import pytest
 from algopy import OnCompleteAction
 
 from harness import evm
-from harness.applications import Logger, Proxy
+from harness.applications import Echo, Logger, Proxy
 from harness.bridge import REMOTE_SENDER, SUBMITTER, THERE, WINDOW
 from harness.chain import OTHER, RETURN_PREFIX, USER, Pay, aborts, sha512_256
 from harness.evm import ANSWER, ASK, EXECUTED, EXPIRED, FAILED, KEEP, RECEIPT, REFUND
+
+EVENT = sha512_256(b"Rejected(byte[])")[:4] + b"\x00\x02\x00\x02no"
+REJECTION = RETURN_PREFIX + b"\x00\x00\x03\x00\x02no"
 
 
 def test_entries_execute_once_in_any_order(chain, link):
@@ -75,15 +78,30 @@ def test_an_answer_carries_the_result_and_the_payload(link):
     [
         (b"", b""),
         (b"not a result", b""),
-        (sha512_256(b"Rejected(byte[])")[:4] + bytes(3), b""),
+        (EVENT, b""),
         (RETURN_PREFIX + b"\x00", b""),
-        (RETURN_PREFIX + b"\x03\xfa" + b"x" * 1_018, b"x" * 1_018),
+        (RETURN_PREFIX + b"\x00\x02no", b""),
+        (b"else\x00\x00\x03\x00\x02no", b""),
+        (RETURN_PREFIX + b"\x01\x00\x03\x00\x02no", b""),
+        (RETURN_PREFIX + b"\x00\x00\x04\x00\x02no", b""),
+        (RETURN_PREFIX + b"\x00\x00\x03\x00\x03no", b""),
+        (RETURN_PREFIX + b"\x00\x00\x03\x00\x01no", b""),
+        (RETURN_PREFIX + b"\x80\x00\x03\x00\x01ok", b""),
+        (RETURN_PREFIX + b"\x80\x00\x03\x03\xf7" + b"x" * 1_015, b"x" * 1_015),
     ],
-    ids=["empty", "no prefix", "short event", "short", "longest"],
+    ids=lambda value: value[:12].hex(),
 )
-def test_any_last_log_is_a_success(chain, link, log, result):
+def test_any_last_log_but_a_well_formed_rejection_is_a_success(chain, link, log, result):
     link.execute(link.pending(log, recipient=chain.deploy(Logger).address, flags=ANSWER))
     assert link.sent_payloads() == [evm.answer(1, EXECUTED, REMOTE_SENDER, result, log)]
+
+
+@pytest.mark.parametrize("payload", [EVENT, REJECTION], ids=["event", "result"])
+def test_a_sender_cannot_forge_a_rejection_through_a_recipients_logs(chain, link, payload):
+    """[AVM-4]"""
+    link.execute(link.pending(payload, recipient=chain.deploy(Echo).address, flags=REFUND))
+    assert link.outcomes() == [(1, EXECUTED)]
+    assert not link.sent()
 
 
 def test_a_message_expires_after_its_deadline(chain, link):

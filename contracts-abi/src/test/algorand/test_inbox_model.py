@@ -37,7 +37,7 @@ class InboxRun:
             link.append(b"fail" if chance.random() < 0.01 else b"hello", fee=chance.randint(1, 99))
         first = chance.randint(max(1, last - 63), self.count + 1)
         new = range(self.count + 1, last + 1)
-        if len({page_of(index) for index in (*self.due, *new)}) > PAGES:
+        if page_of(last) - page_of(min((*self.due, *new))) >= PAGES:
             with aborts("too many entries are pending"):
                 link.accept(first, last)
             self.seen["full"] += 1

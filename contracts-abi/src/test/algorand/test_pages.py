@@ -21,6 +21,32 @@ def test_accept_waits_while_all_pages_are_in_use(bridge):
     assert sorted(link.page_bases()) == [1, 2]
 
 
+def test_the_oldest_pending_entry_bounds_how_far_accept_goes(bridge):
+    """[AVM-3]: settling a later page makes no room, because nodes keep all bundles after the oldest."""
+    link = bridge.connect(pages=2)
+    entries = link.pending_many(128)
+    for entry in entries[1:]:
+        link.execute(entry)
+    link.append()
+    with aborts("too many entries are pending"):
+        link.accept()
+    link.execute(entries[0])
+    link.accept()
+    assert sorted(link.page_bases()) == [2]
+
+
+def test_a_stream_has_at_most_63_pages(bridge):
+    """[AVM-3]"""
+    with aborts("at most 63 pages"):
+        bridge.connect(1, pages=64)
+    assert bridge.connect(2, pages=63).source().pages_max == 63
+    link = bridge.connect(pages=62)
+    with aborts("at most 63 pages"):
+        link.inbox.add_pages(PLENTY, THERE, 2)
+    link.inbox.add_pages(PLENTY, THERE, 1)
+    assert link.source().pages_max == 63
+
+
 def test_any_account_pays_for_more_pages(bridge):
     link = bridge.connect(pages=2)
     link.pending_many(128)

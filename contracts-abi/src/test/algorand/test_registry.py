@@ -135,6 +135,30 @@ def test_the_least_bond_passes_while_the_allowance_is_unused(chain):
     bridge.register(NEWER, 20 * ALGO + 1)
 
 
+def test_a_returning_bond_may_add_the_least_that_gets_a_place(chain):
+    """[EPOCH-2]"""
+    bridge = Bridge(chain, growth_seconds=DAY, validators_max=2).activate([20 * ALGO, 30 * ALGO])
+    key = bridge.keys[0].address
+    bridge.register(NEW, 20 * ALGO + 1)
+    chain.now += 5 * DAY
+    with aborts(TOO_FAST):
+        bridge.registry.add_stake(20 * ALGO + 3, key)
+    bridge.registry.add_stake(20 * ALGO + 2, key)
+    assert bridge.bond(bridge.keys[0]).is_listed
+
+
+def test_with_a_free_place_only_a_returning_bond_may_add_the_minimum_bond(chain):
+    """[EPOCH-2]"""
+    bridge = Bridge(chain, growth_seconds=DAY).activate([20 * ALGO, 30 * ALGO])
+    key = bridge.keys[0].address
+    with aborts(TOO_FAST):
+        bridge.registry.add_stake(10 * ALGO, key)
+    bridge.registry.resign(key)
+    with aborts(TOO_FAST):
+        bridge.registry.add_stake(10 * ALGO + 1, key)
+    bridge.registry.add_stake(10 * ALGO, key)
+
+
 def test_the_allowance_comes_back_at_the_rate_of_its_epoch(chain):
     bridge = Bridge(chain, growth_seconds=14 * DAY).activate([1_000 * ALGO])
     key = bridge.keys[0]

@@ -28,7 +28,7 @@ GUARDED = [
 # `withdraw_replacement` and `resume` need a role only for a time: see the tests of notices and pauses.
 OPEN = {
     "outbox": "send quote remote_outbox confirmed_epoch add_reserve note_acc note_former_acc false_attestation_digest "
-    "require_sent withdraw_replacement",
+    "require_sent is_first_epoch withdraw_replacement",
     "inbox": "note_signers accept execute give_up retry claim add_pages pay_fees resume",
     "registry": "initialize register shorten_unbonding report end_epoch forget_table",
 }

@@ -30,7 +30,7 @@ def test_creation_refuses_bad_parameters(chain, bridge):
         chain.deploy(Outbox, HERE, GUARDIAN, 366 * DAY + 1)
     with aborts("not an Outbox"):
         chain.deploy(Inbox, bridge.deploy(Recorder).id, 10)
-    for window in (0, 100_001):
+    for window in (0, 1_551):
         with aborts("the window is out of range"):
             chain.deploy(Inbox, bridge.outbox.id, window)
 
@@ -149,6 +149,12 @@ def test_a_stream_needs_a_page_for_each_25_rounds_of_the_window_and_one_more(cha
         with aborts("the window needs more pages"):
             bridge.connect(pages + 1, pages=pages)
     bridge.connect(pages=6)
+
+
+def test_the_longest_window_can_get_its_pages(chain, monkeypatch):
+    """[AVM-3]"""
+    monkeypatch.setattr("harness.bridge.WINDOW", 1_550)
+    assert Bridge(chain).activate().connect(pages=63).source().pages_max == 63
 
 
 def test_deposits_are_exactly_what_the_storage_locks(bridge):

@@ -48,7 +48,7 @@ class Greeter(MallardApp):
         )
 
     @subroutine
-    def _on_message(self, source: UInt64, index: UInt64, sender: RemoteAddress, payload: Bytes) -> Bytes:
+    def _on_message(self, source: UInt64, index: UInt64, sender: RemoteAddress, payload: Bytes) -> tuple[bool, Bytes]:
         assert source == self.peer_chain, "the sender is not the peer"
         assert sender == self.peer, "the sender is not the peer"
         assert payload.length <= GREETING_BYTES_MAX, "the greeting is too long"
@@ -56,7 +56,7 @@ class Greeter(MallardApp):
         if index > self.greeting_index:
             self.greeting_index = index
             self.greeting = payload
-        return Bytes(b"thanks")
+        return True, Bytes(b"thanks")
 
     @subroutine
     def _on_receipt(self, destination: UInt64, index: UInt64, outcome: UInt64, answer: Bytes, sent: Bytes) -> None:

@@ -20,16 +20,6 @@ FAILED = 2
 EXPIRED = 3
 
 
-class Rejected(arc4.Struct):
-    """Emit this event in `_on_message` to fail the message at once, with up to 256 bytes of reason.
-
-    Nothing is rolled back, so emit it before any change. An abort also fails the message, but only
-    after its window, and without a reason.
-    """
-
-    reason: Bytes
-
-
 class MallardApp(ARC4Contract):
     """Accepts calls only from the Inbox. A subclass must still check who sent a message."""
 
@@ -38,7 +28,7 @@ class MallardApp(ARC4Contract):
         self.inbox = Application(0)
 
     @arc4.abimethod
-    def on_message(self, source: UInt64, index: UInt64, sender: RemoteAddress, payload: Bytes) -> Bytes:
+    def on_message(self, source: UInt64, index: UInt64, sender: RemoteAddress, payload: Bytes) -> tuple[bool, Bytes]:
         """Receive a message; for the Inbox. Messages can arrive out of the order of their indexes."""
         self._require_inbox()
         return self._on_message(source, index, sender, payload)
@@ -51,8 +41,13 @@ class MallardApp(ARC4Contract):
 
     @abc.abstractmethod
     @subroutine
-    def _on_message(self, source: UInt64, index: UInt64, sender: RemoteAddress, payload: Bytes) -> Bytes:
-        """Handle a message, and return up to 1,018 bytes for a sender that asked for an answer."""
+    def _on_message(self, source: UInt64, index: UInt64, sender: RemoteAddress, payload: Bytes) -> tuple[bool, Bytes]:
+        """Handle a message, and return True with up to 1,015 bytes for a sender that asked for an answer.
+
+        Return False with up to 256 bytes of reason to fail the message at once. Nothing is rolled back,
+        so do that before any change. An abort also fails the message, but only after its window, and
+        without a reason.
+        """
 
     @abc.abstractmethod
     @subroutine

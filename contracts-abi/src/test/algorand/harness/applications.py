@@ -2,7 +2,7 @@
 
 from algopy import Application, ARC4Contract, Bytes, UInt64, arc4, gtxn, itxn, log
 
-from mallard.app import MallardApp, Rejected, RemoteAddress
+from mallard.app import MallardApp, RemoteAddress
 
 
 class Received(arc4.Struct):
@@ -61,9 +61,9 @@ class Recorder(MallardApp):
         assert not self.is_broken, "the Recorder fails"
         assert payload != b"fail", "the Recorder fails"
         if payload.value.startswith(b"no: "):
-            arc4.emit(Rejected(Bytes(payload.value[4:])))
+            return False, Bytes(payload.value[4:])
         arc4.emit(Received(source, index, sender, Bytes(payload.value[:100])))
-        return Bytes(b"re: " + payload.value[:100])
+        return True, Bytes(b"re: " + payload.value[:100])
 
     def _on_receipt(self, destination, index, outcome, answer, sent):
         assert not self.is_broken, "the Recorder fails"
@@ -74,9 +74,19 @@ class Logger(ARC4Contract):
     """A recipient whose last log is the payload, in place of an ARC-4 result."""
 
     @arc4.abimethod
-    def on_message(self, _source: UInt64, _index: UInt64, _sender: RemoteAddress, payload: Bytes) -> Bytes:
+    def on_message(self, _source: UInt64, _index: UInt64, _sender: RemoteAddress, payload: Bytes) -> tuple[bool, Bytes]:
         """Log the payload. The harness logs no result for None."""
         log(payload)
+
+
+class Echo(ARC4Contract):
+    """A recipient that logs the payload before its result."""
+
+    @arc4.abimethod
+    def on_message(self, _source: UInt64, _index: UInt64, _sender: RemoteAddress, payload: Bytes) -> tuple[bool, Bytes]:
+        """Log the payload, and accept the message."""
+        log(payload)
+        return True, Bytes(b"")
 
 
 class Proxy(ARC4Contract):

@@ -38,6 +38,8 @@ def encode(kind, value):
     """Return the encoding of a plain or an Algorand Python value. Bytes stand for a value of any fixed size."""
     if isinstance(value, STRUCTS):
         return encode_struct(value)
+    if kind == tuple[bool, Bytes]:
+        return encode(bool, value[0]) + (3).to_bytes(2) + encode(Bytes, value[1])
     value = plain(value)
     if kind is bool:
         return b"\x80" if value else b"\x00"

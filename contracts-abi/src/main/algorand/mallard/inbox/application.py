@@ -18,7 +18,7 @@ from mallard.entries import (
     has_flag,
     is_payload_of,
 )
-from mallard.inbox.pending import PAGE_DEPOSIT, PAGE_ENTRIES, RECENT_BYTES
+from mallard.inbox.pending import PAGE_DEPOSIT, PAGE_ENTRIES, PAGES_MAX, RECENT_BYTES
 from mallard.inbox.sources import Source
 from mallard.inbox.system_entries import AnswerReceived, SystemEntries
 from mallard.outbox.application import Outbox
@@ -27,11 +27,11 @@ from mallard.system_payloads import ANSWER, CANCELLATION, encode_reason, kind_of
 
 # The longest trusting period from a set's arrival, unless the source's first set had a longer one.
 TABLE_SECONDS_MAX = 31 * DAY
-WINDOW_ROUNDS_MAX = 100_000
 FIRST_TABLE_SECONDS_MAX = 3_660 * DAY
 # A sender can occupy each page for two windows. With a page for this many rounds of the window, the
 # other chain's whole backlog still passes within days. One more page is needed, as a delivery can touch two.
 WINDOW_ROUNDS_PER_PAGE = 25
+WINDOW_ROUNDS_MAX = (PAGES_MAX - 1) * WINDOW_ROUNDS_PER_PAGE
 
 
 class Accepted(arc4.Struct):
@@ -71,11 +71,12 @@ class Inbox(SystemEntries):
         Args:
             deposit: pays for all storage that the stream will ever use
             source: the other chain
-            pages: how many pages of 64 entries may hold pending entries
+            pages: how many consecutive pages of 64 entries may hold pending entries; at most 63
             table: the set that certifies the stream's first entries
         """
         require_role(self.outbox, Bytes(b"admin"))
         assert source not in self.sources, "the chain is already connected"
+        assert pages <= PAGES_MAX, "a stream has at most 63 pages"
         assert saturating_sub(pages, UInt64(1)) * WINDOW_ROUNDS_PER_PAGE >= self.window_rounds, (
             "the window needs more pages"
         )

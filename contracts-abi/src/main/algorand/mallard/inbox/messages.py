@@ -1,6 +1,6 @@
 """The execution of an application's message, and the answer to its sender ([DLV-4], [AVM-4])."""
 
-from algopy import Application, Bytes, Global, UInt64, arc4, itxn, op, subroutine, urange
+from algopy import Application, Bytes, Global, UInt64, arc4, itxn, op, subroutine
 
 from mallard.arithmetic import smaller
 from mallard.entries import (
@@ -23,15 +23,13 @@ from mallard.inbox.receipts import Receipts
 from mallard.outbox.application import Outbox
 from mallard.system_payloads import ANSWER_HEAD_BYTES, encode_answer, encode_cancellation, encode_reason
 
-ON_MESSAGE = "on_message(uint64,uint64,byte[20],byte[])byte[]"
-# What precedes the result of an ARC-4 method in its last log.
-RETURN_PREFIX = b"\x15\x1f\x7c\x75"
-# That prefix, and the length of a `byte[]`.
-RETURN_HEAD_BYTES = 6
-# The ARC-28 event by which a recipient fails a message at once. Its selector is followed by an offset, a
-# length, and the reason.
-REJECTED = "Rejected(byte[])"
-EVENT_HEAD_BYTES = 8
+ON_MESSAGE = "on_message(uint64,uint64,byte[20],byte[])(bool,byte[])"
+# How the last log begins if it is such a result: ARC-4's prefix, the bool, and the offset of the `byte[]`.
+ACCEPTING_HEAD = b"\x15\x1f\x7c\x75\x80\x00\x03"
+REJECTING_HEAD = b"\x15\x1f\x7c\x75\x00\x00\x03"
+HEAD_BYTES = 7
+# The length of the `byte[]` follows the head.
+CONTENT_OFFSET = HEAD_BYTES + 2
 REASON_BYTES_MAX = 256
 
 
@@ -95,7 +93,7 @@ class Messages(Receipts):
 def _call_recipient(
     recipient: UInt64, source: UInt64, index: UInt64, header: Header, payload: Bytes
 ) -> tuple[bool, Bytes]:
-    """Return whether the recipient has rejected the message, and its reason or its ARC-4 result, if any."""
+    """Return whether the recipient has rejected the message, and its reason or its answer, if any."""
     call = itxn.ApplicationCall(
         app_id=Application(recipient),
         app_args=(
@@ -107,12 +105,13 @@ def _call_recipient(
         ),
         fee=0,
     ).submit()
-    for place in urange(call.num_logs):
-        event = call.logs(place)
-        if event.length >= EVENT_HEAD_BYTES and op.extract(event, 0, 4) == arc4.arc4_signature(REJECTED):
-            end = smaller(event.length, UInt64(EVENT_HEAD_BYTES + REASON_BYTES_MAX))
-            return True, op.substring(event, EVENT_HEAD_BYTES, end)
+    # Earlier logs prove nothing, because a recipient may log what the sender has chosen.
     log = call.last_log
-    if log.length < RETURN_HEAD_BYTES or op.extract(log, 0, 4) != RETURN_PREFIX:
-        return False, Bytes()
-    return False, op.substring(log, RETURN_HEAD_BYTES, log.length)
+    if log.length >= CONTENT_OFFSET and op.extract_uint16(log, HEAD_BYTES) == log.length - CONTENT_OFFSET:
+        head = op.extract(log, 0, HEAD_BYTES)
+        if head == ACCEPTING_HEAD:
+            return False, op.substring(log, CONTENT_OFFSET, log.length)
+        if head == REJECTING_HEAD:
+            end = smaller(log.length, UInt64(CONTENT_OFFSET + REASON_BYTES_MAX))
+            return True, op.substring(log, CONTENT_OFFSET, end)
+    return False, Bytes()

@@ -20,6 +20,8 @@ DUE_BYTES = 4 * PAGE_ENTRIES
 DIGEST_OFFSET = DUE_BYTES + 56
 PAGE_BYTES = DIGEST_OFFSET + 32
 PAGE_DEPOSIT = BOX_DEPOSIT + (17 + PAGE_BYTES) * BYTE_DEPOSIT
+# Nodes hold 4,096 bundles after the oldest base, which can lie up to 63 entries before its page.
+PAGES_MAX = 63
 RECENT_ENTRIES = 2 * PAGE_ENTRIES
 RECENT_BYTES = 32 * RECENT_ENTRIES
 # A window grows by one round for this many pending entries, so that validators can work off a burst.
@@ -40,6 +42,7 @@ class PendingEntries(Pauses):
     @arc4.abimethod
     def add_pages(self, deposit: gtxn.PaymentTransaction, source: UInt64, pages: UInt64) -> None:
         """Pay, permanently, for more pages of pending entries. Any account may call."""
+        assert self.sources[source].pages_max + pages <= PAGES_MAX, "a stream has at most 63 pages"
         take(deposit, pages * PAGE_DEPOSIT)
         self.sources[source].pages_max += pages
 
@@ -61,7 +64,10 @@ class PendingEntries(Pauses):
         while hashes:
             name = page_name(source, count + 1)
             if self.pages.box(name).create(size=PAGE_BYTES):
-                assert self.sources[source].pages < self.sources[source].pages_max, "too many entries are pending"
+                # Pages are created in order, so this keeps all of them among the newest `pages_max`.
+                span = PAGE_ENTRIES * self.sources[source].pages_max
+                if count >= span:
+                    assert page_name(source, count + 1 - span) not in self.pages, "too many entries are pending"
                 self.sources[source].pages += 1
                 self.pages.box(name).replace(DUE_BYTES, base)
             place = count % PAGE_ENTRIES

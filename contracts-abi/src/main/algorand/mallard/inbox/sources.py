@@ -44,7 +44,7 @@ class Source(Struct, kw_only=True):
     # The longest trusting period that a new set gets, and how often the administrator has replaced a set.
     table_seconds_max: UInt64
     replacements: UInt64
-    # The number of pending entries, of their pages, and of the pages that are paid for.
+    # The number of pending entries, of their pages, and of the consecutive pages that are paid for.
     pending: UInt64
     pages: UInt64
     pages_max: UInt64

@@ -231,3 +231,11 @@ class Outbox(KeptEntries):
         for offset in urange(0, self.destinations.length, 8):
             epoch = smaller(epoch, self.streams[op.extract_uint64(self.destinations, offset)].confirmed_epoch)
         return epoch
+
+    @arc4.abimethod(readonly=True)
+    def is_first_epoch(self, epoch: UInt64) -> bool:
+        """Return whether the stream to any chain was opened in an epoch."""
+        for offset in urange(0, self.destinations.length, 8):
+            if self.streams[op.extract_uint64(self.destinations, offset)].first_epoch == epoch:
+                return True
+        return False

@@ -109,11 +109,12 @@ class StakeRegistry(Epochs):
     def add_stake(self, payment: gtxn.PaymentTransaction, key: Address20) -> None:
         """Add to a candidate's bond; for its owner. A bond that has left in this epoch returns by it."""
         self._require_owner(key)
+        least = UInt64(0)
         if self.bonds[key].left_from > self.state.value.epoch:
-            _least = self._make_room(self.bonds[key].stake + amount_of(payment))
+            least = larger(self.rules.bond_min, self._make_room(self.bonds[key].stake + amount_of(payment)))
             self._insert(key)
         row = self._listed_row(key)
-        self._use_allowance(amount_of(payment), UInt64(0))
+        self._use_allowance(amount_of(payment), least)
         self.bonds[key].stake += payment.amount
         candidate = self._read(row)
         candidate.stake = self.bonds[key].stake

@@ -104,12 +104,17 @@ class Epochs(Growth):
 
     @arc4.abimethod
     def forget_table(self, epoch: UInt64) -> None:
-        """Delete an expired validator set, and return its deposit to the payer. Any account may call."""
+        """Delete an expired validator set, and return its deposit to the payer. Any account may call.
+
+        The set of a stream's first epoch stays, because each node reads it at each start.
+        """
         assert epoch < self.state.value.epoch, "the epoch has not ended"
         assert epoch in self.tables, "the validator set is already deleted"
         table = self.tables.box(epoch)
         end = validator_sets.end_of(table.extract(32, validator_sets.HEAD_BYTES))
         assert Global.latest_timestamp > end, "the validator set has not expired"
+        is_first, _call = arc4.abi_call(Outbox.is_first_epoch, epoch, app_id=self.outbox)
+        assert not is_first, "a stream begins with this validator set"
         payer = Account(table.extract(0, 32))
         deposit = box_deposit(9 + table.length)
         del self.tables[epoch]

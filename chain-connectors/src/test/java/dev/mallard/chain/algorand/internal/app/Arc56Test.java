@@ -42,6 +42,7 @@ class Arc56Test {
           "keep",
           "release",
           "require_sent",
+          "is_first_epoch",
           "receive_receipt",
           "pay_validator",
           "end_notice",

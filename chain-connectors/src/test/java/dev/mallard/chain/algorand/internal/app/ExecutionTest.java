@@ -84,6 +84,19 @@ class ExecutionTest {
     assertSent(Outcome.FAILED, failing, SystemPayloads.failure(failing, GIVEN_UP));
   }
 
+  /** The logs are an ARC-28 event {@code Rejected(byte[])}, and a result that rejects. */
+  @ParameterizedTest
+  @ValueSource(strings = {"4ece88f6000200026e6f", "151f7c7500000300026e6f"})
+  void aSenderCannotForgeARejectionThroughARecipientsLogs(String log) throws IOException {
+    OutboxEntry message =
+        message(ANSWER, Bytes.concatenate(TestRecipient.ECHO, Bytes.fromHexString(log)));
+    remote.deliver(message);
+    assertSent(
+        Outcome.EXECUTED,
+        message,
+        SystemPayloads.answer(message, Outcome.EXECUTED, TestRecipient.OK));
+  }
+
   @Test
   void aRecipientCanRejectAMessageAtOnce() throws IOException {
     OutboxEntry message = message(OutboxEntry.REFUND, TestRecipient.REJECT);
@@ -170,7 +183,7 @@ class ExecutionTest {
     assertSent(
         Outcome.EXECUTED,
         message,
-        SystemPayloads.answer(message, Outcome.EXECUTED, Bytes.wrap(new byte[1_018])));
+        SystemPayloads.answer(message, Outcome.EXECUTED, Bytes.wrap(new byte[1_015])));
   }
 
   @ParameterizedTest

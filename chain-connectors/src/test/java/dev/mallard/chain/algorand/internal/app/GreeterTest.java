@@ -77,7 +77,7 @@ class GreeterTest {
     OutboxEntry foreign = other.message(ShortAddresses.ofApplication(id), 0, Bytes.EMPTY);
     other.acceptAll();
     Transaction direct =
-        AbiMethod.of("on_message(uint64,uint64,byte[20],byte[])byte[]")
+        AbiMethod.of("on_message(uint64,uint64,byte[20],byte[])(bool,byte[])")
             .call(bridge.user(), id, remote.chain(), 1, TestRemote.DAPP, Bytes.EMPTY);
 
     assertEquals("Greeter: the sender is not the peer", failure(other.execute(foreign)));

@@ -48,6 +48,28 @@ class PagesTest {
   }
 
   @Test
+  void settlingALaterPageMakesNoRoom() throws IOException {
+    append(128);
+    remote.acceptAll();
+    remote.executeAll(remote.entries().subList(1, 128), 14);
+    append(1);
+    assertEquals(1, remote.source().pages());
+    bridge.assertRefused("too many entries are pending", remote.accept(129));
+
+    bridge.run(remote.execute(remote.entry(1)));
+    bridge.run(remote.accept(129));
+    bridge.assertSolvent();
+  }
+
+  @Test
+  void aStreamHasAtMost63Pages() throws IOException {
+    bridge.assertRefused(
+        "at most 63 pages", bridge.inbox().addPages(bridge.user(), remote.chain(), 62));
+    bridge.run(bridge.inbox().addPages(bridge.user(), remote.chain(), 61));
+    assertEquals(63, remote.source().pagesMax());
+  }
+
+  @Test
   @Tag("AVM-4")
   void aWindowGrowsByARoundForEach16PendingEntries() throws IOException {
     append(79);

@@ -25,7 +25,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -119,7 +118,8 @@ class RandomStepsTest {
       last++;
     }
     List<Transaction> delivery = remote.accept(last);
-    if (pages(LongStream.rangeClosed(accepted + 1, last)).size() > PAGES) {
+    long oldest = dues.keySet().stream().min(Long::compare).orElse(accepted + 1);
+    if (Page.numberOf(last) - Page.numberOf(oldest) >= PAGES) {
       bridge.assertRefused("too many entries are pending", delivery);
       covered.add("pages full");
       return;
@@ -290,15 +290,13 @@ class RandomStepsTest {
     assertEquals(expected, bridge.algod().client().account(submitter).spendable());
   }
 
-  private Set<Long> pages(LongStream moreIndexes) {
-    return Stream.concat(dues.keySet().stream(), moreIndexes.boxed())
-        .map(Page::numberOf)
-        .collect(Collectors.toSet());
+  private Set<Long> pages() {
+    return dues.keySet().stream().map(Page::numberOf).collect(Collectors.toSet());
   }
 
   private void check() throws IOException {
     SourceBox source = remote.source();
-    Set<Long> pages = pages(LongStream.empty());
+    Set<Long> pages = pages();
     assertEquals(
         List.of(accepted, epoch, (long) dues.size(), (long) pages.size()),
         List.of(source.count(), source.epoch(), source.pending(), source.pages()));

@@ -164,6 +164,23 @@ class StakeRegistryTest {
   }
 
   @Test
+  void theSetOfAStreamsFirstEpochIsNeverDeleted() throws IOException {
+    TestBridge bridge = TestBridge.start(algod, 1);
+    bridge.connect(1, 2);
+    for (int i = 0; i < 2; i++) {
+      bridge.passSeconds(RULES.epochSecondsMax());
+      bridge.awake(bridge.validators());
+      bridge.run(bridge.registry().endEpoch(bridge.user(), 1));
+    }
+    bridge.passSeconds(RULES.tableSeconds() + 1);
+
+    bridge.assertRefused(
+        "a stream begins with this validator set",
+        bridge.registry().forgetTable(bridge.user(), Epoch.FIRST));
+    bridge.run(bridge.registry().forgetTable(bridge.user(), new Epoch(2)));
+  }
+
+  @Test
   void aBondIsLockedUntilNoChainTrustsItsKeyAndTheEvidencePeriodHasPassed() throws IOException {
     TestBridge bridge = TestBridge.start(algod, 4);
     TestRemote remote = bridge.connect(1, 2);

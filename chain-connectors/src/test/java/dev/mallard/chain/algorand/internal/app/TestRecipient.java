@@ -24,6 +24,9 @@ public record TestRecipient(TestBridge bridge, long id) {
   public static final Bytes READ_BOX = Bytes.of(6);
   public static final Bytes REJECT = Bytes.of(7);
 
+  /** Makes it log the bytes that follow, and then succeed. */
+  public static final Bytes ECHO = Bytes.of(8);
+
   /** What it returns unless it is told otherwise. */
   public static final Bytes OK = utf8("ok");
 
