@@ -14,7 +14,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class AlgodProcess implements AutoCloseable {
   private final DevAlgod algod;
   private final Path data;
-  private ProcessHandle process;
+  private final Thread stopAtExit = new Thread(this::kill);
+  private volatile ProcessHandle process;
 
   /** Takes over an algod that was started in the given folder. */
   AlgodProcess(DevAlgod algod, Path folder) throws IOException {
@@ -31,6 +32,7 @@ final class AlgodProcess implements AutoCloseable {
     ObjectNode config = (ObjectNode) json.readTree(data.resolve("config.json"));
     json.writeValue(
         data.resolve("config.json"), config.put("EndpointAddress", algod.url().getAuthority()));
+    Runtime.getRuntime().addShutdownHook(stopAtExit);
   }
 
   /** Sends SIGKILL, and waits for the end of the process. */
@@ -55,5 +57,6 @@ final class AlgodProcess implements AutoCloseable {
   @Override
   public void close() {
     kill();
+    Runtime.getRuntime().removeShutdownHook(stopAtExit);
   }
 }

@@ -507,8 +507,8 @@ abstract class ConnectorScenario extends RecordedScenario {
             "",
             deployment.genesisHash(),
             deployment.outbox(),
-            deployment.registry(),
-            deployment.inbox(),
+            /* inbox= */ deployment.registry(),
+            /* registry= */ deployment.inbox(),
             Long.MAX_VALUE);
     assertEquals(
         List.of("inbox-app", "registry-app", "deployment-block"),

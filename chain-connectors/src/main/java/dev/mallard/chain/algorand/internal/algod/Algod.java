@@ -26,6 +26,9 @@ public final class Algod {
   /** How long algod holds a request for a block that does not come. */
   private static final Duration BLOCK_WAIT = Duration.ofSeconds(60);
 
+  /** Ten times the protocol's minimum fee, in microALGO. More would let algod drain a signer. */
+  private static final long MIN_FEE_MAX = 10_000;
+
   private final AlgodHttp http;
   private final AlgodHttp longPoll;
 
@@ -67,7 +70,7 @@ public final class Algod {
             new TransactionParams(
                 json.text("genesis-id"),
                 Bytes32.wrap(json.bytes("genesis-hash")),
-                json.uint63("min-fee"),
+                minFee(json),
                 json.uint63("fee"),
                 json.uint63("last-round"),
                 json.uint63("last-round") + TransactionParams.LIFETIME_MAX));
@@ -273,6 +276,15 @@ public final class Algod {
       throw new AlgodException.Rejected("the group expired after round " + group.lastValid());
     }
     return false;
+  }
+
+  private static long minFee(Json params) {
+    long fee = params.uint63("min-fee");
+    if (fee > MIN_FEE_MAX) {
+      throw new IllegalArgumentException(
+          "the min-fee of " + fee + " microALGO exceeds the limit of " + MIN_FEE_MAX);
+    }
+    return fee;
   }
 
   private static String parameter(Bytes bytes) {

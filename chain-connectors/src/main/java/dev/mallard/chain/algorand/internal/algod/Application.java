@@ -7,11 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** An application's programs and global state. Algod does not say which round they are from. */
+/**
+ * An application's programs and global state. Algod does not say which round they are from.
+ *
+ * @param version how often the application has been updated
+ */
 public record Application(
     Address creator,
     Bytes approvalProgram,
     Bytes clearStateProgram,
+    long version,
     Map<Bytes, Long> globalUints,
     Map<Bytes, Bytes> globalBytes) {
   private static final int TYPE_BYTES = 1;
@@ -37,6 +42,7 @@ public record Application(
         Address.parse(params.text("creator")),
         params.bytes("approval-program"),
         params.bytes("clear-state-program"),
+        params.has("version") ? params.uint64("version") : 0,
         uints,
         bytes);
   }

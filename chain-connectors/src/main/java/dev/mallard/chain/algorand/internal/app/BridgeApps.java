@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.tuweni.bytes.Bytes32;
 
 /** The three applications of one deployment. */
 public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient registry) {
@@ -45,8 +46,19 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
    */
   public List<ExecutedTransaction> execute(Algod algod, Signer payer, List<Transaction> calls)
       throws AlgodException {
+    return execute(algod, Optional.empty(), payer, calls);
+  }
+
+  /**
+   * Executes the calls only on the network that has the given genesis hash, if one is given.
+   *
+   * @throws AlgodException.Rejected also if algod is on another network; nothing is signed then
+   */
+  public List<ExecutedTransaction> execute(
+      Algod algod, Optional<Bytes32> genesisHash, Signer payer, List<Transaction> calls)
+      throws AlgodException {
     try {
-      return planner(algod, payer).execute(calls);
+      return planner(algod, payer).execute(calls, genesisHash);
     } catch (AlgodException.Rejected e) {
       throw new AlgodException.Rejected(explain(String.valueOf(e.getMessage())));
     }

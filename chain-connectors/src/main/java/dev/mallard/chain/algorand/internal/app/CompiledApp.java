@@ -49,9 +49,13 @@ public final class CompiledApp {
     return programs;
   }
 
-  /** Returns whether a deployed application has exactly these programs. */
+  /**
+   * Returns whether a deployed application has always had exactly these programs. An earlier
+   * program could have written any state, or rekeyed the application's account.
+   */
   public boolean matches(Application deployed) {
-    return deployed.approvalProgram().equals(programs.approval())
+    return deployed.version() == 0
+        && deployed.approvalProgram().equals(programs.approval())
         && deployed.clearStateProgram().equals(programs.clearState());
   }
 

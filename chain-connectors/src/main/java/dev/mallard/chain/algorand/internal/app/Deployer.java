@@ -12,11 +12,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /**
  * Creates the three applications, and connects them to other chains, with the administrator's key.
+ *
+ * @param genesisHash the network for which the key may sign, or empty to trust algod with that
  */
-public record Deployer(Algod algod, Signer admin) {
+public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash) {
+  /** Creates a deployer for the network that algod names. */
+  public Deployer(Algod algod, Signer admin) {
+    this(algod, admin, Optional.empty());
+  }
+
   /**
    * The parameters of a deployment. Only the guardian can be changed later.
    *
@@ -56,8 +64,8 @@ public record Deployer(Algod algod, Signer admin) {
   /**
    * Opens the streams to and from a chain, in one group. The first local epoch must have begun.
    *
-   * @param pages how many pages of 64 entries may hold pending entries; at least {@link
-   *     Settings#pagesMin}
+   * @param pages how many pages of 64 entries may hold pending entries; from {@link
+   *     Settings#pagesMin} to 63
    * @param table the chain's validator set, in the form of {@link TableUpdate#write}
    */
   public void connect(BridgeApps apps, OutboxClient.Route route, long pages, Bytes table)
@@ -73,12 +81,16 @@ public record Deployer(Algod algod, Signer admin) {
 
   private void execute(BridgeApps apps, List<Transaction> first, List<Transaction> second)
       throws AlgodException {
-    apps.execute(algod, admin, Stream.concat(first.stream(), second.stream()).toList());
+    apps.execute(
+        algod, genesisHash, admin, Stream.concat(first.stream(), second.stream()).toList());
   }
 
   private long create(CompiledApp program, Transaction creation) throws AlgodException {
     try {
-      return new GroupPlanner(algod, admin).execute(List.of(creation)).getFirst().applicationId();
+      return new GroupPlanner(algod, admin)
+          .execute(List.of(creation), genesisHash)
+          .getFirst()
+          .applicationId();
     } catch (AlgodException.Rejected e) {
       throw new AlgodException.Rejected(
           BridgeApps.explain(String.valueOf(e.getMessage()), id -> Optional.of(program)));

@@ -46,20 +46,6 @@ final class Draft {
     return innerCalls > 0 ? 1 : 0;
   }
 
-  /** Returns how many inner calls the first filler issues. */
-  int innerCalls() {
-    return innerCalls;
-  }
-
-  int fillers() {
-    return fillers;
-  }
-
-  /** Returns how many of the caller's transactions are application calls. */
-  long applicationCalls() {
-    return calls.stream().filter(Transaction::isApplicationCall).count();
-  }
-
   int size() {
     return transactions().size();
   }

@@ -16,14 +16,14 @@ import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.apache.tuweni.bytes.Bytes32;
 
 /**
  * Completes a group by simulation: declares its references, adds filler calls for more references
  * and budget, and puts the whole fee on the payer. The caller's transactions stay together and in
  * order. If the payer sends none of the group's transactions, it adds an empty payment to itself.
  *
- * <p>A plan fits the state of the last round. It does not account for groups in the pool: {@link
- * #assemble} completes a group that depends on one.
+ * <p>A plan fits the state of the last round. It does not account for groups in the pool.
  *
  * <p>A congested pool demands a fee of each transaction. The planner pays it only on the payer's,
  * so a group with another sender waits until the congestion ends.
@@ -35,9 +35,6 @@ public final class GroupPlanner {
   private static final long FEE_MAX = 1_000_000;
 
   private static final int SIMULATIONS_MAX = 32;
-
-  /** What {@link #assemble} assumes that a filler call, and each of its inner calls, costs. */
-  private static final int FILLER_COST_MAX = 50;
 
   private static final String LOGIC_BUDGET = "logic signature budget";
   private static final String BUDGET_EXCEEDED = "dynamic cost budget exceeded";
@@ -73,7 +70,27 @@ public final class GroupPlanner {
    * @throws AlgodException.Rejected if the calls fail
    */
   public List<ExecutedTransaction> execute(List<Transaction> calls) throws AlgodException {
-    Plan.Ready plan = plan(calls).orThrow();
+    return execute(calls, Optional.empty());
+  }
+
+  /**
+   * Executes the calls only on the network that has the given genesis hash, if one is given.
+   *
+   * @throws AlgodException.Rejected also if algod is on another network; nothing is signed then
+   */
+  public List<ExecutedTransaction> execute(List<Transaction> calls, Optional<Bytes32> genesisHash)
+      throws AlgodException {
+    TransactionParams params = algod.transactionParams();
+    if (genesisHash.isPresent() && !genesisHash.get().equals(params.genesisHash())) {
+      throw new AlgodException.Rejected(
+          "algod at "
+              + algod.name()
+              + " is on another network: its genesis hash is "
+              + params.genesisHash().toBase64String()
+              + ", not "
+              + genesisHash.get().toBase64String());
+    }
+    Plan.Ready plan = plan(calls, params).orThrow();
     return algod.sendAndWait(plan.signed()).stream()
         .skip(plan.firstCall())
         .limit(calls.size())
@@ -94,45 +111,6 @@ public final class GroupPlanner {
     } catch (AlgodException.Rejected e) {
       return new Plan.Failed(String.valueOf(e.getMessage()));
     }
-  }
-
-  /**
-   * Completes a group from stated needs, without a request to algod. The calls may therefore depend
-   * on groups that are still in the pool, and share their block if they are sent to the same algod
-   * after them. If the needs are too low, algod refuses the group at no cost. If they are too high,
-   * the payer loses the excess fee.
-   *
-   * <p>A filler call may cost 50 of the opcode budget, and another 50 for each inner call.
-   *
-   * @throws AlgodException.Rejected if the needs exceed what a group can have
-   */
-  public Group assemble(List<Transaction> calls, Needs needs, TransactionParams params)
-      throws AlgodException.Rejected {
-    if (needs.innerTransactions() > Group.INNER_TRANSACTIONS_MAX) {
-      throw new AlgodException.Rejected("the calls need more than 256 inner transactions");
-    }
-    Draft draft = new Draft(calls, payer, filler, params);
-    draft.addReferences(needs.references());
-    Group unpaid = draft.group(0);
-    draft.growTo(sizeForLogicArguments(unpaid), "logic signature arguments");
-    do {
-      unpaid = draft.group(0);
-    } while (addLogicBudget(draft, unpaid, needs.logicSignatureBudget())
-        || addBudget(draft, needs));
-    long inner =
-        Fees.usage(needs.innerTransactions() + draft.innerCalls(), needs.innerSurchargedBytes());
-    return draft.group(fee(draft, unpaid, inner));
-  }
-
-  /** Adds the opcode budget that stated needs lack, and returns whether the draft has changed. */
-  private static boolean addBudget(Draft draft, Needs needs) throws AlgodException.Rejected {
-    long added =
-        (long) (draft.fillers() + draft.innerCalls()) * (BUDGET_PER_CALL - FILLER_COST_MAX);
-    long missing = needs.budget() - added - draft.applicationCalls() * BUDGET_PER_CALL;
-    draft.addBudget(
-        Math.ceilDiv(missing, BUDGET_PER_CALL - FILLER_COST_MAX),
-        needs.innerTransactions() + draft.innerCalls());
-    return missing > 0;
   }
 
   /** Grows the draft for its logic signatures' cost, and returns whether it has changed. */

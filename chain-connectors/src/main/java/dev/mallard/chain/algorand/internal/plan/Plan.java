@@ -23,10 +23,6 @@ public sealed interface Plan {
    */
   record Ready(Group group, SignedGroup signed, long fee, int firstCall, Simulation simulation)
       implements Plan {
-    public int innerTransactionCount() {
-      return simulation.innerTransactions().size();
-    }
-
     @Override
     public Ready orThrow() {
       return this;

@@ -29,11 +29,6 @@ public final class Fees {
         + surcharge(programs, FREE_PROGRAM_BYTES);
   }
 
-  /** Returns the usage of transactions that together exceed their free sizes by the given bytes. */
-  public static long usage(int transactions, int surchargedBytes) {
-    return TRANSACTION_USAGE * transactions + BYTE_USAGE * surchargedBytes;
-  }
-
   /** Returns the fee for a usage, or {@link Long#MAX_VALUE} if it does not fit. */
   public static long microAlgos(long usage, long minFee) {
     return Math.unsignedMultiplyHigh(usage, minFee) != 0 || usage * minFee < 0

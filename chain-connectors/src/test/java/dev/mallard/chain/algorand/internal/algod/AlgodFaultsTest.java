@@ -127,6 +127,18 @@ final class AlgodFaultsTest {
   }
 
   @Test
+  void anExcessiveMinimumFeeIsRefused() throws AlgodException {
+    String params =
+        "{\"genesis-id\": \"test\", \"genesis-hash\": \""
+            + Bytes32.ZERO.not().toBase64String()
+            + "\", \"fee\": 0, \"last-round\": 1, \"min-fee\": ";
+    respond("", 200, params + "10000}");
+    assertEquals(10_000, algod.transactionParams().minFee());
+    respond("", 200, params + "10001}");
+    assertMalformed("min-fee", algod::transactionParams);
+  }
+
+  @Test
   void anOversizedResponseIsRefused() {
     respond("", 200, status("1") + " ".repeat(8 << 20));
     assertMalformed("longer than", algod::status);

@@ -37,7 +37,7 @@ class CostsTest {
       return new Cost(
           groups + 1,
           transactions + plan.group().transactions().size(),
-          inner + plan.innerTransactionCount(),
+          inner + plan.simulation().innerTransactions().size(),
           microAlgos + plan.fee());
     }
   }

@@ -1,10 +1,13 @@
 package dev.mallard.chain.algorand.internal.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.OnCompletion;
@@ -21,6 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,6 +62,47 @@ class DeploymentTest {
         Optional.of(remote.table(1)),
         bridge.reader().trustedTable(remote.chain(), remote.source()).map(StoredTable::table));
     bridge.assertSolvent();
+  }
+
+  @Test
+  void anApplicationThatWasUpdatedToOurProgramDoesNotMatch() throws IOException {
+    Bytes approving = bridge.algod().compile("#pragma version 12\nint 1");
+    Programs ours = CompiledApp.load("Greeter").programs();
+    Programs other =
+        new Programs(approving, approving, ours.globalUints(), ours.globalByteSlices());
+    long id =
+        bridge.run(Transaction.create(bridge.user(), other, List.of())).getFirst().applicationId();
+    bridge.run(
+        Transaction.call(bridge.user(), id, List.of())
+            .withOnCompletion(OnCompletion.UPDATE)
+            .withPrograms(ours.approval(), ours.clearState()));
+
+    Application updated = bridge.algod().client().application(id);
+    assertEquals(ours.approval(), updated.approvalProgram());
+    assertFalse(CompiledApp.load("Greeter").matches(updated));
+  }
+
+  @Test
+  void nothingIsSignedForAnotherNetworkThanTheExpectedOne() throws IOException {
+    Algod client = bridge.algod().client();
+    Bytes32 genesis = client.genesisHash();
+    Deployer.Settings settings = bridge.reader().globals().settings();
+    Deployer misled = new Deployer(client, bridge.admin(), Optional.of(genesis.not()));
+    RsmId chain = new RsmId(77);
+    Bytes table = bridge.connect(1, 2).firstTable();
+    List<Transaction> calls = List.of(bridge.inbox().pad(bridge.admin(), 0));
+    long round = bridge.round();
+
+    TestBridge.assertRejected("another network", () -> misled.deploy(settings));
+    TestBridge.assertRejected(
+        "another network", () -> misled.connect(bridge.apps(), TestBridge.route(chain), 2, table));
+    TestBridge.assertRejected(
+        "another network",
+        () -> bridge.apps().execute(client, Optional.of(genesis.not()), bridge.admin(), calls));
+    assertEquals(round, bridge.round());
+
+    BridgeApps apps = new Deployer(client, bridge.admin(), Optional.of(genesis)).deploy(settings);
+    assertEquals(Optional.of(apps), BridgeReader.find(client, apps.outbox().id()));
   }
 
   @Test

@@ -10,11 +10,9 @@ import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.SampleApp;
-import dev.mallard.chain.algorand.internal.tx.BoxReference;
-import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.tx.LogicSignature;
 import dev.mallard.chain.algorand.internal.tx.Programs;
-import dev.mallard.chain.algorand.internal.tx.References;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
@@ -23,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,14 +63,14 @@ final class GroupPlannerTest {
     Plan.Ready plan = run(SampleApp.BURN.call(payer, app, 10_000));
     assertEquals(2, size(plan));
     assertEquals(1, plan.firstCall());
-    assertEquals(1_000L * (2 + plan.innerTransactionCount()), plan.fee());
+    assertEquals(1_000L * (2 + plan.simulation().innerTransactions().size()), plan.fee());
     assertTrue(plan.simulation().budgetAdded() - plan.simulation().budgetConsumed() < 700);
   }
 
   @Test
   void topLevelFillersFollowWhenInnerCallsRunOut() throws IOException {
     Plan.Ready plan = run(SampleApp.BURN.call(payer, app, 36_000));
-    assertEquals(256, plan.innerTransactionCount());
+    assertEquals(256, plan.simulation().innerTransactions().size());
     assertTrue(size(plan) > 2);
     assertFails("16 transactions for its opcode budget", SampleApp.BURN.call(payer, app, 40_000));
   }
@@ -202,41 +199,36 @@ final class GroupPlannerTest {
   }
 
   @Test
-  void statedNeedsGiveAGroupThatAlgodAccepts() throws IOException {
-    long other = SampleApp.deploy(algod, 0);
-    List<References> boxes =
-        LongStream.rangeClosed(1, 20)
-            .mapToObj(name -> References.box(new BoxReference(other, Bytes.ofUnsignedLong(name))))
-            .toList();
-    List<Transaction> calls =
-        List.of(
-            SampleApp.MAKE_BOXES.call(payer, other, 20, 10),
-            SampleApp.BURN.call(spinning(110_000, 0), app, 10_000),
-            SampleApp.FORWARD.call(payer, app, other, Bytes.wrap(new byte[3_000])));
-    Needs needs = new Needs(boxes, 50_500, 110_100, 1, 3_006 - 2_048);
-    Group group = planner.assemble(calls, needs, algod.client().transactionParams());
-    assertEquals(6, group.transactions().size());
-    algod.client().sendAndWait(group.sign());
-    assertEquals(20, algod.client().boxNames(other, Bytes.EMPTY, 100).names().size());
+  void aPlanForACongestedPoolStatesItsWholeFee() throws IOException {
+    Plan.Ready plan = planAtPrice(50).orThrow();
+    for (MsgpackMap unsigned : plan.group().unsigned()) {
+      MsgpackMap fields = unsigned.get("txn").map();
+      assertTrue(fields.get("fee").uint64() >= 50L * payer.sign(fields).encoded().size());
+    }
+    assertTrue(plan.fee() >= 50L * plan.signed().encoded().size());
+    long before = algod.client().account(payer.address()).amount();
+    algod.client().sendAndWait(plan.signed());
+    assertEquals(before - plan.fee(), algod.client().account(payer.address()).amount());
   }
 
   @Test
-  void aPlanForACongestedPoolStatesItsWholeFee() throws IOException {
+  void noPriceRaisesTheFeeAboveOneAlgo() throws IOException {
+    for (long price : new long[] {10_000, 1L << 61, Long.MAX_VALUE}) {
+      assertInstanceOf(Plan.Failed.class, planAtPrice(price));
+    }
+  }
+
+  private static Plan planAtPrice(long feePerByte) throws IOException {
     TransactionParams usual = algod.client().transactionParams();
     TransactionParams congested =
         new TransactionParams(
             usual.genesisId(),
             usual.genesisHash(),
             usual.minFee(),
-            50,
+            feePerByte,
             usual.firstValid(),
             usual.lastValid());
-    Plan.Ready plan =
-        planner.plan(List.of(SampleApp.READ_BALANCES.call(payer, app, 17)), congested).orThrow();
-    assertTrue(plan.fee() >= 50L * plan.signed().encoded().size());
-    long before = algod.client().account(payer.address()).amount();
-    algod.client().sendAndWait(plan.signed());
-    assertEquals(before - plan.fee(), algod.client().account(payer.address()).amount());
+    return planner.plan(List.of(SampleApp.READ_BALANCES.call(payer, app, 17)), congested);
   }
 
   /** Returns a logic signature that costs about the given budget. */

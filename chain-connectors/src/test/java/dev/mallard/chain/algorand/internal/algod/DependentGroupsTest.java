@@ -1,16 +1,15 @@
-package dev.mallard.chain.algorand.internal.plan;
+package dev.mallard.chain.algorand.internal.algod;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.algod.Block;
-import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
+import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Uses an algod in real consensus, because one in dev mode has neither a pool nor empty blocks. */
 @Tag("clients")
 final class DependentGroupsTest {
-  private static final Needs NOTHING = new Needs(List.of(), 0, 0, 0, 0);
   private static final int ATTEMPTS = 5;
 
   @Test
@@ -33,8 +31,8 @@ final class DependentGroupsTest {
       // A round can end between the two groups.
       for (int i = 0; i < ATTEMPTS && !isShared; i++) {
         Signer fresh = new Ed25519Signer(Sha512t256.hash("unfunded " + i));
-        SignedGroup first = assemble(algod, Transaction.pay(rich, fresh.address(), 200_000));
-        SignedGroup second = assemble(algod, Transaction.pay(fresh, rich.address(), 1));
+        SignedGroup first = signed(algod, Transaction.pay(rich, fresh.address(), 200_000));
+        SignedGroup second = signed(algod, Transaction.pay(fresh, rich.address(), 1));
         algod.send(first);
         algod.send(first);
         long round = algod.sendAndWait(second).getFirst().confirmedRound();
@@ -50,9 +48,8 @@ final class DependentGroupsTest {
     }
   }
 
-  private static SignedGroup assemble(Algod algod, Transaction payment) throws IOException {
-    return new GroupPlanner(algod, payment.sender())
-        .assemble(List.of(payment), NOTHING, algod.transactionParams())
-        .sign();
+  private static SignedGroup signed(Algod algod, Transaction payment) throws IOException {
+    TransactionParams params = algod.transactionParams();
+    return new Group(List.of(payment.withFee(params.minFee())), params).sign();
   }
 }
