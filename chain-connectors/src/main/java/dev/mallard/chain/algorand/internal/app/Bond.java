@@ -13,6 +13,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param activeStake its stake in the set before that epoch
  * @param freeAt when the bond of a key that has left can be withdrawn, in seconds
  * @param endpoint the node's host and port, as the owner wrote them
+ * @param awakeAt the last heartbeat of a key that has left, in seconds
  */
 public record Bond(
     Address owner,
@@ -22,7 +23,8 @@ public record Bond(
     long leftFrom,
     long activeStake,
     long freeAt,
-    String endpoint) {
+    String endpoint,
+    long awakeAt) {
   static final AbiTuple LAYOUT =
       AbiTuple.of("(address,uint64,bool,bool,uint64,uint64,uint64,uint64,byte[259],uint64)");
 
@@ -41,6 +43,7 @@ public record Bond(
         v.uint64(4),
         v.uint64(5),
         v.uint64(6),
-        endpoint);
+        endpoint,
+        v.uint64(9));
   }
 }

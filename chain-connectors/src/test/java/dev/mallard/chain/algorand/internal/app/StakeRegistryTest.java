@@ -117,7 +117,8 @@ class StakeRegistryTest {
         registry.admit(bridge.admin(), key.address()),
         registry.updateEndpoint(bridge.user(), key.address(), "a:1"));
     assertEquals(
-        new Bond(bridge.user().address(), STAKE, true, false, 0, 0, 0, "a:1"), bond(bridge, key));
+        new Bond(bridge.user().address(), STAKE, true, false, 0, 0, 0, "a:1", 0),
+        bond(bridge, key));
     assertEquals(
         List.of(new Candidate(key.address(), STAKE, 0, 0, bridge.now())),
         bridge.reader().candidates().orElseThrow().value());
