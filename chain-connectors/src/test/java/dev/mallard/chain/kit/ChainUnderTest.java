@@ -36,7 +36,7 @@ public interface ChainUnderTest extends AutoCloseable {
 
   /**
    * Returns whether the Inbox accepts entries by their hashes, and executes them later ([AVM-3]).
-   * It then reports each outcome on its own, and sees only the last entry of a delivery.
+   * It then reports each outcome on its own.
    */
   default boolean executesLater() {
     return false;

@@ -12,6 +12,15 @@ public interface VerifyingChain extends ChainUnderTest {
   /** Returns the simulated source of the incoming stream. */
   RemoteChain remote();
 
+  /**
+   * Returns whether the Inbox accepts a delivery with a validator set announcement before its last
+   * entry, and ignores that announcement. Otherwise it must refuse the delivery. By default, an
+   * Inbox that executes later is taken to do so, because it sees only hashes.
+   */
+  default boolean ignoresBuriedAnnouncements() {
+    return executesLater();
+  }
+
   @Override
   default Accumulator accumulator() {
     return new KeccakAccumulator();

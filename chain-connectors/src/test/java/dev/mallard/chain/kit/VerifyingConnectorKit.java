@@ -117,17 +117,26 @@ public abstract class VerifyingConnectorKit extends ConnectorKit {
     List<OutboxEntry> stream =
         List.of(remote().announcement(1, SECOND, Long.MAX_VALUE), message(2));
     assertRejected("a set that announces itself", remote().draft(stream.subList(0, 1), 1, SECOND));
-    if (!chain().executesLater()) {
-      // An Inbox that sees only hashes cannot find an announcement inside a delivery.
+    if (!((VerifyingChain) chain()).ignoresBuriedAnnouncements()) {
       assertRejected("the old set beyond the announcement", remote().draft(stream, 1, Epoch.FIRST));
+      changeValidators(Long.MAX_VALUE);
+    } else {
+      assertAccepted(remote().draft(stream, 1, Epoch.FIRST));
+      assertEquals(Epoch.FIRST, inbox().epoch(), "a buried announcement changed the epoch");
+      stream =
+          List.of(
+              stream.get(0),
+              stream.get(1),
+              remote().announcement(3, SECOND, Long.MAX_VALUE),
+              message(4));
+      assertAccepted(remote().draft(stream.subList(0, 3), 3, Epoch.FIRST));
     }
-    changeValidators(Long.MAX_VALUE);
     assertEquals(SECOND, inbox().epoch());
     chain().makeFinal();
     assertEquals(
         remote().validators(SECOND),
         connector().remoteStakeTable(remote().incoming().source(), SECOND));
-    assertAccepted(remote().draft(stream, 2, SECOND));
+    assertAccepted(remote().draft(stream, stream.size(), SECOND));
   }
 
   @Test
