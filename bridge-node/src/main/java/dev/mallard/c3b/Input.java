@@ -141,6 +141,12 @@ public sealed interface Input {
   record InboxFinalized(long sequence, long count) implements Receiver {}
 
   /**
+   * The local Inbox has accepted bundles up to a sequence number in a finalized block, and some of
+   * their entries are pending ([AVM-3]).
+   */
+  record InboxAccepted(long sequence) implements Receiver {}
+
+  /**
    * A destination replica requests bundles that it lacks. It asks its local peers first, and falls
    * back to source replicas if they do not respond ([GC-2], [EPOCH-4]).
    */

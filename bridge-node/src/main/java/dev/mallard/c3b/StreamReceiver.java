@@ -172,6 +172,7 @@ public final class StreamReceiver {
       case Input.BundlesJournaled journaled -> onJournaled(journaled.bundles(), out);
       case Input.Announced announced -> onAnnounced(announced, out);
       case Input.InboxFinalized inbox -> onInbox(inbox.sequence(), inbox.count(), out);
+      case Input.InboxAccepted accepted -> held.accept(accepted.sequence());
       case Input.FetchRequested request -> onFetchRequested(request, out);
       case Input.TablesChanged changed -> onValidatorSetsChanged();
       case Input.RoutesChanged routes -> acks.onRoutes(routes);
@@ -460,6 +461,11 @@ public final class StreamReceiver {
   /** Returns the last bundle that the local chain has executed in a finalized block. */
   public long executed() {
     return held.executed();
+  }
+
+  /** Returns the last bundle that the Inbox has accepted in a finalized block. */
+  public long accepted() {
+    return held.accepted();
   }
 
   /** Returns the number of bundles that are being verified or written ([G-4]). */

@@ -327,6 +327,19 @@ final class ReceiveTest {
   }
 
   @Test
+  @Tag("AVM-3")
+  void bundlesThatTheInboxHasAcceptedAreTakenBeyondTheUsualLimit() {
+    ReceiverHarness harness = harness();
+    long limit = harness.parameters.heldAheadBundles();
+    for (long k = 1; k <= limit; k += WINDOW) {
+      harness.deliver(REMOTE, k, k + WINDOW - 1);
+    }
+    harness.step(new Input.InboxAccepted(limit + 2));
+    harness.deliver(REMOTE, limit + 1, limit + 3);
+    assertEquals(limit + 2, harness.receiver.held());
+  }
+
+  @Test
   @Tag("G-4")
   void aHaltedLocalChainStopsTheStreamWithoutASingleComplaint() {
     ReceiverHarness harness = harness();

@@ -8,7 +8,9 @@ import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.certify.Attestations;
+import dev.mallard.certify.RenewedCertificate;
 import dev.mallard.certify.Validators;
+import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Outcome;
@@ -40,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("AVM-3")
 class PendingEntriesTest {
   private static final StreamId INCOMING = Blocks.STREAM;
-  private static final List<BuiltBundle> BUNDLES = Blocks.bundles(3);
+  private static final List<BuiltBundle> BUNDLES = Blocks.bundles(33);
   private static final long HOUR_MILLIS = 3_600_000;
 
   private final Validators sources = Validators.ofSource(INCOMING, 10);
@@ -133,8 +135,12 @@ class PendingEntriesTest {
   }
 
   private NodeStatus.Health health() {
+    return check("stream " + INCOMING);
+  }
+
+  private NodeStatus.Health check(String component) {
     return monitor.health().stream()
-        .filter(check -> check.component().equals("stream " + INCOMING))
+        .filter(check -> check.component().equals(component))
         .findFirst()
         .orElseThrow();
   }
@@ -218,6 +224,54 @@ class PendingEntriesTest {
     receive(1);
     assertEquals(1, acknowledged());
     assertEquals(List.of(), node.faults);
+  }
+
+  @Test
+  @Tag("EPOCH-8")
+  void requestsForBundlesThatHaveArrivedDoNotBlockLaterRenewals() {
+    chain.accepted = 33;
+    chain.epoch = Epoch.FIRST.next();
+    nextBlock();
+    for (int sequence = 1; sequence <= 32; sequence++) {
+      receive(sequence);
+      // The bundle arrives with a new certificate before the node's own request is answered.
+      BuiltBundle bundle = BUNDLES.get(sequence - 1);
+      var renewed = new RenewedCertificate(INCOMING, sources.inEpoch(chain.epoch), sequence);
+      renewed.onSigned(
+          sources.replica(0),
+          sources.attest(0, Attestations.of(bundle.header()).withEpoch(chain.epoch)));
+      var offered =
+          new OfferedBundle(bundle.header(), bundle.body(), renewed.certificate().orElseThrow());
+      node.receive(sources.replica(0), new PeerMessage.BundleMessage(offered, 33, 0));
+      nextBlock();
+    }
+    assertEquals(32, status().held());
+    nextBlock();
+    receive(33);
+    assertTrue(
+        node.sent(PeerMessage.RenewMessage.class)
+            .contains(new PeerMessage.RenewMessage(INCOMING, chain.epoch, 33)));
+  }
+
+  @Test
+  void theReceiverLearnsOfAcceptedBundles() {
+    chain.accepted = 3;
+    nextBlock();
+    assertEquals(3, node.replica.destination().core().accepted());
+  }
+
+  @Test
+  void theHealthShowsTheConnectorsPayee() {
+    NodeStatus.Health coins = check("coins");
+    assertTrue(coins.detail().startsWith("account PAYEE has"), coins.detail());
+    assertTrue(coins.remedy().contains("to PAYEE on this chain"), coins.remedy());
+  }
+
+  @Test
+  void aWarningOfTheConnectorIsShownAndFailsNoCheck() {
+    chain.warnings = List.of(new ChainConnector.Warning("reserve", "it is empty", "fill it"));
+    assertEquals(
+        new NodeStatus.Health("reserve", true, "it is empty", "fill it", true), check("reserve"));
   }
 
   @Test

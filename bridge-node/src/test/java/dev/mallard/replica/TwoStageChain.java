@@ -9,15 +9,18 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +30,7 @@ final class TwoStageChain implements ChainConnector {
   int accepted;
   int settled;
   Epoch epoch = Epoch.FIRST;
+  List<Warning> warnings = List.of();
   Optional<Hash32> forgedAcc = Optional.empty();
 
   /** The events that are returned for any range of blocks. */
@@ -91,6 +95,21 @@ final class TwoStageChain implements ChainConnector {
   @Override
   public DeliverySubmitter submitter(StreamId incoming) {
     return new UnusedSubmitter();
+  }
+
+  @Override
+  public Optional<Funds> funds(BridgeAddress account, int chains) {
+    return Optional.of(new Funds(account, chains, BigInteger.ZERO, BigInteger.ONE));
+  }
+
+  @Override
+  public String payee(BridgeAddress account) {
+    return "PAYEE";
+  }
+
+  @Override
+  public List<Warning> warnings() {
+    return warnings;
   }
 
   @Override

@@ -244,6 +244,14 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
+   * Returns the address to which an operator sends native tokens for an account, in the chain's own
+   * notation. Never blocks.
+   */
+  default String payee(BridgeAddress account) {
+    return account.toString();
+  }
+
+  /**
    * Returns whether, at the latest block, receipts have reported the outcome of all messages of an
    * outgoing stream.
    */
@@ -282,6 +290,18 @@ public interface ChainConnector extends AutoCloseable {
    */
   default Optional<SendingProblem> sendingProblem() {
     return Optional.empty();
+  }
+
+  /**
+   * A condition of the chain's contracts that needs an operator, though this node works.
+   *
+   * @param component the name of the health check that shows it
+   */
+  record Warning(String component, String detail, String remedy) {}
+
+  /** Returns the warnings that the node's health shows. Never blocks. */
+  default List<Warning> warnings() {
+    return List.of();
   }
 
   /**

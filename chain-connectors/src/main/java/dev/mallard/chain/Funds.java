@@ -15,10 +15,8 @@ import java.math.RoundingMode;
  * @param delivery the balance in wei that the account needs in order to submit a maximum-size
  *     delivery at the current gas price. It is an upper bound: the fee actually paid is usually
  *     less
- * @param payee the address to which an operator sends native tokens, in the chain's own notation
  */
-public record Funds(
-    BridgeAddress account, int chains, BigInteger balance, BigInteger delivery, String payee) {
+public record Funds(BridgeAddress account, int chains, BigInteger balance, BigInteger delivery) {
   /**
    * The balance counts as low if it cannot pay for this many maximum-size deliveries from each
    * remote chain. The operator is then warned, and one chain's deliveries may not spend the funds
@@ -36,11 +34,6 @@ public record Funds(
   private static final int DECIMALS = 18;
   private static final int DIGITS = 3;
 
-  /** Creates the funds of an account that receives native tokens at its own 20-byte address. */
-  public Funds(BridgeAddress account, int chains, BigInteger balance, BigInteger delivery) {
-    this(account, chains, balance, delivery, account.toString());
-  }
-
   /**
    * Returns whether the balance can pay for the given number of maximum-size deliveries from each
    * remote chain.
@@ -55,6 +48,11 @@ public record Funds(
 
   /** Returns a description of the account and its balance, for operators. */
   public String describe() {
+    return describe(account.toString());
+  }
+
+  /** Returns the description with the account's {@linkplain ChainConnector#payee payee address}. */
+  public String describe(String payee) {
     String left =
         delivery.signum() == 0
             ? ""
@@ -69,6 +67,11 @@ public record Funds(
 
   /** Returns advice for operators on how much to send to the account. */
   public String remedy() {
+    return remedy(account.toString());
+  }
+
+  /** Returns the advice with the account's {@linkplain ChainConnector#payee payee address}. */
+  public String remedy(String payee) {
     return "send "
         + formatNativeTokens(
             cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class HeldBundles {
   private final TreeMap<Long, BundleHeader> beyond = new TreeMap<>();
   private long executed;
+  private long accepted;
   private long cumulative;
   private long lastIndex;
   private @Nullable Hash32 accumulator;
@@ -43,6 +44,16 @@ public final class HeldBundles {
   /** Returns the last bundle that the local chain has executed in a finalized block. */
   public long executed() {
     return executed;
+  }
+
+  /** Returns the last bundle that the Inbox has accepted, whose entries may be pending. */
+  public long accepted() {
+    return Math.max(accepted, executed);
+  }
+
+  /** Records that the Inbox has accepted all bundles up to {@code sequence} ([AVM-3]). */
+  public void accept(long sequence) {
+    accepted = Math.max(accepted, sequence);
   }
 
   /** Returns the highest bundle held, which may be beyond a gap. */

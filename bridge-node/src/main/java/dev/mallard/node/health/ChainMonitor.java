@@ -209,11 +209,14 @@ public final class ChainMonitor implements ChainListener {
     List<Health> checks = new ArrayList<>();
     checks.add(status.health(clock.nowMillis()));
     status.endpointNotice().ifPresent(checks::add);
-    status.fundsHealth().ifPresent(checks::add);
+    status.fundsHealth(chain::payee).ifPresent(checks::add);
     chain
         .sendingProblem()
         .ifPresent(problem ->
             checks.add(Health.failing("transactions", problem.detail(), problem.remedy())));
+    for (ChainConnector.Warning warning : chain.warnings()) {
+      checks.add(new Health(warning.component(), true, warning.detail(), warning.remedy(), true));
+    }
     links.forEach(link -> checks.addAll(link.healthChecks(clock)));
     overdue().forEach(overdue -> checks.add(overdue.notice()));
     return checks;

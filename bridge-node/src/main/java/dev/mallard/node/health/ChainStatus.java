@@ -6,6 +6,7 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -262,11 +264,16 @@ public final class ChainStatus {
   /**
    * Returns the check of whether this node can pay for its share of the delivery transactions.
    * Returns empty while the funds are unknown, or if deliveries cost nothing.
+   *
+   * @param payees returns an account's address in the chain's own notation
    */
-  Optional<Health> fundsHealth() {
+  Optional<Health> fundsHealth(Function<BridgeAddress, String> payees) {
     boolean isBad = isLowOnFunds;
     return Optional.ofNullable(funds)
-        .map(now -> new Health("coins", !isBad, now.describe(), isBad ? now.remedy() : ""));
+        .map(now -> {
+          String payee = payees.apply(now.account());
+          return new Health("coins", !isBad, now.describe(payee), isBad ? now.remedy(payee) : "");
+        });
   }
 
   Optional<Health> endpointNotice() {

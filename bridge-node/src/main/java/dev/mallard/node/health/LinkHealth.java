@@ -86,7 +86,7 @@ final class LinkHealth {
               ? "fix the reported error; if it is always another replica's turn to deliver, check"
                   + " the accounts that pay for deliveries, and whether the Inbox is paused"
               : "the nodes that hold it do not respond: see /v1/peers";
-      return waiting(stream.stream(), waited, stream.waitsOn(), remedy);
+      return waiting(stream.stream(), waited, stream.waitsOn(), pendingRemedy(stream) + remedy);
     }
     if (stream.halted().isEmpty() && !stream.unable().isEmpty()) {
       return Health.failing(
@@ -158,6 +158,17 @@ final class LinkHealth {
         stream.stream(),
         waited(stream, nowMillis),
         deliveries.observe(stream.acceptedCount(), nowMillis));
+  }
+
+  /** Returns the start of a remedy if pending entries may hold up the stream ([AVM-3]). */
+  private static String pendingRemedy(DestinationStatus stream) {
+    return stream.acceptedCount() > stream.executedCount()
+        ? "the Inbox's pending entries after bundle "
+            + stream.executed()
+            + " may fill its pages or the receive window: the stream resumes once they are"
+            + " executed or given up, so check that nodes can pay for that, and see their logs."
+            + " Otherwise, "
+        : "";
   }
 
   private long waited(DestinationStatus stream, long nowMillis) {

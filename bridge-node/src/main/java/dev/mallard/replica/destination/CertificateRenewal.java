@@ -116,8 +116,8 @@ final class CertificateRenewal {
     }
   }
 
-  /** Drops the requests and certificates of the executed bundles up to {@code sequence}. */
-  void onExecuted(long sequence) {
+  /** Drops the requests and certificates of the bundles up to {@code sequence}. */
+  void dropUpTo(long sequence) {
     pending.headMap(sequence, true).clear();
     certificates.headMap(sequence, true).clear();
   }

@@ -208,10 +208,13 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     loop.post(() -> {
       pendingAfter = Optional.of(settled).filter(state -> !state.equals(finalized));
       delivery.onInbox(latest);
-      renewal.onExecuted(executed());
+      dropRenewals();
       if (inbox.onFinalized(finalized)) {
         finalCount = settled.count();
         step(new Input.InboxFinalized(settled.sequence(), settled.count()));
+        if (pendingAfter.isPresent()) {
+          step(new Input.InboxAccepted(finalized.sequence()));
+        }
       }
     });
   }
@@ -223,7 +226,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   public void onLatestInbox(InboxState latest) {
     loop.post(() -> {
       delivery.onInbox(latest);
-      renewal.onExecuted(executed());
+      dropRenewals();
     });
   }
 
@@ -243,6 +246,11 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   }
 
   // --- Called on the event loop ---
+
+  /** A bundle needs no new certificate once it is executed, or both held and accepted. */
+  private void dropRenewals() {
+    renewal.dropUpTo(Math.max(executed(), Math.min(core.held(), delivery.executed())));
+  }
 
   private void announce(ReplicaId replica, long top, long quacked) {
     rollbackDetector.onReport(replica, top, loop.nowMillis());

@@ -25,8 +25,8 @@ final class AccountWatchTest {
     watch.onChainPolled(100, 0);
     chain.funds = balance(1_000);
     watch.onChainPolled(101, 1_000);
-    assertFalse(status.fundsHealth().orElseThrow().ok());
+    assertFalse(status.fundsHealth(String::valueOf).orElseThrow().ok());
     watch.onChainPolled(101, AccountWatch.POLL_MILLIS_MAX);
-    assertTrue(status.fundsHealth().orElseThrow().ok());
+    assertTrue(status.fundsHealth(String::valueOf).orElseThrow().ok());
   }
 }

@@ -148,6 +148,26 @@ class LinkHealthTest {
   }
 
   @Test
+  @Tag("AVM-3")
+  void aStreamThatWaitsBehindPendingEntriesNamesThem() {
+    health.destination(withPendingEntries(9), 0);
+    for (long held : new long[] {9, 5}) {
+      assertUnhealthy(
+          health.destination(withPendingEntries(held), 61 * SECOND),
+          "who is awaited",
+          "pending entries after bundle 2");
+    }
+    String remedy = health.destination(destination(9, 9, 5), 61 * SECOND).remedy();
+    assertTrue(remedy.startsWith("fix the reported error"), remedy);
+  }
+
+  /** Returns a stream with nine bundles, of which five are accepted and two are settled. */
+  private static DestinationStatus withPendingEntries(long held) {
+    return new DestinationStatus(
+        Blocks.STREAM, 9, held, 2, 2, 20, 0, 0, 0, "", "who is awaited", "", 5, 50);
+  }
+
+  @Test
   void aNodeWhoseRpcRejectsTransactionsIsUnhealthyThoughOthersDeliver() {
     assertUnhealthy(
         health.destination(destination(3, 3, 3, "method not allowed"), 0),
@@ -158,12 +178,12 @@ class LinkHealthTest {
   private NodeStatus.Health fundsHealth(long balance) {
     chainStatus.onFunds(
         new Funds(BridgeAddress.ZERO, 1, BigInteger.valueOf(balance), BigInteger.TEN));
-    return chainStatus.fundsHealth().orElseThrow();
+    return chainStatus.fundsHealth(String::valueOf).orElseThrow();
   }
 
   @Test
   void aLowBalanceIsReportedEarlyAndUntilItIsToppedUp() {
-    assertTrue(chainStatus.fundsHealth().isEmpty());
+    assertTrue(chainStatus.fundsHealth(String::valueOf).isEmpty());
     assertTrue(fundsHealth(20).ok());
     assertUnhealthy(fundsHealth(19), "enough for 1 of the largest", "to " + BridgeAddress.ZERO);
     assertFalse(fundsHealth(21).ok(), "a small recovery must not clear the failure");
@@ -175,9 +195,12 @@ class LinkHealthTest {
   void aNodeThatServesMoreChainsNeedsAHigherBalance() {
     Funds funds = new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(59), BigInteger.TEN);
     chainStatus.onFunds(funds);
-    assertUnhealthy(chainStatus.fundsHealth().orElseThrow(), "enough for 5 of the largest", "send");
+    assertUnhealthy(
+        chainStatus.fundsHealth(String::valueOf).orElseThrow(),
+        "enough for 5 of the largest",
+        "send");
     chainStatus.onFunds(new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(240), BigInteger.TEN));
-    assertTrue(chainStatus.fundsHealth().orElseThrow().ok());
+    assertTrue(chainStatus.fundsHealth(String::valueOf).orElseThrow().ok());
   }
 
   @Test

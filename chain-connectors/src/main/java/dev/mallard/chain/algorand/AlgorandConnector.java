@@ -24,6 +24,7 @@ import dev.mallard.chain.StoredEntries;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
@@ -260,9 +261,14 @@ public final class AlgorandConnector implements ChainConnector {
     return new AlgorandSubmitter(state, blocks, sender, settler, incoming.source());
   }
 
-  /** Settles what is due at the newest block, as the settler's thread does. */
+  /** Settles all that is due at the newest block, however long that takes. */
   void settle() throws ChainUnavailableException {
-    settlers.settle();
+    settle(Duration.ofNanos(Long.MAX_VALUE));
+  }
+
+  /** Makes one pass with a time budget for each stream, as the settler's thread does. */
+  void settle(Duration budget) throws ChainUnavailableException {
+    settlers.settle(budget);
   }
 
   // --- Validators ---
@@ -296,9 +302,35 @@ public final class AlgorandConnector implements ChainConnector {
   public Optional<Funds> funds(BridgeAddress key, int chains) throws ChainUnavailableException {
     Address account = BridgeKeyAccount.address(key);
     long spendable = pool.call(algod -> algod.account(account)).spendable();
-    return Optional.of(
-        new Funds(
-            key, chains, units(spendable), units(GroupSender.GROUP_FEE_MAX), account.toString()));
+    return Optional.of(new Funds(key, chains, units(spendable), units(GroupSender.GROUP_FEE_MAX)));
+  }
+
+  @Override
+  public String payee(BridgeAddress key) {
+    return BridgeKeyAccount.address(key).toString();
+  }
+
+  @Override
+  public List<Warning> warnings() {
+    return rounds.newest().entrySet().stream()
+        .filter(each -> each.getValue().stream().reserve() < Deposits.KEPT_ENTRY)
+        .map(each -> emptyReserve(each.getKey()))
+        .toList();
+  }
+
+  private Warning emptyReserve(RsmId remote) {
+    return new Warning(
+        "reserve " + remote,
+        "the Outbox's reserve for kept entries from chain "
+            + remote
+            + " is empty, so a system entry that must be kept stays pending",
+        "call add_reserve of application "
+            + options.outbox()
+            + " for chain "
+            + remote
+            + " from any account, with "
+            + Deposits.KEPT_ENTRY
+            + " microALGO for each entry");
   }
 
   private static BigInteger units(long microAlgos) {

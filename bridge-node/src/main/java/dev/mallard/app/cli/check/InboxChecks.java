@@ -27,7 +27,9 @@ record InboxChecks(NodeConfig config, NodeDependencies dependencies) {
     try (ChainConnector chain = dependencies.connect(config)) {
       if (key.isPresent()) {
         int chains = Math.max(1, config.remotes().size());
-        chain.funds(key.get(), chains).ifPresent(funds -> rows.add(checkBalance(funds)));
+        chain
+            .funds(key.get(), chains)
+            .ifPresent(funds -> rows.add(checkBalance(funds, chain.payee(funds.account()))));
       }
       for (NodeConfig.Remote remote : config.remotes()) {
         rows.addAll(run(chain, remote.id()));
@@ -71,9 +73,9 @@ record InboxChecks(NodeConfig config, NodeDependencies dependencies) {
     return rows;
   }
 
-  private static CheckRow checkBalance(Funds funds) {
+  private static CheckRow checkBalance(Funds funds, String payee) {
     return funds.isEnoughFor(Funds.DELIVERIES_MIN)
-        ? CheckRow.ok("coins", funds.describe())
-        : CheckRow.fail("coins", funds.describe(), funds.remedy());
+        ? CheckRow.ok("coins", funds.describe(payee))
+        : CheckRow.fail("coins", funds.describe(payee), funds.remedy(payee));
   }
 }

@@ -13,6 +13,8 @@ import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.PeerChannel;
+import dev.mallard.chain.StoredEntries;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -65,6 +67,17 @@ public class ForwardingConnector implements ChainConnector {
   }
 
   @Override
+  public InboxState settled(StreamId incoming, InboxState accepted)
+      throws ChainUnavailableException {
+    return delegate.settled(incoming, accepted);
+  }
+
+  @Override
+  public void useStoredEntries(StoredEntries stored) {
+    delegate.useStoredEntries(stored);
+  }
+
+  @Override
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
     return delegate.inboxEvents(incoming, fromBlock, toBlock);
@@ -104,6 +117,16 @@ public class ForwardingConnector implements ChainConnector {
   @Override
   public long receipted(StreamId outgoing, BlockRef at) throws ChainUnavailableException {
     return delegate.receipted(outgoing, at);
+  }
+
+  @Override
+  public String payee(BridgeAddress account) {
+    return delegate.payee(account);
+  }
+
+  @Override
+  public List<Warning> warnings() {
+    return delegate.warnings();
   }
 
   @Override

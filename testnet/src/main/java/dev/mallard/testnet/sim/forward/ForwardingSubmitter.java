@@ -29,6 +29,11 @@ public record ForwardingSubmitter(DeliverySubmitter delegate, Submit replacement
   }
 
   @Override
+  public int entriesMax() {
+    return delegate.entriesMax();
+  }
+
+  @Override
   public boolean hasEmptyBlocks() {
     return delegate.hasEmptyBlocks();
   }

@@ -41,13 +41,19 @@ public final class HeadWatcher implements AutoCloseable {
   private void run() {
     long round = 0;
     while (!isClosed) {
-      long next = roundAfter(round);
-      if (next > round) {
-        listener.run();
-      } else {
+      try {
+        long before = round;
+        round = roundAfter(before);
+        if (round > before) {
+          listener.run();
+        } else {
+          LockSupport.parkNanos(pause.toNanos());
+        }
+      } catch (RuntimeException e) {
+        LOG.error(
+            "chain {}: internal error while waiting for a block, will retry", pool.chain(), e);
         LockSupport.parkNanos(pause.toNanos());
       }
-      round = next;
     }
   }
 

@@ -11,8 +11,10 @@ import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.apache.tuweni.bytes.Bytes;
@@ -85,6 +87,15 @@ public final class RoundStates {
   /** Returns a connection's state after a block if it is remembered. Never blocks. */
   public Optional<Connection> cached(RsmId remote, BlockRef block) {
     return cached(new Key(remote, block.number()));
+  }
+
+  /** Returns the newest remembered state of each connection. Never blocks. */
+  public synchronized Map<RsmId, Connection> newest() {
+    Map<RsmId, Connection> newest = new LinkedHashMap<>();
+    cache.entrySet().stream()
+        .sorted(Comparator.comparingLong(each -> each.getKey().round()))
+        .forEachOrdered(each -> newest.put(each.getKey().remote(), each.getValue()));
+    return newest;
   }
 
   /** Returns whether algod had already left the round. */

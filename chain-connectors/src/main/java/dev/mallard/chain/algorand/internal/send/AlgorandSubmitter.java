@@ -27,12 +27,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has a stream's deliveries accepted. The same group executes those of the first entries that pass
  * a simulation, and the {@link Settler} does the rest.
  */
 public final class AlgorandSubmitter implements DeliverySubmitter {
+  private static final Logger LOG = LoggerFactory.getLogger(AlgorandSubmitter.class);
+
   /** A group also needs the verifier's call, {@code accept} and a call that adds budget. */
   private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 3;
 
@@ -161,7 +165,7 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
             .limit(EXECUTIONS_MAX)
             .map(entry -> new Candidate(entry, Bytes.EMPTY))
             .toList();
-    Choice choice = extend(accept, alone.fee(), new Choice(alone, List.of()), candidates);
+    Choice choice = choose(accept, alone, candidates);
     settler.onSubmitting(delivery.firstIndex(), delivery.lastIndex());
     Optional<String> refusal = sender.send(choice.plan().signed());
     if (refusal.isPresent() && !choice.executed().isEmpty()) {
@@ -169,6 +173,19 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
       refusal = sender.send(alone.signed());
     }
     return refusal.isPresent() ? refusal(delivery, refusal.get()) : onSent(delivery, choice.plan());
+  }
+
+  /** Falls back to {@code accept} alone if planning throws, so that no recipient can block it. */
+  private Choice choose(List<Transaction> accept, Plan.Ready alone, List<Candidate> candidates) {
+    Choice none = new Choice(alone, List.of());
+    try {
+      return extend(accept, alone.fee(), none, candidates);
+    } catch (ChainUnavailableException e) {
+      LOG.debug("chain {}: its entries are accepted without execution: {}", source, e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.error("chain {}: internal error while planning the execution of its entries", source, e);
+    }
+    return none;
   }
 
   /** Adds the candidates that pass and fit, which bisection finds. */

@@ -89,14 +89,19 @@ public final class GroupSender {
   }
 
   /**
-   * Completes and signs a group. The reason of a failure names the bridge's check, if one failed.
+   * Completes and signs a group that costs at most {@link #GROUP_FEE_MAX}. The reason of a failure
+   * names the bridge's check, if one failed.
    */
   public Plan plan(List<Transaction> calls) throws ChainUnavailableException {
     try {
       Plan plan = pool.call(algod -> plan(algod, calls));
-      return plan instanceof Plan.Failed(String reason)
-          ? new Plan.Failed(apps.explain(reason))
-          : plan;
+      return switch (plan) {
+        case Plan.Failed(String reason) -> new Plan.Failed(apps.explain(reason));
+        case Plan.Ready ready when ready.fee() > GROUP_FEE_MAX ->
+            new Plan.Failed(
+                "the fee of " + ready.fee() + " microALGO exceeds the limit of " + GROUP_FEE_MAX);
+        case Plan.Ready ready -> ready;
+      };
     } catch (SigningException e) {
       throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);
     }

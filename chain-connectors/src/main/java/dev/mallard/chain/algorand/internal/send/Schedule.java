@@ -32,6 +32,24 @@ final class Schedule {
 
   private final NavigableMap<Long, Pending> entries = new TreeMap<>();
 
+  private final long nodeMask;
+
+  /** Creates a schedule that takes entries that have waited equally long in index order. */
+  Schedule() {
+    this(0);
+  }
+
+  /**
+   * Creates a schedule with a node's own order, so that slow entries do not delay the same others
+   * on every node.
+   *
+   * @param nodeMask the bits of an index that are inverted to order entries that have waited
+   *     equally long
+   */
+  Schedule(long nodeMask) {
+    this.nodeMask = nodeMask;
+  }
+
   /** A pending entry. */
   static final class Pending {
     private final long index;
@@ -61,7 +79,7 @@ final class Schedule {
       return tries == 0;
     }
 
-    /** Returns how often an execution passed its simulation after the window, without effect. */
+    /** Returns how often an execution after the window was sent in vain, or its planning threw. */
     int lateSends() {
       return lateSends;
     }
@@ -130,10 +148,16 @@ final class Schedule {
     return ready(clock, false, RETRIES_MAX);
   }
 
+  /** Returns this node's order of tries, in which the entry that has waited longest is first. */
+  Comparator<Pending> order() {
+    return Comparator.<Pending>comparingLong(entry -> entry.notBefore)
+        .thenComparingLong(entry -> entry.index ^ nodeMask);
+  }
+
   private List<Pending> ready(long clock, boolean isFirstTry, int limit) {
     return entries.values().stream()
         .filter(entry -> entry.notBefore <= clock && entry.isFirstTry() == isFirstTry)
-        .sorted(Comparator.comparingLong(entry -> entry.notBefore))
+        .sorted(order())
         .limit(limit)
         .toList();
   }

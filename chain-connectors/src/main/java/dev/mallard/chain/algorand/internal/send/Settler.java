@@ -16,6 +16,7 @@ import dev.mallard.chain.algorand.internal.send.Schedule.Pending;
 import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.stream.Gatherers;
+import org.apache.tuweni.bytes.Bytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +51,7 @@ public final class Settler {
   private final StoredEntries stored;
   private final IntSupplier turnsAhead;
   private final Executions executions;
-  private final Schedule schedule = new Schedule();
+  private final Schedule schedule;
   private final Map<Long, Page> pages = new HashMap<>();
   private volatile Range submitted = new Range(0, 0);
   private volatile Optional<SendingProblem> problem = Optional.empty();
@@ -74,6 +78,7 @@ public final class Settler {
     this.stream = stream;
     this.stored = stored;
     this.turnsAhead = turnsAhead;
+    this.schedule = new Schedule(Bytes.wrap(sender.key().toBytes()).getLong(0));
     this.executions = new Executions(sender, state.apps().inbox(), stream.source());
   }
 
@@ -82,8 +87,13 @@ public final class Settler {
     return problem;
   }
 
-  /** Tries the entries whose time has come. Call it once for each block. */
-  public void settle(BlockHead latest) throws IOException {
+  /**
+   * Tries the entries whose time has come. Call it once for each block.
+   *
+   * @param budget the time after which no further group is planned; the first group of new entries
+   *     and the first retry are planned in any case
+   */
+  public void settle(BlockHead latest, Duration budget) throws IOException {
     At<SourceBox> read = state.source(stream.source());
     SourceBox inbox = read.value();
     if (inbox.stoppedRound() != 0 && latest.timestampSeconds() < inbox.pausedUntil()) {
@@ -102,14 +112,14 @@ public final class Settler {
       return;
     }
     StoredPages store = new StoredPages(stored, stream, inbox);
-    List<Task> fresh = tasks(firstTries, store, clock);
-    for (int from = 0; from < fresh.size(); from += EXECUTIONS_MAX) {
-      execute(fresh.subList(from, Math.min(fresh.size(), from + EXECUTIONS_MAX)), clock);
-    }
+    List<List<Task>> fresh = groups(tasks(firstTries, store, clock), EXECUTIONS_MAX);
     // An entry that has failed gets a group of its own, so that it cannot make others fail.
-    for (Task task : tasks(retries, store, clock)) {
-      execute(List.of(task), clock);
-    }
+    List<List<Task>> again = groups(tasks(retries, store, clock), 1);
+    // Each kind has half of the time for itself, so that neither can starve the other.
+    long start = System.nanoTime();
+    long freshNanos = again.isEmpty() ? budget.toNanos() : budget.toNanos() / 2;
+    tryGroups(fresh, clock, () -> System.nanoTime() - start < freshNanos);
+    tryGroups(again, clock, () -> System.nanoTime() - start < budget.toNanos());
   }
 
   /** Records entries that this node is about to have accepted, so that it tries them first. */
@@ -175,20 +185,52 @@ public final class Settler {
     return tasks;
   }
 
-  /** Sends the tasks in one group if they pass together, and otherwise each half on its own. */
-  private void execute(List<Task> tasks, long clock) throws ChainUnavailableException {
+  /** Splits tasks into groups of neighbours, and returns the groups in this node's order. */
+  private List<List<Task>> groups(List<Task> tasks, int size) {
+    return tasks.stream()
+        .gather(Gatherers.windowFixed(size))
+        .sorted(Comparator.comparing(group -> group.getFirst().pending(), schedule.order()))
+        .toList();
+  }
+
+  private void tryGroups(List<List<Task>> groups, long clock, BooleanSupplier hasTime) {
+    for (List<Task> group : groups) {
+      // The try counts even if it throws. Otherwise the group would be first in every later pass.
+      group.forEach(task -> task.pending().onTry(clock));
+      long index = group.getFirst().pending().index();
+      try {
+        execute(group, clock, hasTime);
+      } catch (ChainUnavailableException e) {
+        LOG.debug(
+            "stream {}: entry {} was not tried, will retry: {}", stream, index, e.getMessage());
+      } catch (RuntimeException e) {
+        LOG.error("stream {}: internal error while trying entry {}", stream, index, e);
+      }
+      if (!hasTime.getAsBoolean()) {
+        return;
+      }
+    }
+  }
+
+  /**
+   * Sends the tasks in one group if they pass together, and otherwise each half on its own. A half
+   * for which no time is left becomes retries.
+   */
+  private void execute(List<Task> tasks, long clock, BooleanSupplier hasTime)
+      throws ChainUnavailableException {
     Task first = tasks.getFirst();
     if (!InboxClient.canShow(first.candidate().entry())) {
       giveUpUnshown(first, clock);
       return;
     }
-    Plan plan = executions.plan(List.of(), 0, tasks.stream().map(Task::candidate).toList());
+    Plan plan = plan(tasks, clock);
     if (plan instanceof Plan.Failed && tasks.size() > 1) {
-      execute(tasks.subList(0, tasks.size() / 2), clock);
-      execute(tasks.subList(tasks.size() / 2, tasks.size()), clock);
+      execute(tasks.subList(0, tasks.size() / 2), clock, hasTime);
+      if (hasTime.getAsBoolean()) {
+        execute(tasks.subList(tasks.size() / 2, tasks.size()), clock, hasTime);
+      }
       return;
     }
-    tasks.forEach(task -> task.pending().onTry(clock));
     switch (plan) {
       case Plan.Failed(String reason) -> onFailure(first, reason, clock);
       case Plan.Ready ready -> {
@@ -206,6 +248,22 @@ public final class Settler {
     }
   }
 
+  /** An entry whose planning keeps throwing after its window counts as failing. */
+  private Plan plan(List<Task> tasks, long clock) throws ChainUnavailableException {
+    try {
+      return executions.plan(List.of(), 0, tasks.stream().map(Task::candidate).toList());
+    } catch (ChainUnavailableException | RuntimeException e) {
+      Pending first = tasks.getFirst().pending();
+      if (tasks.size() == 1 && clock > first.due()) {
+        if (first.lateSends() >= LATE_SENDS_MAX) {
+          return new Plan.Failed("its execution cannot be planned: " + e.getMessage());
+        }
+        first.onSent(clock);
+      }
+      throw e;
+    }
+  }
+
   private void onFailure(Task task, String reason, long clock) throws ChainUnavailableException {
     LOG.debug("stream {}: entry {} does not execute: {}", stream, task.pending().index(), reason);
     if (clock > task.pending().due()) {
@@ -219,7 +277,6 @@ public final class Settler {
     }
     long due = task.pending().due() + windowRounds;
     if (clock > due) {
-      task.pending().onTry(clock);
       giveUp(task, "its payload is too long for a call", clock);
     } else {
       task.pending().awaitTurnAfter(due + 1);

@@ -22,6 +22,9 @@ public final class Settlers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Settlers.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
+  /** The time for one stream in one pass, which is less than a round. */
+  private static final Duration STREAM_BUDGET = Duration.ofSeconds(2);
+
   private final BlockReader blocks;
   private final Duration poll;
   private final Map<StreamId, Settler> settlers = new ConcurrentHashMap<>();
@@ -59,14 +62,16 @@ public final class Settlers implements AutoCloseable {
     wake.release();
   }
 
-  /** Runs each settler that has not finished a pass for the newest block. */
-  public synchronized void settle() throws ChainUnavailableException {
+  /**
+   * Runs each settler that has not finished a pass for the newest block, each within the budget.
+   */
+  public synchronized void settle(Duration budget) throws ChainUnavailableException {
     BlockHead latest = blocks.latest();
     long round = latest.ref().number();
     settlers.forEach((stream, settler) -> {
       try {
         if (settledRounds.getOrDefault(stream, -1L) < round) {
-          settler.settle(latest);
+          settler.settle(latest, budget);
           settledRounds.put(stream, round);
         }
       } catch (IOException e) {
@@ -99,9 +104,11 @@ public final class Settlers implements AutoCloseable {
       try {
         boolean _ = wake.tryAcquire(poll.toMillis(), TimeUnit.MILLISECONDS);
         wake.drainPermits();
-        settle();
+        settle(STREAM_BUDGET);
       } catch (ChainUnavailableException e) {
         LOG.debug("pending entries were not settled, will retry: {}", e.getMessage());
+      } catch (RuntimeException e) {
+        LOG.error("internal error while settling pending entries, will retry", e);
       } catch (InterruptedException stopped) {
         return;
       }

@@ -1,0 +1,224 @@
+package dev.mallard.chain.algorand;
+
+import static dev.mallard.chain.algorand.RemoteStream.INCOMING;
+import static dev.mallard.chain.algorand.internal.app.TestRecipient.SUCCEED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.SharedAlgod;
+import dev.mallard.chain.algorand.internal.app.TestBridge;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.chain.kit.Submissions;
+import dev.mallard.fixture.StubHttpServer;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Tests that one entry, one error or one response cannot stop or drain a node, on a real algod. */
+@Tag("clients")
+@Tag("AVM-4")
+@ExtendWith(SharedAlgod.class)
+final class SettlerFaultsTest {
+  /** The proxy fails every execution that contains these bytes. */
+  private static final Bytes POISON = Bytes.wrap("no simulation".getBytes(UTF_8));
+
+  private static final Pattern BOX_VALUE = Pattern.compile("(?<=\"value\":\")[^\"]*");
+  private static final long TIMEOUT_SECONDS = 20;
+
+  private volatile UnaryOperator<String> editsJson = json -> json;
+  private TestBridge bridge;
+  private Deployment deployment;
+  private RemoteStream remote;
+  private StubHttpServer proxy;
+  private AlgorandConnector connector;
+  private DeliverySubmitter submitter;
+
+  @BeforeEach
+  void open(DevAlgod algod) throws IOException {
+    bridge = Deployment.deploy(algod);
+    deployment = Deployment.connect(bridge);
+    remote = new RemoteStream(deployment.inbox());
+    proxy = StubHttpServer.start("/", exchange -> forward(algod.http(), exchange));
+    connect(InstantSource.system());
+  }
+
+  @AfterEach
+  void close() {
+    connector.close();
+    proxy.close();
+  }
+
+  private void connect(InstantSource clock) {
+    connector = Deployment.open(deployment.options("", URI.create(proxy.url())), clock);
+    connector.useStoredEntries(remote);
+    submitter = connector.submitter(INCOMING);
+  }
+
+  private void forward(HttpEndpoint algod, HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String path = exchange.getRequestURI().toString();
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      int status = 200;
+      byte[] response;
+      try {
+        if (Bytes.wrap(body).toHexString().contains(POISON.toUnprefixedHexString())
+            && isExecution(body)) {
+          status = 503;
+          response = POISON.toArray();
+        } else if (exchange.getRequestMethod().equals("POST")) {
+          response = algod.post(path, exchange.getRequestHeaders().getFirst("content-type"), body);
+        } else {
+          response = algod.getOrThrow(path);
+          if (response.length > 0 && response[0] == '{') {
+            response = editsJson.apply(new String(response, UTF_8)).getBytes(UTF_8);
+          }
+        }
+      } catch (HttpStatusException e) {
+        status = e.status();
+        response = e.body().getBytes(UTF_8);
+      }
+      exchange.sendResponseHeaders(status, response.length);
+      exchange.getResponseBody().write(response);
+    }
+  }
+
+  private static boolean isExecution(byte[] request) {
+    return Bytes.wrap(request)
+        .toHexString()
+        .contains(InboxClient.EXECUTE.selector().toUnprefixedHexString());
+  }
+
+  private long message(Bytes payload) {
+    return remote.message(deployment.recipientAddress(), payload);
+  }
+
+  private Map<Long, Outcome> outcomes() throws IOException {
+    return new Views(connector).outcomesAfter(deployment.round());
+  }
+
+  private void settleAfter(long rounds) throws IOException {
+    bridge.passRounds(rounds);
+    connector.settle();
+  }
+
+  @Test
+  void anEntryThatCannotBePlannedStopsNoOtherAndIsGivenUpInTheEnd() throws Exception {
+    message(Bytes.concatenate(SUCCEED, POISON));
+    remote.acceptOnly(bridge, 1, message(SUCCEED));
+    connector.settle();
+    settleAfter(3);
+    settleAfter(1);
+    assertEquals(Map.of(2L, Outcome.EXECUTED), outcomes());
+    for (int i = 0; i < 5; i++) {
+      settleAfter(Deployment.WINDOW_ROUNDS);
+    }
+    assertEquals(Map.of(1L, Outcome.FAILED, 2L, Outcome.EXECUTED), outcomes());
+  }
+
+  @Test
+  void anEntryThatCannotBePlannedIsStillAccepted() throws Exception {
+    long index = message(Bytes.concatenate(SUCCEED, POISON));
+    assertTrue(new Submissions(submitter).mined(remote.delivery(1, index)).success());
+    assertEquals(1, new Views(connector).accepted().count());
+  }
+
+  @Test
+  void aPassWithoutTimeSendsOneGroupAndLeavesTheRestToTheNext() throws Exception {
+    for (int i = 0; i < 15; i++) {
+      message(SUCCEED);
+    }
+    remote.acceptOnly(bridge, 1, 15);
+    connector.settle();
+    bridge.passRounds(3);
+    connector.settle(Duration.ZERO);
+    int executed = outcomes().size();
+    assertTrue(executed > 0 && executed < 15, executed + " entries were executed");
+    settleAfter(1);
+    assertEquals(15, outcomes().values().stream().filter(Outcome.EXECUTED::equals).count());
+  }
+
+  @Test
+  void noGroupIsPlannedWithMoreThanTheLargestFee() throws Exception {
+    editsJson = json -> json.replace("\"min-fee\":1000", "\"min-fee\":300000");
+    assertTrue(submitter.hasRecovered());
+    editsJson = json -> json.replace("\"min-fee\":1000", "\"min-fee\":300001");
+    assertFalse(submitter.hasRecovered());
+  }
+
+  @Test
+  void theSettlersThreadSurvivesAnInternalError() throws Exception {
+    CountDownLatch errors = new CountDownLatch(2);
+    connect(() -> {
+      if (Thread.currentThread().getName().equals("settler")) {
+        errors.countDown();
+        throw new IllegalStateException("an injected error");
+      }
+      return Instant.EPOCH;
+    });
+    connector.onHeadHint(() -> {});
+    assertTrue(errors.await(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+  }
+
+  @Test
+  void theHeadWatcherSurvivesAnErrorOfItsListener() throws Exception {
+    Semaphore hints = new Semaphore(0);
+    connector.onHeadHint(() -> {
+      hints.release();
+      throw new IllegalStateException("an injected error");
+    });
+    assertTrue(hints.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+    bridge.passRounds(1);
+    assertTrue(hints.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+  }
+
+  @Test
+  @Tag("AVM-5")
+  void aReserveThatPaysForNoKeptEntryCausesAWarning() throws Exception {
+    showReserve(Deposits.KEPT_ENTRY - 1);
+    assertEquals(1, connector.warnings().size());
+    assertTrue(connector.warnings().getFirst().remedy().contains("add_reserve"));
+    showReserve(Deposits.KEPT_ENTRY);
+    assertEquals(List.of(), connector.warnings());
+  }
+
+  /** Lets the connector read a new round, in which the stream's first reserve is replaced. */
+  private void showReserve(long microAlgos) throws IOException {
+    String first = Bytes.ofUnsignedLong(16 * Deposits.KEPT_ENTRY).toUnprefixedHexString();
+    String shown = Bytes.ofUnsignedLong(microAlgos).toUnprefixedHexString();
+    editsJson =
+        json ->
+            BOX_VALUE
+                .matcher(json)
+                .replaceAll(value -> {
+                  String box = Bytes.wrap(Base64.getDecoder().decode(value.group())).toHexString();
+                  return Bytes.fromHexString(box.replace(first, shown)).toBase64String();
+                });
+    bridge.passRounds(1);
+    var _ = connector.heads();
+  }
+}
