@@ -364,7 +364,7 @@ abstract class ConnectorScenario extends RecordedScenario {
         unfunded
             .funds(poor.address(), 1)
             .orElseThrow()
-            .remedy()
+            .remedy(unfunded.payee(poor.address()))
             .startsWith("send 2.4 native tokens or more to " + account));
 
     onChain(() -> {
