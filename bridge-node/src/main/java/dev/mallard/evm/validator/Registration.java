@@ -62,7 +62,8 @@ public final class Registration {
 
   /**
    * Returns a plan that registers the key, or brings it back after it has left. For a key that is
-   * already registered, the plan tops up the bond and updates the node's endpoint.
+   * already registered, the plan tops up the bond and updates the node's endpoint. Neither a new
+   * endpoint nor a new owner needs stake in a module.
    *
    * @param signer the bridge key's signer, which proves possession of the key
    * @param bond the wanted total bond in wei, including any existing bond; ignored if a staking
@@ -88,8 +89,21 @@ public final class Registration {
       throw replacedKeyError();
     }
     List<Step> refresh = planRefresh();
-    if (hasStakingModule()) {
-      requireModuleStake(refresh);
+    Step updateEndpoint =
+        new Step(
+            "set the node's endpoint in the registry to " + endpoint,
+            80_000,
+            () -> hasEndpoint(endpoint),
+            transaction(
+                BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
+    Optional<BigInteger> tooLittle =
+        hasStakingModule() ? tooLittleStake(refresh) : Optional.empty();
+    if (tooLittle.isPresent()) {
+      boolean isLossRecorded = isListed() && bonded().signum() == 0;
+      if (!isLossRecorded && operator.planSetup().isEmpty()) {
+        throw tooLittleStakeError(tooLittle.get());
+      }
+      return plan(BigInteger.ZERO, List.of(updateEndpoint));
     }
     BigInteger missing =
         hasStakingModule() ? BigInteger.ZERO : bond.subtract(bonded()).max(BigInteger.ZERO);
@@ -108,13 +122,6 @@ public final class Registration {
             () -> refresh.isEmpty() && hasStake.holds(),
             transaction(missing, registry.addStake(key.toHex(), missing))
                 .unlessPreempted(hasStake));
-    Step updateEndpoint =
-        new Step(
-            "set the node's endpoint in the registry to " + endpoint,
-            80_000,
-            () -> hasEndpoint(endpoint),
-            transaction(
-                BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
     return plan(missing, after(refresh, add, updateEndpoint));
   }
 
@@ -154,15 +161,21 @@ public final class Registration {
     requireModuleStake(planRefresh());
   }
 
-  /** Throws if the stake module, once it is refreshed, gives the operator too little stake. */
   private void requireModuleStake(List<Step> refresh) throws IOException {
+    Optional<BigInteger> tooLittle = tooLittleStake(refresh);
+    if (tooLittle.isPresent()) {
+      throw tooLittleStakeError(tooLittle.get());
+    }
+  }
+
+  /** Returns the operator's stake in the refreshed stake module, if it is below the minimum. */
+  private Optional<BigInteger> tooLittleStake(List<Step> refresh) throws IOException {
     // Until the refresh has run, the module shows the validator list from before the last vote.
-    if (!refresh.isEmpty() && isMissingFromHeader()) {
-      throw tooLittleStakeError(BigInteger.ZERO);
+    if (!refresh.isEmpty()) {
+      return isMissingFromHeader() ? Optional.of(BigInteger.ZERO) : Optional.empty();
     }
-    if (refresh.isEmpty() && moduleStake().compareTo(bondMin()) < 0) {
-      throw tooLittleStakeError(moduleStake());
-    }
+    BigInteger stake = moduleStake();
+    return stake.compareTo(bondMin()) < 0 ? Optional.of(stake) : Optional.empty();
   }
 
   /** Returns whether the newest block has a QBFT header that omits the operator's validator. */

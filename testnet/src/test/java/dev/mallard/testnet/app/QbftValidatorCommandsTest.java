@@ -98,13 +98,33 @@ final class QbftValidatorCommandsTest {
     String dropped = status();
     assertContains(dropped, "is excluded: too little stake", NO_STAKE);
     assertFalse(dropped.contains("from the next epoch on"), dropped);
-    assertContains(refusal(command("join", owner)), "only an active validator of the chain");
+    String joined = TestCli.run(command("join", owner));
+    assertContains(joined, NO_STAKE);
+    assertFalse(joined.contains("from the next epoch on"), joined);
     String check = TestCli.output("check", "--live", "--config=" + node.config());
     assertContains(check, NO_STAKE);
     assertFalse(check.contains("`mallard validator join` and wait"), check);
 
     listValidators(chain.admin().address(), VALIDATOR);
     assertContains(TestCli.run(command("join", owner)), "validates from the next epoch on");
+  }
+
+  @Test
+  void aValidatorWithoutStakeCanChangeItsOwnerAndEndpointAndLeave() throws Exception {
+    connect();
+    listValidators(chain.admin().address());
+    assertContains(refusal(command("join", owner)), "only an active validator of the chain");
+    TestCli.run(command("join", chain.key, authorization(0, authorizedAt.plusSeconds(1))));
+
+    chain.send(chain.registry(), chain.registry().noteLosses(ZERO));
+    Path config = Path.of(node.config());
+    Files.writeString(
+        config,
+        Files.readString(config)
+            .replaceFirst("(?m)^endpoint = .*$", "endpoint = \"127.0.0.1:7999\""));
+    assertContains(TestCli.run(command("join", chain.key)), "registry to 127.0.0.1:7999");
+    TestCli.run(command("leave", chain.key));
+    assertContains(refusal(command("join", chain.key)), "only an active validator of the chain");
   }
 
   @Test

@@ -97,7 +97,7 @@ final class LiveCheck {
             "registry",
             own + " is not in the StakeRegistry's validator set",
             "`mallard validator join` and wait for the next epoch, or correct identity.keystore or"
-                + " chain.registry");
+                + " chain.registry. A key that has left or was replaced may still run its node");
   }
 
   private boolean hasLostStake(BridgeAddress own) {

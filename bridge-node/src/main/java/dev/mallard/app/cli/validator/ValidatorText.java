@@ -221,12 +221,13 @@ final class ValidatorText {
       return List.of(
           node
               + (own.isActive() ? " leaves at the end of this epoch: " : " does not validate: ")
+              + "as last recorded, "
               + LostStake.REASON
               + ".",
           own.isActive()
               ? "Keep it running: its peers need it."
-              : "If the stake returns, the running node records it, and validates again in a"
-                  + " later epoch.");
+              : "If the stake returns, the running node or `mallard validator join` records it,"
+                  + " and the node validates again in a later epoch.");
     }
     if (own.isListed()) {
       return List.of(node + (own.isActive() ? staying(own) : joining(own)));

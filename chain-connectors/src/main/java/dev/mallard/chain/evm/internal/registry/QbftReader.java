@@ -136,7 +136,10 @@ public final class QbftReader {
         return Optional.empty();
       }
       throw new EndpointFaultException(
-          "admin_nodeInfo failed (" + failed.getMessage() + "): try again", failed);
+          "admin_nodeInfo failed ("
+              + failed.getMessage()
+              + "): try again, or give `deploy` the option --validator-contract",
+          failed);
     }
   }
 
