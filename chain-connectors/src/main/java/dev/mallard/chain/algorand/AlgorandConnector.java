@@ -258,7 +258,7 @@ public final class AlgorandConnector implements ChainConnector {
     Settler settler =
         settlers.of(
             incoming, stream -> new Settler(state, sender, stream, stored, duties::turnsAhead));
-    return new AlgorandSubmitter(state, blocks, sender, settler, incoming.source());
+    return new AlgorandSubmitter(state, blocks, sender, settler, incoming.source(), clock);
   }
 
   /** Settles all that is due at the newest block, however long that takes. */
@@ -323,7 +323,8 @@ public final class AlgorandConnector implements ChainConnector {
         "reserve " + remote,
         "the Outbox's reserve for kept entries from chain "
             + remote
-            + " is empty, so a system entry that must be kept stays pending",
+            + " is empty, so a system entry that must be kept stays pending, and the stream"
+            + " stops once its pages are full",
         "call add_reserve of application "
             + options.outbox()
             + " for chain "

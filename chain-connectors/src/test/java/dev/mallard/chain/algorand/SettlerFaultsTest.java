@@ -1,6 +1,7 @@
 package dev.mallard.chain.algorand;
 
 import static dev.mallard.chain.algorand.RemoteStream.INCOMING;
+import static dev.mallard.chain.algorand.internal.app.TestRecipient.FAIL;
 import static dev.mallard.chain.algorand.internal.app.TestRecipient.SUCCEED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +16,7 @@ import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.SharedAlgod;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
+import dev.mallard.chain.algorand.internal.app.TestRecipient;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.chain.kit.Submissions;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
@@ -49,7 +52,12 @@ final class SettlerFaultsTest {
 
   private static final Pattern BOX_VALUE = Pattern.compile("(?<=\"value\":\")[^\"]*");
   private static final long TIMEOUT_SECONDS = 20;
+  private static final String SEND_PATH = "/v2/transactions";
 
+  /** A group is no longer valid after this many rounds. */
+  private static final long EXPIRY_ROUNDS = 11;
+
+  private volatile Fault fault = (_, _) -> false;
   private volatile UnaryOperator<String> editsJson = json -> json;
   private TestBridge bridge;
   private Deployment deployment;
@@ -57,6 +65,11 @@ final class SettlerFaultsTest {
   private StubHttpServer proxy;
   private AlgorandConnector connector;
   private DeliverySubmitter submitter;
+
+  /** Runs before the proxy forwards a request, and returns whether it responds with 503 instead. */
+  private interface Fault {
+    boolean fails(String path, byte[] body) throws IOException;
+  }
 
   @BeforeEach
   void open(DevAlgod algod) throws IOException {
@@ -86,8 +99,9 @@ final class SettlerFaultsTest {
       int status = 200;
       byte[] response;
       try {
-        if (Bytes.wrap(body).toHexString().contains(POISON.toUnprefixedHexString())
-            && isExecution(body)) {
+        if (fault.fails(path, body)
+            || (Bytes.wrap(body).toHexString().contains(POISON.toUnprefixedHexString())
+                && isExecution(body))) {
           status = 503;
           response = POISON.toArray();
         } else if (exchange.getRequestMethod().equals("POST")) {
@@ -148,6 +162,97 @@ final class SettlerFaultsTest {
   }
 
   @Test
+  void aSimulationThatFailsAfterManyRoundsDoesNotLetTheAcceptanceExpire() throws Exception {
+    connect(InstantSource.fixed(Instant.EPOCH));
+    fault =
+        (_, body) -> {
+          if (isExecution(body)) {
+            bridge.passRounds(EXPIRY_ROUNDS);
+          }
+          return isExecution(body);
+        };
+    assertTrue(new Submissions(submitter).mined(remote.delivery(1, message(SUCCEED))).success());
+    assertEquals(1, new Views(connector).accepted().count());
+  }
+
+  @Test
+  void slowRecipientsEndTheBisectionAndDoNotLetTheAcceptanceExpire() throws Exception {
+    AtomicInteger simulations = new AtomicInteger();
+    connect(() -> Instant.EPOCH.plusSeconds(30L * simulations.get()));
+    fault =
+        (_, body) -> {
+          if (isExecution(body) && simulations.incrementAndGet() == 1) {
+            bridge.passRounds(EXPIRY_ROUNDS);
+          }
+          return false;
+        };
+    List.of(FAIL, FAIL, FAIL, FAIL).forEach(this::message);
+    assertTrue(new Submissions(submitter).mined(remote.delivery(1, 4)).success());
+    assertEquals(4, new Views(connector).accepted().count());
+    assertEquals(1, simulations.get());
+  }
+
+  @Test
+  void anEntryThatABisectionDidNotReachIsTriedBeforeThoseThatFailedAlone() throws Exception {
+    List.of(FAIL, FAIL, FAIL, FAIL, FAIL, FAIL).forEach(this::message);
+    remote.acceptOnly(bridge, 1, 6);
+    connector.settle();
+    settleAfter(3);
+
+    message(FAIL);
+    long index = message(SUCCEED);
+    remote.acceptOnly(bridge, 7, index);
+    connector.settle(Duration.ZERO);
+    bridge.passRounds(3);
+    connector.settle(Duration.ZERO);
+    assertFalse(outcomes().containsKey(index));
+    bridge.passRounds(1);
+    connector.settle(Duration.ZERO);
+    assertEquals(Outcome.EXECUTED, outcomes().get(index));
+  }
+
+  @Test
+  void anOutageOfSimulationsDoesNotCountTowardsGivingUp() throws Exception {
+    acceptAndTryLateDuring((path, _) -> path.contains("simulate"));
+    fault = (_, body) -> isExecution(body);
+    settleAfter(Deployment.WINDOW_ROUNDS * 4);
+    assertEquals(Map.of(), outcomes());
+    fault = (_, _) -> false;
+    settleAfter(3);
+    assertEquals(Map.of(1L, Outcome.EXECUTED), outcomes());
+  }
+
+  @Test
+  void anOutageOfSendingDoesNotCountTowardsGivingUp() throws Exception {
+    acceptAndTryLateDuring((path, _) -> path.equals(SEND_PATH));
+    // The recipient passes the simulation, and then algod refuses the execution once.
+    TestRecipient recipient = new TestRecipient(bridge, deployment.recipient());
+    fault =
+        (path, body) -> {
+          if (path.equals(SEND_PATH) && isExecution(body)) {
+            recipient.setBroken(true);
+          }
+          return false;
+        };
+    settleAfter(3);
+    assertEquals(Map.of(), outcomes());
+    fault = (_, _) -> false;
+    recipient.setBroken(false);
+    settleAfter(3);
+    assertEquals(Map.of(1L, Outcome.EXECUTED), outcomes());
+  }
+
+  /** Accepts a sound entry, and lets the node try it four times after its window. */
+  private void acceptAndTryLateDuring(Fault outage) throws IOException {
+    remote.acceptOnly(bridge, 1, message(SUCCEED));
+    fault = outage;
+    for (int i = 0; i < 4; i++) {
+      settleAfter(Deployment.WINDOW_ROUNDS);
+    }
+    assertEquals(Map.of(), outcomes());
+  }
+
+  @Test
   void aPassWithoutTimeSendsOneGroupAndLeavesTheRestToTheNext() throws Exception {
     for (int i = 0; i < 15; i++) {
       message(SUCCEED);
@@ -164,9 +269,10 @@ final class SettlerFaultsTest {
 
   @Test
   void noGroupIsPlannedWithMoreThanTheLargestFee() throws Exception {
-    editsJson = json -> json.replace("\"min-fee\":1000", "\"min-fee\":300000");
+    // Three times a fee that passes is still below the planner's own limit of 1 ALGO.
+    editsJson = json -> json.replace("\"fee\":0", "\"fee\":200");
     assertTrue(submitter.hasRecovered());
-    editsJson = json -> json.replace("\"min-fee\":1000", "\"min-fee\":300001");
+    editsJson = json -> json.replace("\"fee\":0", "\"fee\":600");
     assertFalse(submitter.hasRecovered());
   }
 

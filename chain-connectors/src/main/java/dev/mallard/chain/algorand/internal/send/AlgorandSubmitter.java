@@ -20,11 +20,15 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.slf4j.Logger;
@@ -42,12 +46,16 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
 
   private static final int ATTEMPTS_KEPT_MAX = 32;
 
+  /** The time for choosing a group's executions, which is less than a round. */
+  private static final Duration CHOICE_BUDGET = Duration.ofSeconds(2);
+
   private final BridgeState state;
   private final BlockReader blocks;
   private final GroupSender sender;
   private final Settler settler;
   private final RsmId source;
   private final Executions executions;
+  private final InstantSource clock;
 
   /** The recent groups, by the number that {@link Submission.Sent} reports as its nonce. */
   private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
@@ -67,13 +75,19 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   private record Choice(Plan.Ready plan, List<Candidate> executed) {}
 
   public AlgorandSubmitter(
-      BridgeState state, BlockReader blocks, GroupSender sender, Settler settler, RsmId source) {
+      BridgeState state,
+      BlockReader blocks,
+      GroupSender sender,
+      Settler settler,
+      RsmId source,
+      InstantSource clock) {
     this.state = state;
     this.blocks = blocks;
     this.sender = sender;
     this.settler = settler;
     this.source = source;
     this.executions = new Executions(sender, state.apps().inbox(), source);
+    this.clock = clock;
   }
 
   @Override
@@ -118,8 +132,7 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   /** Checks that algod responds, and that the key signs. */
   @Override
   public boolean hasRecovered() throws ChainUnavailableException {
-    return sender.plan(List.of(state.apps().inbox().pad(sender.account(), 0)))
-        instanceof Plan.Ready;
+    return sender.canPlan();
   }
 
   /**
@@ -165,34 +178,65 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
             .limit(EXECUTIONS_MAX)
             .map(entry -> new Candidate(entry, Bytes.EMPTY))
             .toList();
-    Choice choice = choose(accept, alone, candidates);
-    settler.onSubmitting(delivery.firstIndex(), delivery.lastIndex());
-    Optional<String> refusal = sender.send(choice.plan().signed());
-    if (refusal.isPresent() && !choice.executed().isEmpty()) {
-      choice = new Choice(alone, List.of());
-      refusal = sender.send(alone.signed());
+    Optional<Choice> choice = choose(accept, alone, candidates);
+    if (choice.isPresent()) {
+      return send(delivery, choice.get(), alone);
     }
-    return refusal.isPresent() ? refusal(delivery, refusal.get()) : onSent(delivery, choice.plan());
+    // A group is valid for only a few rounds, which may have passed by now.
+    return switch (sender.plan(accept)) {
+      case Plan.Ready fresh -> send(delivery, new Choice(fresh, List.of()), fresh);
+      case Plan.Failed(String reason) -> refusal(delivery, reason);
+    };
   }
 
-  /** Falls back to {@code accept} alone if planning throws, so that no recipient can block it. */
-  private Choice choose(List<Transaction> accept, Plan.Ready alone, List<Candidate> candidates) {
-    Choice none = new Choice(alone, List.of());
+  /** Sends the chosen group, or {@code accept} alone if algod refuses the executions. */
+  private Submission send(Delivery delivery, Choice choice, Plan.Ready alone)
+      throws ChainUnavailableException {
+    settler.onSubmitting(delivery.firstIndex(), delivery.lastIndex());
+    Plan.Ready plan = choice.plan();
+    Optional<String> refusal = sender.send(plan.signed());
+    if (refusal.isPresent() && !choice.executed().isEmpty()) {
+      plan = alone;
+      refusal = sender.send(plan.signed());
+    }
+    return refusal.isPresent() ? refusal(delivery, refusal.get()) : onSent(delivery, plan);
+  }
+
+  /**
+   * Chooses the executions. Returns empty if planning throws or exceeds {@link #CHOICE_BUDGET}, so
+   * that no recipient can block {@code accept}.
+   */
+  private Optional<Choice> choose(
+      List<Transaction> accept, Plan.Ready alone, List<Candidate> candidates) {
+    Instant start = clock.instant();
+    // A clock that is set back does not extend the budget.
+    BooleanSupplier hasTime =
+        () -> Duration.between(start, clock.instant()).abs().compareTo(CHOICE_BUDGET) < 0;
     try {
-      return extend(accept, alone.fee(), none, candidates);
+      Choice choice =
+          extend(accept, alone.fee(), new Choice(alone, List.of()), candidates, hasTime);
+      if (hasTime.getAsBoolean()) {
+        return Optional.of(choice);
+      }
+      LOG.debug(
+          "chain {}: its entries are accepted without execution: planning is too slow", source);
     } catch (ChainUnavailableException e) {
       LOG.debug("chain {}: its entries are accepted without execution: {}", source, e.getMessage());
     } catch (RuntimeException e) {
       LOG.error("chain {}: internal error while planning the execution of its entries", source, e);
     }
-    return none;
+    return Optional.empty();
   }
 
-  /** Adds the candidates that pass and fit, which bisection finds. */
+  /** Adds the candidates that pass and fit, which bisection finds while time is left. */
   private Choice extend(
-      List<Transaction> accept, long acceptFee, Choice chosen, List<Candidate> more)
+      List<Transaction> accept,
+      long acceptFee,
+      Choice chosen,
+      List<Candidate> more,
+      BooleanSupplier hasTime)
       throws ChainUnavailableException {
-    if (more.isEmpty()) {
+    if (more.isEmpty() || !hasTime.getAsBoolean()) {
       return chosen;
     }
     List<Candidate> all = Stream.concat(chosen.executed().stream(), more.stream()).toList();
@@ -206,8 +250,9 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     return extend(
         accept,
         acceptFee,
-        extend(accept, acceptFee, chosen, more.subList(0, half)),
-        more.subList(half, more.size()));
+        extend(accept, acceptFee, chosen, more.subList(0, half), hasTime),
+        more.subList(half, more.size()),
+        hasTime);
   }
 
   private Submission onSent(Delivery delivery, Plan.Ready plan) {

@@ -107,6 +107,11 @@ public final class GroupSender {
     }
   }
 
+  /** Plans a call without effect, to check that algod simulates and that the key signs. */
+  boolean canPlan() throws ChainUnavailableException {
+    return plan(List.of(apps.inbox().pad(account, 0))) instanceof Plan.Ready;
+  }
+
   /** Puts a group into algod's pool, and returns the reason if algod refuses it. */
   public Optional<String> send(SignedGroup group) throws ChainUnavailableException {
     return pool.call(algod -> send(algod, group));

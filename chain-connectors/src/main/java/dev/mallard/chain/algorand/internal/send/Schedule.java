@@ -57,7 +57,9 @@ final class Schedule {
     private final long delay;
     private long notBefore;
     private int tries;
+    private boolean wasTriedAlone;
     private int lateSends;
+    private int lateErrors;
 
     private Pending(long index, long due, long delay, long clock) {
       this.index = index;
@@ -79,9 +81,16 @@ final class Schedule {
       return tries == 0;
     }
 
-    /** Returns how often an execution after the window was sent in vain, or its planning threw. */
+    /** Returns how often an execution after the window was sent in vain. */
     int lateSends() {
       return lateSends;
+    }
+
+    /**
+     * Returns how often its planning threw after the window, while another call could be planned.
+     */
+    int lateErrors() {
+      return lateErrors;
     }
 
     /** Backs off, but not past the last round of the window, or this node's turn to give up. */
@@ -90,6 +99,16 @@ final class Schedule {
       long lastChance = due - LANDING_ROUNDS;
       long giveUp = due + 1 + delay;
       notBefore = Math.min(next, clock < lastChance ? lastChance : clock < giveUp ? giveUp : next);
+    }
+
+    /** Records a try in a group of its own, whose failure no other entry can have caused. */
+    void onTryAlone() {
+      wasTriedAlone = true;
+    }
+
+    void onLateError(long clock) {
+      postpone(clock);
+      lateErrors++;
     }
 
     void onSent(long clock) {
@@ -148,9 +167,13 @@ final class Schedule {
     return ready(clock, false, RETRIES_MAX);
   }
 
-  /** Returns this node's order of tries, in which the entry that has waited longest is first. */
+  /**
+   * Returns this node's order of tries. Entries that were never tried alone come first, because
+   * they may have failed only through a neighbour. Within each kind, the longest wait comes first.
+   */
   Comparator<Pending> order() {
-    return Comparator.<Pending>comparingLong(entry -> entry.notBefore)
+    return Comparator.<Pending, Boolean>comparing(entry -> entry.wasTriedAlone)
+        .thenComparingLong(entry -> entry.notBefore)
         .thenComparingLong(entry -> entry.index ^ nodeMask);
   }
 

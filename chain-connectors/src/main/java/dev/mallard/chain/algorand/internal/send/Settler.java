@@ -42,8 +42,11 @@ public final class Settler {
   /** One call of a group adds budget, and one more may be needed for references. */
   private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 2;
 
-  /** An entry is given up once this many executions after its window were planned in vain. */
+  /** An entry is given up once this many executions after its window were sent in vain. */
   private static final int LATE_SENDS_MAX = 3;
+
+  /** An entry is also given up if its planning throws more often than this after its window. */
+  private static final int LATE_ERRORS_MAX = 3;
 
   private final BridgeState state;
   private final GroupSender sender;
@@ -214,11 +217,14 @@ public final class Settler {
 
   /**
    * Sends the tasks in one group if they pass together, and otherwise each half on its own. A half
-   * for which no time is left becomes retries.
+   * for which no time is left becomes retries, ahead of the entries that have failed alone.
    */
   private void execute(List<Task> tasks, long clock, BooleanSupplier hasTime)
       throws ChainUnavailableException {
     Task first = tasks.getFirst();
+    if (tasks.size() == 1) {
+      first.pending().onTryAlone();
+    }
     if (!InboxClient.canShow(first.candidate().entry())) {
       giveUpUnshown(first, clock);
       return;
@@ -235,11 +241,13 @@ public final class Settler {
       case Plan.Failed(String reason) -> onFailure(first, reason, clock);
       case Plan.Ready ready -> {
         boolean isHopeless = first.pending().lateSends() >= LATE_SENDS_MAX;
-        tasks.forEach(task -> task.pending().onSent(clock));
+        tasks.forEach(task -> task.pending().postpone(clock));
         sender
             .send(ready.signed())
             .ifPresent(
                 reason -> LOG.debug("stream {}: algod refused an execution: {}", stream, reason));
+        // A send that throws says nothing about the entries, so it does not count.
+        tasks.forEach(task -> task.pending().onSent(clock));
         // The pool runs groups in order, so giving up has no effect if the execution holds.
         if (isHopeless) {
           onFailure(first, "it passes simulations, but no block includes it", clock);
@@ -248,17 +256,20 @@ public final class Settler {
     }
   }
 
-  /** An entry whose planning keeps throwing after its window counts as failing. */
+  /**
+   * An entry whose planning keeps throwing after its window counts as failing. An exception counts
+   * only if another call can be planned, because otherwise algod or the signer is at fault.
+   */
   private Plan plan(List<Task> tasks, long clock) throws ChainUnavailableException {
     try {
       return executions.plan(List.of(), 0, tasks.stream().map(Task::candidate).toList());
     } catch (ChainUnavailableException | RuntimeException e) {
       Pending first = tasks.getFirst().pending();
-      if (tasks.size() == 1 && clock > first.due()) {
-        if (first.lateSends() >= LATE_SENDS_MAX) {
+      if (tasks.size() == 1 && clock > first.due() && sender.canPlan()) {
+        if (first.lateErrors() >= LATE_ERRORS_MAX) {
           return new Plan.Failed("its execution cannot be planned: " + e.getMessage());
         }
-        first.onSent(clock);
+        first.onLateError(clock);
       }
       throw e;
     }

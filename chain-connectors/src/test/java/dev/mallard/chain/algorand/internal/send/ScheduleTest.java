@@ -83,6 +83,20 @@ final class ScheduleTest {
   }
 
   @Test
+  void anEntryThatWasNeverTriedAloneIsRetriedBeforeOlderOnesThatWere() {
+    schedule.update(page(0, Page.ENTRIES, 100), 0, _ -> 0L);
+    schedule.firstTries(0).forEach(Pending::onTryAlone);
+    assertEquals(Page.ENTRIES, failAll(0).size());
+    schedule.update(page(1, 1, 100), 5, _ -> 0L);
+    schedule.firstTries(5).getFirst().onTry(5);
+
+    Pending first = schedule.retries(6).getFirst();
+    assertEquals(Page.ENTRIES + 1, first.index());
+    first.onTryAlone();
+    assertEquals(1, schedule.retries(6).getFirst().index());
+  }
+
+  @Test
   void settledEntriesAreForgottenAndOthersKeepTheirBackOff() {
     schedule.update(page(0, 3, 100), 0, _ -> 0L);
     schedule.update(page(1, 3, 100), 0, _ -> 0L);
