@@ -31,8 +31,8 @@ final class SecurityPageTest {
   @Test
   void everyNamedTestExists() throws IOException {
     StringBuilder sources = new StringBuilder();
-    try (Stream<Path> files = Files.list(Path.of("../contracts-abi/src/test/solidity"))) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> files = Files.walk(Path.of("../contracts-abi/src/test/solidity"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         sources.append(Files.readString(file));
       }
     }
