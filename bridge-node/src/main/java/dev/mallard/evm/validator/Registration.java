@@ -161,6 +161,14 @@ public final class Registration {
     requireModuleStake(planRefresh());
   }
 
+  /** Returns whether the key has too little stake in a module, and the registry still has more. */
+  public boolean hasUnrecordedLoss() throws IOException {
+    return hasStakingModule()
+        && isListed()
+        && bonded().signum() > 0
+        && tooLittleStake(planRefresh()).isPresent();
+  }
+
   private void requireModuleStake(List<Step> refresh) throws IOException {
     Optional<BigInteger> tooLittle = tooLittleStake(refresh);
     if (tooLittle.isPresent()) {

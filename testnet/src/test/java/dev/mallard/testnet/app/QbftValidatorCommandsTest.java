@@ -114,7 +114,10 @@ final class QbftValidatorCommandsTest {
     connect();
     listValidators(chain.admin().address());
     assertContains(refusal(command("join", owner)), "only an active validator of the chain");
-    TestCli.run(command("join", chain.key, authorization(0, authorizedAt.plusSeconds(1))));
+    String newOwner =
+        TestCli.run(command("join", chain.key, authorization(0, authorizedAt.plusSeconds(1))));
+    assertContains(newOwner, NO_STAKE);
+    assertFalse(newOwner.contains(" validates"), newOwner);
 
     chain.send(chain.registry(), chain.registry().noteLosses(ZERO));
     Path config = Path.of(node.config());

@@ -17,6 +17,7 @@ import dev.mallard.evm.validator.AuthorizedOperator;
 import dev.mallard.evm.validator.BondPlan;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.KeyReuse;
+import dev.mallard.evm.validator.LostStake;
 import dev.mallard.evm.validator.Operator;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
@@ -366,7 +367,12 @@ public final class ValidatorCommand extends CommandGroup {
       TransactionOptions.Result result = options.execute(change.plans(context));
       if (result.isDone()) {
         EpochOutlook outlook = context.outlook();
-        new ValidatorText(outlook).advice(subject, 0).forEach(this::println);
+        if (context.registration().hasUnrecordedLoss()) {
+          println(
+              "The node of " + subject.toHex() + " will be left out: " + LostStake.REASON + ".");
+        } else {
+          new ValidatorText(outlook).advice(subject, 0).forEach(this::println);
+        }
         if (outlook.member(subject).orElseThrow().isListed()) {
           printBalance(chain, subject);
         }
