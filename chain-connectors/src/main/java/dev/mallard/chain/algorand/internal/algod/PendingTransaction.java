@@ -1,7 +1,7 @@
 package dev.mallard.chain.algorand.internal.algod;
 
 /**
- * What algod knows about a transaction that is in its pool, or recently was.
+ * The status of a transaction that is in its pool, or recently was.
  *
  * @param confirmedRound the round that includes it, or 0
  * @param poolError why the pool dropped it, or an empty string

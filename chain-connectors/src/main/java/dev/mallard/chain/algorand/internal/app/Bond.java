@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What an owner has bonded for a bridge key, in microALGO.
+ * The bond of a bridge key. Amounts are in microALGO.
  *
  * @param leftFrom the first epoch without the key, or 0 if it has not left
  * @param activeStake its stake in the set before that epoch

@@ -5,8 +5,8 @@ import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes32;
 
 /**
- * What the applications demand for their storage, in microALGO. They return any excess, except for
- * a bond, where it counts as stake.
+ * The storage deposits that the applications require, in microALGO. They return any excess, except
+ * for a bond, where it counts as stake.
  */
 public final class Deposits {
   /** The minimum balance of an account. */

@@ -32,7 +32,7 @@ public final class GroupSender {
   private final BridgeAddress key;
   private final Signer account;
 
-  /** What has become of a sent group. */
+  /** The status of a sent group. */
   public sealed interface Status {
     /** The group is in algod's pool. */
     record Pending() implements Status {}

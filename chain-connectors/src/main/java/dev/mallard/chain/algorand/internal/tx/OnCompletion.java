@@ -2,7 +2,7 @@ package dev.mallard.chain.algorand.internal.tx;
 
 import java.util.Arrays;
 
-/** What an application call does besides running a program. */
+/** The action that an application call takes besides running a program. */
 public enum OnCompletion {
   NO_OP(0),
   OPT_IN(1),

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record Recording(Map<String, String> values, List<Exchange> exchanges) {
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** What selects a response. The path includes the query. */
+  /** The request that selects a response. The path includes the query. */
   public record Request(String step, String method, String path, String bodyHash) {}
 
   /** A request with algod's response, whose body is in base64. */

@@ -122,7 +122,7 @@ class SendingTest {
             remote.send(0, Bytes.EMPTY),
             remote.send(0, Bytes.EMPTY),
             remote.send(0, Bytes.EMPTY));
-    // What an outsider has delivered goes to the next validator that delivers.
+    // The fee for an outsider's delivery goes to the next validator that delivers.
     remote.deliver(
         remote.system(
             TestRemote.SUBMITTER, SystemPayloads.receipt(Outcome.EXECUTED, sent.subList(0, 2))));

@@ -27,7 +27,7 @@ public record TestRecipient(TestBridge bridge, long id) {
   /** Makes it log the bytes that follow, and then succeed. */
   public static final Bytes ECHO = Bytes.of(8);
 
-  /** What it returns unless it is told otherwise. */
+  /** The recipient's default result. */
   public static final Bytes OK = utf8("ok");
 
   public static TestRecipient deploy(TestBridge bridge) throws IOException {
