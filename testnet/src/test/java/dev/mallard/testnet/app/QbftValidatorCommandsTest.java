@@ -116,7 +116,7 @@ final class QbftValidatorCommandsTest {
     assertContains(refusal(command("join", owner)), "only an active validator of the chain");
     String newOwner =
         TestCli.run(command("join", chain.key, authorization(0, authorizedAt.plusSeconds(1))));
-    assertContains(newOwner, NO_STAKE);
+    assertContains(newOwner, NO_STAKE, "Keep it running");
     assertFalse(newOwner.contains(" validates"), newOwner);
 
     chain.send(chain.registry(), chain.registry().noteLosses(ZERO));

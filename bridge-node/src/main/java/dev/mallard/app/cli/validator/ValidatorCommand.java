@@ -370,6 +370,7 @@ public final class ValidatorCommand extends CommandGroup {
         if (context.registration().hasUnrecordedLoss()) {
           println(
               "The node of " + subject.toHex() + " will be left out: " + LostStake.REASON + ".");
+          println("Keep it running until `mallard validator status` says that it may be stopped.");
         } else {
           new ValidatorText(outlook).advice(subject, 0).forEach(this::println);
         }
