@@ -2,8 +2,8 @@ package dev.mallard.api;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.chainfile.ChainListing;
 import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.EscrowCover;

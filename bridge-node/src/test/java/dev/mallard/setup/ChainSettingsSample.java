@@ -3,7 +3,7 @@ package dev.mallard.setup;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.chainfile.ChainListing;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;

@@ -13,7 +13,7 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.chainfile.ChainFiles;
+import dev.mallard.family.ConfiguredChains;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.provider.LedgerChain;
 import java.io.IOException;
@@ -62,7 +62,7 @@ class ReleasedFilesTest {
     EvmChain read = EvmChain.of(config.chain()).orElseThrow();
     assertEquals(ChainSettingsSample.chain().profile(), read.profile());
     assertEquals(List.of(ChainSettingsSample.chain().rpc()), read.rpcUrls());
-    assertEquals(List.of(), ChainFiles.errors(config));
+    assertEquals(List.of(), ConfiguredChains.errors(config));
   }
 
   @Test
@@ -120,7 +120,7 @@ class ReleasedFilesTest {
     assertEquals(
         List.of(release.resolve("chain-1.toml"), release.resolve("chain-2.toml")),
         config.api().chainFiles());
-    assertEquals(List.of(), ChainFiles.errors(config));
+    assertEquals(List.of(), ConfiguredChains.errors(config));
   }
 
   @ParameterizedTest

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.chainfile.ChainListing;
+import dev.mallard.family.chain.ChainListing;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.Charset;

@@ -3,6 +3,8 @@ package dev.mallard.app.cli;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TextFile;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -36,8 +38,8 @@ public final class BridgeOptions extends CommandSupport {
   /** The keystore of the user account that a local test network provides. */
   private static final String USER_KEYSTORE = "user.json";
 
-  /** Matches the {@code bridge} key, which distinguishes a chain file from other TOML files. */
-  private static final Pattern CHAIN = Pattern.compile("(?m)^[ \\t]*bridge[ \\t]*=");
+  /** Matches the keys that distinguish a chain file from other TOML files. */
+  private static final Pattern CHAIN = Pattern.compile("(?m)^[ \\t]*(bridge|outbox-app)[ \\t]*=");
 
   private static final Pattern TABLE = Pattern.compile("(?m)^[ \\t]*\\[");
 
@@ -107,11 +109,11 @@ public final class BridgeOptions extends CommandSupport {
    * chain files. A second file with different contracts on the same chain is an error, or a warning
    * for {@link #COMMANDS_USING_FIRST_DEPLOYMENT}.
    */
-  public List<ChainFile> findChains() throws IOException {
-    List<ChainFile> chains = new ArrayList<>();
+  public List<ChainDescriptor> findDescriptors() throws IOException {
+    List<ChainDescriptor> chains = new ArrayList<>();
     for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
-      ChainFile chain = ChainFile.read(file);
-      Optional<ChainFile> earlier = ChainFile.find(chains, chain.id());
+      ChainDescriptor chain = Families.read(file);
+      Optional<ChainDescriptor> earlier = ChainDescriptor.find(chains, chain.id());
       if (earlier.isEmpty()) {
         chains.add(chain);
       } else if (!earlier.get().outbox().equals(chain.outbox())) {
@@ -121,7 +123,12 @@ public final class BridgeOptions extends CommandSupport {
     return chains;
   }
 
-  private void ignoreOrRefuse(Path file, ChainFile second) throws IOException {
+  /** Returns the EVM chains among {@link #findDescriptors}. */
+  public List<ChainFile> findChains() throws IOException {
+    return ChainFile.among(findDescriptors());
+  }
+
+  private void ignoreOrRefuse(Path file, ChainDescriptor second) throws IOException {
     String problem = file + " describes a second deployment on chain " + second.id();
     String remedy = ": name one file for each chain with --chain";
 
@@ -206,8 +213,8 @@ public final class BridgeOptions extends CommandSupport {
   }
 
   /**
-   * Returns whether a file is a chain file. It is one if it has a top-level TOML key {@code
-   * bridge}; a node's configuration has that key only inside a table.
+   * Returns whether a file is a chain file. It is one if it has a top-level key that {@link #CHAIN}
+   * matches; a node's configuration has those keys only inside a table.
    */
   private static boolean isChainFile(Path file) throws IOException {
     try {

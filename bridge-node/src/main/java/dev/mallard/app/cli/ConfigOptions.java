@@ -5,7 +5,7 @@ import dev.mallard.chain.http.ServerTrust;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.chainfile.ChainFiles;
+import dev.mallard.family.ConfiguredChains;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +44,9 @@ public final class ConfigOptions extends CommandSupport {
   public ConfigResult read() {
     ConfigResult reading = ConfigFile.read(file, System.getenv(), flags);
     List<Mistake> errors =
-        reading instanceof ConfigResult.Valid valid ? ChainFiles.errors(valid.config()) : List.of();
+        reading instanceof ConfigResult.Valid valid
+            ? ConfiguredChains.errors(valid.config())
+            : List.of();
     return errors.isEmpty() ? reading : new ConfigResult.Invalid(errors);
   }
 

@@ -4,7 +4,7 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
-import dev.mallard.evm.chainfile.ChainListing;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,15 +1,11 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -138,7 +134,7 @@ public final class TransactionOptions extends CommandSupport {
     return command().getParseResult().matchedOptionValue("--json", false) ? err() : out();
   }
 
-  public Result execute(TransactionPlan plan) throws IOException {
+  public Result execute(Plan plan) throws IOException {
     return execute(List.of(plan));
   }
 
@@ -147,12 +143,12 @@ public final class TransactionOptions extends CommandSupport {
    * unless this is a dry run. If {@code --key} was given without {@code --yes}, asks for
    * confirmation first.
    */
-  public Result execute(List<TransactionPlan> plans) throws IOException {
+  public Result execute(List<? extends Plan> plans) throws IOException {
     PrintWriter out = progressWriter();
-    List<TransactionPlan> open = new ArrayList<>();
-    for (TransactionPlan plan : plans) {
-      TransactionPlan remaining = plan.remaining();
-      if (!remaining.steps().isEmpty()) {
+    List<Plan> open = new ArrayList<>();
+    for (Plan plan : plans) {
+      Plan remaining = plan.remaining();
+      if (!remaining.descriptions().isEmpty()) {
         open.add(remaining);
         show(remaining, out);
       }
@@ -167,9 +163,8 @@ public final class TransactionOptions extends CommandSupport {
     if (!yes && keystore != null && !isConfirmed()) {
       return Result.REFUSED;
     }
-    for (TransactionPlan work : open) {
-      work.chain().reportTo(progress(out));
-      work.execute(step -> progress(out).accept("done: " + step.description()));
+    for (Plan work : open) {
+      work.run(progress(out));
     }
     return Result.DONE;
   }
@@ -188,30 +183,18 @@ public final class TransactionOptions extends CommandSupport {
         .startsWith("y");
   }
 
-  private static void show(TransactionPlan plan, PrintWriter out) throws IOException {
-    Wallet payer = plan.payer();
-    BigInteger balance = plan.chain().balance(payer.address());
-    BigInteger cost = plan.cost();
-    out.println("On chain " + plan.chain().chainId() + ", account " + payer.address() + " will");
-    for (Step step : plan.steps()) {
-      out.println("  - " + step.description());
-    }
-    out.println(
-        "  for about "
-            + Amounts.rounded(cost)
-            + " native tokens; it has "
-            + Amounts.rounded(balance)
-            + ".");
-    if (balance.compareTo(cost) < 0) {
+  private static void show(Plan plan, PrintWriter out) throws IOException {
+    Plan.Estimate estimate = plan.estimate();
+    String label = estimate.currency().label();
+    String cost = estimate.currency().rounded(estimate.cost());
+    String balance = estimate.currency().rounded(estimate.balance());
+    out.println("On chain " + estimate.chain() + ", account " + estimate.payer() + " will");
+    plan.descriptions().forEach(step -> out.println("  - " + step));
+    out.println("  for about " + cost + " " + label + "; it has " + balance + ".");
+    if (estimate.balance().compareTo(estimate.cost()) < 0) {
       throw new IOException(
-          "account "
-              + payer.address()
-              + " on chain "
-              + plan.chain().chainId()
-              + " has "
-              + Amounts.rounded(balance)
-              + " native tokens and needs about "
-              + Amounts.rounded(cost)
+          ("account " + estimate.payer() + " on chain " + estimate.chain())
+              + (" has " + balance + " " + label + " and needs about " + cost)
               + ": send it some with `mallard key send`");
     }
   }

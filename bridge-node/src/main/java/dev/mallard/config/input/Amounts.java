@@ -69,7 +69,15 @@ public final class Amounts {
    * to display costs and balances.
    */
   public static String rounded(BigInteger wei) {
-    return ofWei(wei, DISPLAY_ROUNDING);
+    return rounded(wei, NATIVE_DECIMALS);
+  }
+
+  /** Formats an amount of a token's smallest unit, rounded up to three significant digits. */
+  public static String rounded(BigInteger units, int decimals) {
+    return new BigDecimal(units, decimals)
+        .round(DISPLAY_ROUNDING)
+        .stripTrailingZeros()
+        .toPlainString();
   }
 
   /** Converts a decimal amount of native tokens to wei. */

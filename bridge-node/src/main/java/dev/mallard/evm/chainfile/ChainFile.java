@@ -1,8 +1,5 @@
 package dev.mallard.evm.chainfile;
 
-import dev.mallard.chain.AtomicFile;
-import dev.mallard.chain.Mistake;
-import dev.mallard.chain.TextFile;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.config.ChainFileVersion;
@@ -10,15 +7,16 @@ import dev.mallard.config.TomlFields;
 import dev.mallard.config.TomlText;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.config.input.Urls;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainFileReader;
+import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.chain.PrivateRpcFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,7 +24,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlParseResult;
 
 /**
  * The chain file: the description of Mallard's contracts on one chain, which its administrator
@@ -51,11 +48,13 @@ public record ChainFile(
     List<BridgeAddress> tokens,
     ChainProfile profile,
     ChainListing listing,
-    Optional<BridgeAddress> gateway) {
+    Optional<BridgeAddress> gateway)
+    implements ChainDescriptor {
   private static final Set<String> KEYS =
       Stream.concat(
               Stream.of(
                   ChainFileVersion.KEY,
+                  FAMILY_KEY,
                   "id",
                   "rpc",
                   "outbox",
@@ -105,7 +104,7 @@ public record ChainFile(
         Optional.empty());
   }
 
-  /** Returns a copy with another RPC URL. */
+  @Override
   public ChainFile withRpc(URI otherRpc) {
     return copy(otherRpc, tokens, profile, listing, gateway);
   }
@@ -155,7 +154,7 @@ public record ChainFile(
 
   /** Returns the first of the files that describes the given chain. */
   public static Optional<ChainFile> find(List<ChainFile> files, RsmId chain) {
-    return files.stream().filter(file -> file.id.equals(chain)).findFirst();
+    return ChainDescriptor.find(files, chain);
   }
 
   /** Returns the chain id as a {@code BigInteger}, as contract wrappers take it. */
@@ -163,71 +162,46 @@ public record ChainFile(
     return BigInteger.valueOf(id.value());
   }
 
-  /** Returns a copy that uses a private RPC URL and keeps the current public URL. */
+  @Override
   public ChainFile withPrivateRpc(URI privateRpc) {
     return withRpc(privateRpc).with(listing.withPublicRpc(Optional.of(publicRpc())));
   }
 
-  /**
-   * Returns the RPC URL to publish: the public URL, if one is set, or else {@link #rpc} without its
-   * secrets.
-   */
-  public URI publicRpc() {
-    return listing.publicRpc().orElseGet(() -> Urls.withoutSecrets(rpc));
+  @Override
+  public String family() {
+    return DEFAULT_FAMILY;
   }
 
-  /** Returns the chain's name as the file gives it, or else "Chain" followed by its id. */
-  public String name() {
-    return listing.name().orElse("Chain " + id);
+  /** Returns the EVM chains among the files. */
+  public static List<ChainFile> among(List<? extends ChainDescriptor> files) {
+    return files.stream().filter(ChainFile.class::isInstance).map(ChainFile.class::cast).toList();
   }
 
   /**
-   * Reads a chain file, and the {@link PrivateRpcFile} beside it if there is one.
+   * Reads an EVM chain's file, and the {@link PrivateRpcFile} beside it if there is one.
    *
-   * @throws IOException if the file is unreadable or invalid; the message lists all errors
+   * @throws IOException if the file is unreadable, invalid or of another family
    */
   public static ChainFile read(Path file) throws IOException {
-    String text;
-    try {
-      text = TextFile.read(file);
-    } catch (NoSuchFileException absent) {
-      throw new IOException(
-          file + " does not exist; the chain's administrator creates it with `mallard deploy`",
-          absent);
-    }
-    List<Mistake> errors = new ArrayList<>();
-    Optional<ChainFile> read =
-        TomlText.parse(text, errors, TomlText::redactQuotes).flatMap(toml -> read(toml, errors));
-    if (read.isEmpty() || !errors.isEmpty()) {
-      throw new IOException(
-          file + ": " + errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
-    }
-    return PrivateRpcFile.beside(file).read().map(read.get()::withPrivateRpc).orElse(read.get());
+    return (ChainFile)
+        ChainFileReader.read(
+            file,
+            (family, fields) -> {
+              if (!family.equals(DEFAULT_FAMILY)) {
+                throw new IOException(
+                    file
+                        + " describes a chain of the family "
+                        + TomlText.quoted(family)
+                        + ", but this command supports only EVM chains");
+              }
+              return parse(fields);
+            });
   }
 
-  /**
-   * Replaces a chain file atomically. If {@link #rpc} differs from the public URL, it is written to
-   * the {@link PrivateRpcFile} beside the chain file; otherwise that private file is deleted.
-   */
-  public void write(Path file) throws IOException {
-    PrivateRpcFile secret = PrivateRpcFile.beside(file);
-    if (rpc.equals(publicRpc())) {
-      Files.deleteIfExists(secret.path());
-    } else {
-      secret.write(rpc);
-    }
-    AtomicFile.write(file, toToml());
-  }
-
-  private static Optional<ChainFile> read(TomlParseResult toml, List<Mistake> errors) {
-    TomlFields fields = new TomlFields(toml, "", errors);
-    if (!ChainFileVersion.isReadable(fields)) {
-      return Optional.empty();
-    }
+  /** Parses the keys of an EVM chain's file, and records all errors in {@code fields}. */
+  public static Optional<ChainFile> parse(TomlFields fields) {
     Optional<Long> id = fields.positive("id", "write the chain id");
-    Optional<URI> rpc =
-        fields.parsed(
-            "rpc", "write an address like http://host:port", text -> Urls.parse(text, Urls.HTTP));
+    Optional<URI> rpc = ChainFileReader.rpc(fields);
     Optional<BridgeAddress> outbox = fields.parsed("outbox", ADDRESS, Eip55::parseOrZero);
     Optional<BridgeAddress> inbox = fields.parsed("inbox", ADDRESS, Eip55::parseOrZero);
     Optional<BridgeAddress> registry = fields.parsed("registry", ADDRESS, Eip55::parseOrZero);
@@ -242,7 +216,7 @@ public record ChainFile(
             key -> fields.raw(key.toString()),
             (key, remedy) -> fields.note(key.toString(), remedy));
     fields.noteUnknownKeys(KEYS);
-    if (!errors.isEmpty()) {
+    if (Stream.of(id, rpc, outbox, inbox, registry, bridge, block).anyMatch(Optional::isEmpty)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -275,7 +249,7 @@ public record ChainFile(
     return List.of();
   }
 
-  /** Returns the TOML text that {@link #read} parses. It contains only the public RPC URL. */
+  @Override
   public String toToml() {
     String listed = withRpc(publicRpc()).listing().toToml();
     return String.format(

@@ -2,7 +2,7 @@ package dev.mallard.evm.client;
 
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.chainfile.ChainListing;
+import dev.mallard.family.chain.ChainListing;
 import java.util.Map;
 import java.util.OptionalInt;
 

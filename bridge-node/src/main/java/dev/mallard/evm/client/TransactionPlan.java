@@ -1,6 +1,8 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.chain.Plan;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -12,7 +14,7 @@ import java.util.function.Consumer;
  *
  * @param value the wei that the steps transfer in total, excluding gas
  */
-public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) {
+public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) implements Plan {
   public TransactionPlan {
     steps = List.copyOf(steps);
   }
@@ -22,7 +24,25 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
     return payer.chain();
   }
 
-  /** Returns a plan with only the steps that are not yet complete on chain. */
+  @Override
+  public List<String> descriptions() {
+    return steps.stream().map(Step::description).toList();
+  }
+
+  @Override
+  public Estimate estimate() throws IOException {
+    BigInteger balance = chain().balance(payer.address());
+    return new Estimate(
+        Long.toString(chain().chainId()), payer.address(), cost(), balance, Currency.EVM);
+  }
+
+  @Override
+  public void run(Consumer<String> progress) throws IOException {
+    chain().reportTo(progress);
+    execute(step -> progress.accept("done: " + step.description()));
+  }
+
+  @Override
   public TransactionPlan remaining() throws IOException {
     List<Step> remaining = new ArrayList<>();
     for (Step step : steps) {

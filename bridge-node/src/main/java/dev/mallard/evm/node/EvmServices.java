@@ -4,8 +4,9 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.audit.GovernanceSource;
-import dev.mallard.evm.chainfile.ChainFiles;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.family.ConfiguredChains;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.node.ContractServices;
 import dev.mallard.provider.EvmChain;
@@ -22,19 +23,19 @@ import java.util.Optional;
 public final class EvmServices implements ContractServices {
   @Override
   public BridgeGuide guide(NodeConfig config) throws IOException {
-    return QuoteService.open(ChainFiles.read(config));
+    return QuoteService.open(ChainFile.among(ConfiguredChains.read(config)));
   }
 
   @Override
   public List<GovernanceFeed> governance(NodeConfig config) throws IOException {
-    return GovernanceSource.of(config, ChainFiles.read(config)).stream()
+    return GovernanceSource.of(config, ChainFile.among(ConfiguredChains.read(config))).stream()
         .map(source -> new GovernanceFeed(source.id(), source::read, source::close))
         .toList();
   }
 
   @Override
   public List<FeeFeed> fees(NodeConfig config) throws IOException {
-    return FeeSource.of(config, ChainFiles.read(config)).stream()
+    return FeeSource.of(config, ChainFile.among(ConfiguredChains.read(config))).stream()
         .map(source -> new FeeFeed(source.stream(), source::read, source::close))
         .toList();
   }

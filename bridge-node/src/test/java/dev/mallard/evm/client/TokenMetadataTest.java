@@ -3,8 +3,8 @@ package dev.mallard.evm.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.chainfile.ChainListing;
 import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -3,11 +3,13 @@ package dev.mallard.chain.algorand;
 import dev.mallard.chain.TextFile;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.chain.spi.NodeContext;
+import dev.mallard.chain.spi.Notation;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -23,6 +25,9 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** Provides the {@code algorand} chain family: Algorand networks with the bridge's applications. */
 public final class AlgorandProvider implements ConnectorProvider {
+  /** The family's name in configurations and chain files. */
+  public static final String FAMILY = "algorand";
+
   static final String URLS = "algod-urls";
   static final String TOKEN_FILE = "algod-token-file";
   static final String GENESIS_HASH = "genesis-hash";
@@ -31,9 +36,19 @@ public final class AlgorandProvider implements ConnectorProvider {
   static final String REGISTRY = "registry-app";
   static final String DEPLOYMENT = "deployment-block";
 
+  /** Returns a configured chain's options, or empty if it belongs to another family. */
+  public static Optional<AlgorandOptions> optionsOf(ConfiguredChain chain) {
+    return chain instanceof Network network ? Optional.of(network.options()) : Optional.empty();
+  }
+
   @Override
   public String family() {
-    return "algorand";
+    return FAMILY;
+  }
+
+  @Override
+  public Notation notation() {
+    return new AlgorandNotation();
   }
 
   @Override
@@ -55,7 +70,7 @@ public final class AlgorandProvider implements ConnectorProvider {
         settings.text(
             GENESIS_HASH,
             "write the network's genesis hash in base64, as `goal node status` prints it",
-            AlgorandProvider::hash);
+            AlgorandProvider::parseGenesisHash);
     Optional<Long> outbox = settings.number(OUTBOX, 1, Long.MAX_VALUE);
     Optional<Long> inbox = settings.number(INBOX, 1, Long.MAX_VALUE);
     Optional<Long> registry = settings.number(REGISTRY, 1, Long.MAX_VALUE);
@@ -83,7 +98,7 @@ public final class AlgorandProvider implements ConnectorProvider {
     }
     Optional<String> token;
     try {
-      token = Optional.of(TextFile.read(file.get()).strip()).filter(text -> text.matches("[!-~]+"));
+      token = Optional.of(TextFile.read(file.get()).strip()).filter(TokenUrl::isValid);
     } catch (IOException unreadable) {
       token = Optional.empty();
     }
@@ -95,7 +110,8 @@ public final class AlgorandProvider implements ConnectorProvider {
     return token;
   }
 
-  private static Optional<Bytes32> hash(String base64) {
+  /** Parses a genesis hash, or returns empty if the text is not 32 bytes in base64. */
+  public static Optional<Bytes32> parseGenesisHash(String base64) {
     try {
       return Optional.of(Base64.getDecoder().decode(base64))
           .filter(bytes -> bytes.length == Bytes32.SIZE)

@@ -11,6 +11,11 @@ public interface ConnectorProvider {
   /** Returns the value of {@code chain.family} that selects this provider. */
   String family();
 
+  /** Returns how this family's users write addresses and ids. */
+  default Notation notation() {
+    return Notation.HEX;
+  }
+
   /**
    * Returns this family's keys in the {@code [chain]} table, such as {@code rpc-urls}. Environment
    * variables and flags may also set them.

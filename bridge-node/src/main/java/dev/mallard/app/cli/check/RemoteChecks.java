@@ -3,12 +3,12 @@ package dev.mallard.app.cli.check;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.chainfile.ChainFiles;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.family.ConfiguredChains;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -57,7 +57,7 @@ final class RemoteChecks {
       notCompared(remote, "this chain has no contracts", manualRemedy);
       return;
     }
-    List<ChainFile> files = ChainFiles.read(config);
+    List<ChainFile> files = ChainFile.among(ConfiguredChains.read(config));
     DeployedChain localChain = local(own.get(), ChainFile.find(files, config.chain().id()));
     try (ChainClient _ = localChain.chain()) {
       add(DeploymentCheck.run(localChain));

@@ -10,11 +10,11 @@ import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.chainfile.ChainFiles;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.EpochFees;
 import dev.mallard.evm.validator.FeeAccount;
+import dev.mallard.family.ConfiguredChains;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.keys.SigningDomain;
@@ -146,7 +146,7 @@ final class ValidatorFeesCommand extends BaseCommand {
 
   private int processFromConfig(NodeConfig node, BridgeAddress key) throws IOException {
     List<ChainFile> chosen = bridge.isChosen() ? bridge.findChains() : List.of();
-    List<ChainFile> configured = ChainFiles.read(node);
+    List<ChainFile> configured = ChainFile.among(ConfiguredChains.read(node));
     List<FeeChain> chains = new ArrayList<>();
     for (NodeConfig.Remote remote : node.remotes()) {
       if (remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet.state;
 
-import dev.mallard.evm.chainfile.ChainListing;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
 import java.util.Arrays;

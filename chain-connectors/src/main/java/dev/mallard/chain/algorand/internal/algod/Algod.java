@@ -32,7 +32,10 @@ public final class Algod {
   private final AlgodHttp http;
   private final AlgodHttp longPoll;
 
-  /** Creates a client without connecting. The API token may be empty. */
+  /**
+   * Creates a client without connecting. The API token may be empty; one in the URL takes
+   * precedence.
+   */
   public Algod(URI url, String token) {
     this(url, token, TIMEOUT);
   }

@@ -3,6 +3,7 @@ package dev.mallard.chain.algorand.internal.algod;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.chain.http.TokenUrl;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -24,14 +25,14 @@ final class AlgodHttp {
     byte[] send() throws IOException;
   }
 
-  AlgodHttp(URI url, String token, Duration timeout) {
+  AlgodHttp(URI url, String defaultToken, Duration timeout) {
+    this.token = TokenUrl.token(url).orElse(defaultToken);
     // The JDK would quote an invalid header value in its exception.
     if (!token.matches("[!-~]*")) {
       throw new IllegalArgumentException("the API token must be printable ASCII without spaces");
     }
     HttpEndpoint plain = new HttpEndpoint(url, timeout, RESPONSE_BYTES_MAX);
     this.endpoint = token.isEmpty() ? plain : plain.withHeader("X-Algo-API-Token", token);
-    this.token = token;
   }
 
   String name() {

@@ -1,4 +1,4 @@
-package dev.mallard.evm.chainfile;
+package dev.mallard.family.chain;
 
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.SecretFile;

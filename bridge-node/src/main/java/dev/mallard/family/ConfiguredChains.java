@@ -1,8 +1,8 @@
-package dev.mallard.evm.chainfile;
+package dev.mallard.family;
 
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.provider.EvmChain;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
  * Loads the chain files that a node's configuration lists, and checks that they describe the node's
  * own bridge.
  */
-public final class ChainFiles {
+public final class ConfiguredChains {
   private static final String KEY = "api.chain-files";
 
   private final NodeConfig config;
   private final List<Mistake> errors = new ArrayList<>();
-  private final List<ChainFile> chains = new ArrayList<>();
+  private final List<ChainDescriptor> chains = new ArrayList<>();
 
-  private ChainFiles(NodeConfig config) {
+  private ConfiguredChains(NodeConfig config) {
     this.config = config;
     config.api().chainFiles().forEach(this::read);
     boolean isOwnMissing = chains.stream().noneMatch(chain -> isOwn(chain));
@@ -43,8 +43,8 @@ public final class ChainFiles {
    *
    * @throws IOException if any file is invalid; the message lists all errors
    */
-  public static List<ChainFile> read(NodeConfig config) throws IOException {
-    ChainFiles files = new ChainFiles(config);
+  public static List<ChainDescriptor> read(NodeConfig config) throws IOException {
+    ConfiguredChains files = new ConfiguredChains(config);
     if (!files.errors.isEmpty()) {
       throw new IOException(
           files.errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
@@ -54,12 +54,12 @@ public final class ChainFiles {
 
   /** Returns all errors in the configured chain files. */
   public static List<Mistake> errors(NodeConfig config) {
-    return List.copyOf(new ChainFiles(config).errors);
+    return List.copyOf(new ConfiguredChains(config).errors);
   }
 
   private void read(Path file) {
     try {
-      ChainFile chain = ChainFile.read(file);
+      ChainDescriptor chain = Families.read(file);
       Optional<String> remedy = remedy(chain);
       if (remedy.isPresent()) {
         addError(file, remedy.get());
@@ -75,7 +75,7 @@ public final class ChainFiles {
     errors.add(new Mistake(KEY, file.toString(), remedy));
   }
 
-  private boolean isOwn(ChainFile chain) {
+  private boolean isOwn(ChainDescriptor chain) {
     return chain.id().equals(config.chain().id());
   }
 
@@ -84,13 +84,14 @@ public final class ChainFiles {
    * configuration; otherwise empty. The node passes these files on to users, so a wrong contract
    * address would make them send messages that no node relays.
    */
-  private Optional<String> remedy(ChainFile chain) {
+  private Optional<String> remedy(ChainDescriptor chain) {
     if (chains.stream().anyMatch(other -> other.id().equals(chain.id()))) {
       return Optional.of("remove it: chain " + chain.id() + " is already listed");
     }
     if (isOwn(chain)) {
-      return EvmChain.of(config.chain())
-          .flatMap(own -> remedy("outbox", chain.outbox(), "chain.outbox", own.outbox()))
+      return Families.of(config.chain())
+          .flatMap(family -> family.outboxOf(config.chain()))
+          .flatMap(own -> remedy("outbox", chain.outbox(), "chain.outbox", own))
           .or(() -> remedy("inbox", chain.inbox(), "chain.inbox", config.chain().inbox()));
     }
     return config.remotes().stream()

@@ -1,4 +1,4 @@
-package dev.mallard.evm.chainfile;
+package dev.mallard.family.chain;
 
 import dev.mallard.chain.Printable;
 import dev.mallard.config.TomlFields;
@@ -28,7 +28,7 @@ public record ChainListing(
           Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
   /** The listing's keys in a chain file, in the order of the record's components. */
-  static final List<String> KEYS =
+  public static final List<String> KEYS =
       List.of("public-rpc", "name", "native-symbol", "native-name", "explorer");
 
   private static final int NAME_CHARS_MAX = 64;
@@ -73,7 +73,7 @@ public record ChainListing(
     return url;
   }
 
-  static ChainListing read(TomlFields fields) {
+  public static ChainListing read(TomlFields fields) {
     return new ChainListing(
         fields.parsedIfAny("public-rpc", "write a public RPC URL", ChainListing::parseUrl),
         fields.parsedIfAny("name", "write the chain's name", ChainListing::parseName),
@@ -92,12 +92,12 @@ public record ChainListing(
         explorer.or(base::explorer));
   }
 
-  ChainListing withPublicRpc(Optional<URI> url) {
+  public ChainListing withPublicRpc(Optional<URI> url) {
     return new ChainListing(url, name, nativeSymbol, nativeName, explorer);
   }
 
   /** Returns one TOML line for each value that is set. */
-  String toToml() {
+  public String toToml() {
     List<Optional<?>> values = List.of(publicRpc, name, nativeSymbol, nativeName, explorer);
     StringBuilder toml = new StringBuilder();
     for (int i = 0; i < KEYS.size(); i++) {

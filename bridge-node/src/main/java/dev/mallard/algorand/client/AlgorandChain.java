@@ -1,0 +1,94 @@
+package dev.mallard.algorand.client;
+
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes32;
+
+/** A deployment on Algorand, and the algod through which it is read. It holds nothing to close. */
+public record AlgorandChain(AlgorandChainFile file, Algod algod) {
+  /** The unit of Algorand's native token. */
+  public static final Currency ALGO = new Currency("ALGO", 6);
+
+  /** Connects to the file's algod, and verifies the network, the programs and the chain id. */
+  public static AlgorandChain connect(AlgorandChainFile file) throws IOException {
+    AlgorandChain chain = new AlgorandChain(file, new Algod(file.rpc(), ""));
+    try {
+      chain.verify();
+    } catch (AlgodException.Unauthorized refused) {
+      throw new IOException(
+          refused.getMessage()
+              + ": write http://token:TOKEN@HOST:PORT into a file beside the file of chain "
+              + file.id()
+              + ", with the same name and the ending .rpc; in node.toml, set chain.algod-token-file",
+          refused);
+    }
+    return chain;
+  }
+
+  /** Connects to a node's own chain, through the first of its algods that works. */
+  public static AlgorandChain connect(NodeConfig.Chain chain) throws IOException {
+    IOException last = new IOException("chain " + chain.id() + " is not an Algorand network");
+    for (AlgorandChainFile file : AlgorandChainFile.of(chain)) {
+      try {
+        return connect(file);
+      } catch (IOException failed) {
+        last = failed;
+      }
+    }
+    throw last;
+  }
+
+  public RsmId id() {
+    return file.id();
+  }
+
+  public BridgeApps apps() {
+    return file.apps();
+  }
+
+  public BridgeReader reader() {
+    return new BridgeReader(algod, apps());
+  }
+
+  /** Returns the account that the key controls on this network. */
+  public AlgorandWallet wallet(BridgeSigner key) {
+    return AlgorandWallet.of(algod, file.genesisHash(), key);
+  }
+
+  private void verify() throws IOException {
+    Bytes32 genesisHash = algod.genesisHash();
+    if (!genesisHash.equals(file.genesisHash())) {
+      throw new IOException(
+          ("algod at " + algod.name() + " is not on the network of chain " + id())
+              + (": its genesis hash is " + genesisHash.toBase64String())
+              + (", not " + file.genesisHash().toBase64String()));
+    }
+    if (!deployedApps().equals(Optional.of(apps()))) {
+      throw new IOException(
+          ("the applications of chain " + id() + " are not one complete deployment of this release")
+              + ": check their ids, and that algod is in sync");
+    }
+    RsmId deployed = reader().globals().settings().chain();
+    if (!deployed.equals(id())) {
+      throw new IOException(
+          ("Outbox " + apps().outbox().id() + " belongs to chain " + deployed)
+              + (", not " + id() + ": correct the id"));
+    }
+  }
+
+  private Optional<BridgeApps> deployedApps() throws AlgodException {
+    try {
+      return BridgeReader.find(algod, apps().outbox().id());
+    } catch (AlgodException.NotFound absent) {
+      return Optional.empty();
+    }
+  }
+}

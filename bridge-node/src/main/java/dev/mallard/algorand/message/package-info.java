@@ -1,0 +1,5 @@
+/** Algorand's operations for finding and counting messages. */
+@NullMarked
+package dev.mallard.algorand.message;
+
+import org.jspecify.annotations.NullMarked;

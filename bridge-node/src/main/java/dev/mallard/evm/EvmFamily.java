@@ -1,0 +1,103 @@
+package dev.mallard.evm;
+
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.config.TomlFields;
+import dev.mallard.evm.account.EvmAccounts;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.check.EvmChecks;
+import dev.mallard.evm.connect.EvmConnections;
+import dev.mallard.evm.deploy.EvmDeployments;
+import dev.mallard.evm.message.EvmMessages;
+import dev.mallard.evm.node.EvmNodeFeeds;
+import dev.mallard.evm.replace.EvmReplacements;
+import dev.mallard.evm.setup.EvmNodeSetup;
+import dev.mallard.evm.validator.EvmValidators;
+import dev.mallard.family.Family;
+import dev.mallard.family.account.Accounts;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.check.Checks;
+import dev.mallard.family.connect.Connections;
+import dev.mallard.family.deploy.Deployments;
+import dev.mallard.family.message.Messages;
+import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.replace.Replacements;
+import dev.mallard.family.setup.NodeSetup;
+import dev.mallard.family.validator.Validators;
+import dev.mallard.provider.EvmChain;
+import dev.mallard.stake.BridgeAddress;
+import java.util.Optional;
+
+/** The family of EVM chains. */
+public final class EvmFamily implements Family {
+  @Override
+  public String name() {
+    return ChainDescriptor.DEFAULT_FAMILY;
+  }
+
+  @Override
+  public Notation notation() {
+    return Notation.HEX;
+  }
+
+  @Override
+  public Currency currency() {
+    return Currency.EVM;
+  }
+
+  @Override
+  public Optional<ChainFile> parse(TomlFields fields) {
+    return ChainFile.parse(fields);
+  }
+
+  @Override
+  public Optional<BridgeAddress> outboxOf(NodeConfig.Chain chain) {
+    return EvmChain.of(chain).map(EvmChain::outbox);
+  }
+
+  @Override
+  public Accounts accounts() {
+    return new EvmAccounts();
+  }
+
+  @Override
+  public Deployments deployments() {
+    return new EvmDeployments();
+  }
+
+  @Override
+  public NodeSetup nodeSetup() {
+    return new EvmNodeSetup();
+  }
+
+  @Override
+  public Validators validators() {
+    return new EvmValidators();
+  }
+
+  @Override
+  public Connections connections() {
+    return new EvmConnections();
+  }
+
+  @Override
+  public Checks checks() {
+    return new EvmChecks();
+  }
+
+  @Override
+  public Messages messages() {
+    return new EvmMessages();
+  }
+
+  @Override
+  public Replacements replacements() {
+    return new EvmReplacements();
+  }
+
+  @Override
+  public NodeFeeds nodeFeeds() {
+    return new EvmNodeFeeds();
+  }
+}

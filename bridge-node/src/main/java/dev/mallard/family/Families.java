@@ -1,0 +1,62 @@
+package dev.mallard.family;
+
+import dev.mallard.config.NodeConfig;
+import dev.mallard.config.TomlFields;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainFileReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.Collectors;
+
+/** Finds the {@link Family} of a chain. */
+public final class Families {
+  private static final List<Family> ALL =
+      ServiceLoader.load(Family.class, Family.class.getClassLoader()).stream()
+          .map(ServiceLoader.Provider::get)
+          .toList();
+
+  private Families() {}
+
+  /** Returns all families, beginning with the default one. */
+  public static List<Family> all() {
+    return ALL;
+  }
+
+  public static Optional<Family> named(String name) {
+    return ALL.stream().filter(family -> family.name().equals(name)).findFirst();
+  }
+
+  public static Family of(ChainDescriptor chain) {
+    return named(chain.family()).orElseThrow();
+  }
+
+  /** Returns the family of a node's own chain, or empty if that chain has no contracts. */
+  public static Optional<Family> of(NodeConfig.Chain chain) {
+    return ALL.stream().filter(family -> family.outboxOf(chain).isPresent()).findFirst();
+  }
+
+  /** Returns the family of a node's own chain, and fails if that chain has no contracts. */
+  public static Family require(NodeConfig.Chain chain) throws IOException {
+    String message = "chain " + chain.id() + " has no contracts, which this command requires";
+    return of(chain).orElseThrow(() -> new IOException(message));
+  }
+
+  /** Reads a chain file of any family. */
+  public static ChainDescriptor read(Path file) throws IOException {
+    return ChainFileReader.read(file, Families::parse);
+  }
+
+  private static Optional<? extends ChainDescriptor> parse(String name, TomlFields fields) {
+    Optional<Family> family = named(name);
+    if (family.isEmpty()) {
+      fields.note(
+          ChainDescriptor.FAMILY_KEY,
+          "write " + ALL.stream().map(Family::name).collect(Collectors.joining(" or ")));
+      return Optional.empty();
+    }
+    return family.get().parse(fields);
+  }
+}

@@ -1,0 +1,68 @@
+package dev.mallard.family;
+
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.config.TomlFields;
+import dev.mallard.family.account.Accounts;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.check.Checks;
+import dev.mallard.family.connect.Connections;
+import dev.mallard.family.deploy.Deployments;
+import dev.mallard.family.message.Messages;
+import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.replace.Replacements;
+import dev.mallard.family.setup.NodeSetup;
+import dev.mallard.family.validator.Validators;
+import dev.mallard.stake.BridgeAddress;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/**
+ * A family of chains with the bridge's contracts, as commands and the REST API use it.
+ * Implementations are found by {@link ServiceLoader}. A family's operations accept only its own
+ * chain files for the chain that they act on.
+ */
+public interface Family {
+  /** Returns the family's name in chain files and configurations. */
+  String name();
+
+  /** Returns how this family's users write addresses and ids. */
+  Notation notation();
+
+  /** Returns the unit of the native token. */
+  Currency currency();
+
+  /** Parses the keys of a chain file, and records all errors in {@code fields}. */
+  Optional<? extends ChainDescriptor> parse(TomlFields fields);
+
+  /** Returns the Outbox of a node's own chain, or empty if the chain belongs to another family. */
+  Optional<BridgeAddress> outboxOf(NodeConfig.Chain chain);
+
+  /** Returns the operations for balances and payments in the native token. */
+  Accounts accounts();
+
+  /** Returns the operations for probing a chain and deploying the contracts. */
+  Deployments deployments();
+
+  /** Returns the operations for writing a new node's configuration. */
+  NodeSetup nodeSetup();
+
+  /** Returns the operations for joining, leaving and listing the validator set. */
+  Validators validators();
+
+  /** Returns the operations for connecting a chain to another. */
+  Connections connections();
+
+  /** Returns the operations for checking a node's configuration against its chain. */
+  Checks checks();
+
+  /** Returns the operations for finding and counting messages. */
+  Messages messages();
+
+  /** Returns the operations for replacing a remote validator set after notice. */
+  Replacements replacements();
+
+  /** Returns the operations for the data that a running node reads from the contracts. */
+  NodeFeeds nodeFeeds();
+}

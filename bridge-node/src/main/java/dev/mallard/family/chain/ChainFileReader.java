@@ -1,0 +1,70 @@
+package dev.mallard.family.chain;
+
+import dev.mallard.chain.Mistake;
+import dev.mallard.chain.TextFile;
+import dev.mallard.config.ChainFileVersion;
+import dev.mallard.config.TomlFields;
+import dev.mallard.config.TomlText;
+import dev.mallard.config.input.Urls;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reads the parts of a chain file that are the same for all families. */
+public final class ChainFileReader {
+  private ChainFileReader() {}
+
+  /** Parses the keys of a chain file. */
+  @FunctionalInterface
+  public interface Parser {
+    /**
+     * Returns the file's content. May return empty only after it has recorded an error in {@code
+     * fields}.
+     */
+    Optional<? extends ChainDescriptor> parse(String family, TomlFields fields) throws IOException;
+  }
+
+  /**
+   * Reads a chain file, and the {@link PrivateRpcFile} beside it if there is one.
+   *
+   * @throws IOException if the file is unreadable or invalid; the message lists all errors
+   */
+  public static ChainDescriptor read(Path file, Parser parser) throws IOException {
+    String text;
+    try {
+      text = TextFile.read(file);
+    } catch (NoSuchFileException absent) {
+      throw new IOException(
+          file + " does not exist; the chain's administrator creates it with `mallard deploy`",
+          absent);
+    }
+    List<Mistake> errors = new ArrayList<>();
+    Optional<TomlFields> fields =
+        TomlText.parse(text, errors, TomlText::redactQuotes)
+            .map(toml -> new TomlFields(toml, "", errors))
+            .filter(ChainFileVersion::isReadable);
+    Optional<? extends ChainDescriptor> read = Optional.empty();
+    if (fields.isPresent()) {
+      Object family =
+          fields.get().raw(ChainDescriptor.FAMILY_KEY).orElse(ChainDescriptor.DEFAULT_FAMILY);
+      read = parser.parse(family.toString(), fields.get());
+    }
+    if (read.isEmpty() || !errors.isEmpty()) {
+      throw new IOException(
+          file + ": " + errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+    }
+    ChainDescriptor chain = read.get();
+    return PrivateRpcFile.beside(file).read().map(chain::withPrivateRpc).orElse(chain);
+  }
+
+  /** Reads the required key {@code rpc}. */
+  public static Optional<URI> rpc(TomlFields fields) {
+    return fields.parsed(
+        "rpc", "write an address like http://host:port", text -> Urls.parse(text, Urls.HTTP));
+  }
+}

@@ -1,0 +1,34 @@
+package dev.mallard.family.chain;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The steps that one account is about to take on one chain. Commands show them before they run. */
+public interface Plan {
+  /** Returns a plan with only the steps that are not yet complete on chain. */
+  Plan remaining() throws IOException;
+
+  /** Describes each step in the imperative, as in "deploy the Outbox". */
+  List<String> descriptions();
+
+  /** Estimates the cost of all steps, and reads the payer's balance. */
+  Estimate estimate() throws IOException;
+
+  /**
+   * Executes the steps in order.
+   *
+   * @param progress receives a line for each completed step, and during long waits
+   */
+  void run(Consumer<String> progress) throws IOException;
+
+  /**
+   * A plan's cost and its payer's spendable balance, in the currency's smallest unit.
+   *
+   * @param chain the chain's id, or its network's name if it has no id yet
+   * @param payer the account in the chain's notation
+   */
+  record Estimate(
+      String chain, String payer, BigInteger cost, BigInteger balance, Currency currency) {}
+}

@@ -1,0 +1,4 @@
+package dev.mallard.family.connect;
+
+/** A family's operations for connecting a chain to another. */
+public interface Connections {}

@@ -1,0 +1,5 @@
+/** The family interface for probing a chain and deploying the contracts. */
+@NullMarked
+package dev.mallard.family.deploy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+package dev.mallard.family.replace;
+
+/** A family's operations for replacing a remote validator set after notice. */
+public interface Replacements {}

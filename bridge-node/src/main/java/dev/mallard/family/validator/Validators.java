@@ -1,0 +1,4 @@
+package dev.mallard.family.validator;
+
+/** A family's operations for joining, leaving and listing the validator set. */
+public interface Validators {}

@@ -1,0 +1,30 @@
+package dev.mallard.chain.algorand;
+
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.util.OptionalLong;
+import org.apache.tuweni.bytes.Bytes32;
+
+/** Writes applications as decimal ids, and accounts and hashes in base32. */
+public final class AlgorandNotation implements Notation {
+  /** An account's 20-byte form is a hash that cannot be reversed, so it is written in hex. */
+  @Override
+  public String address(BridgeAddress address) {
+    OptionalLong id = ShortAddresses.applicationId(address);
+    return id.isPresent() ? Long.toUnsignedString(id.getAsLong()) : address.toHex();
+  }
+
+  @Override
+  public String account(BridgeAddress key) {
+    return BridgeKeyAccount.address(key).toString();
+  }
+
+  @Override
+  public String hash(Hash32 hash) {
+    return new TransactionId(Bytes32.wrap(hash.toBytes())).toString();
+  }
+}
