@@ -28,6 +28,7 @@ final class ConfigKey {
   static final String CHAIN_HEAD_AGE_SECONDS_MAX = key("chain.head-age-seconds-max");
 
   static final String REMOTE_ID = key("remote.id");
+  static final String REMOTE_FAMILY = key("remote.family");
   static final String REMOTE_INBOX = key("remote.inbox");
   static final String REMOTE_BRIDGE = key("remote.bridge");
   static final String REMOTE_CONTACTS = key("remote.contacts");

@@ -60,7 +60,7 @@ final class ConfigReader {
     Optional<Path> dataFolder = fields.path(ConfigKey.DATA_FOLDER, "the node's data folder");
     Optional<NodeConfig.Identity> identity = identity();
     Optional<NodeConfig.Chain> chain = new ChainReader(fields, families).read();
-    List<NodeConfig.Remote> served = new RemotesReader(fields, remotes, errors).read();
+    List<NodeConfig.Remote> served = new RemotesReader(fields, remotes, families, errors).read();
     Optional<NodeConfig.Net> net = net();
     Optional<NodeConfig.Api> api = api();
     Optional<C3bParameters> c3b = new C3bReader(fields).read();

@@ -60,6 +60,11 @@ public record NodeConfig(
     return bridges;
   }
 
+  /** Returns the remote chains of one family. */
+  public List<Remote> remotesOf(String family) {
+    return remotes.stream().filter(remote -> remote.family().equals(family)).toList();
+  }
+
   /** Returns the Inbox address of each remote chain. */
   public Map<RsmId, BridgeAddress> remoteInboxes() {
     return remotes.stream().collect(Collectors.toMap(Remote::id, Remote::inbox));
@@ -109,15 +114,30 @@ public record NodeConfig(
    * @param contacts the addresses of some of the remote chain's nodes, from which the others are
    *     discovered
    * @param registry the remote chain's StakeRegistry, as a further source of node addresses
+   * @param family the name of the remote chain's family
    */
   public record Remote(
       RsmId id,
       BridgeAddress inbox,
       Optional<BridgeAddress> bridge,
       List<Endpoint> contacts,
-      Optional<RemoteRegistry> registry) {
+      Optional<RemoteRegistry> registry,
+      String family) {
+    /** The family of a table without the key {@code family}. */
+    public static final String DEFAULT_FAMILY = "evm";
+
     public Remote {
       contacts = List.copyOf(contacts);
+    }
+
+    /** Creates a remote chain of the default family. */
+    public Remote(
+        RsmId id,
+        BridgeAddress inbox,
+        Optional<BridgeAddress> bridge,
+        List<Endpoint> contacts,
+        Optional<RemoteRegistry> registry) {
+      this(id, inbox, bridge, contacts, registry, DEFAULT_FAMILY);
     }
   }
 
@@ -125,9 +145,14 @@ public record NodeConfig(
    * A remote chain's StakeRegistry, and the RPC endpoints through which to read it. The data read
    * from it is untrusted, and serves only to find the addresses of that chain's nodes.
    */
-  public record RemoteRegistry(BridgeAddress address, List<URI> rpcUrls) {
+  public record RemoteRegistry(BridgeAddress address, List<URI> rpcUrls, String family) {
     public RemoteRegistry {
       rpcUrls = List.copyOf(rpcUrls);
+    }
+
+    /** Creates a registry on a chain of the default family. */
+    public RemoteRegistry(BridgeAddress address, List<URI> rpcUrls) {
+      this(address, rpcUrls, Remote.DEFAULT_FAMILY);
     }
   }
 

@@ -163,11 +163,6 @@ public final class TomlFields implements ChainSettings {
     return parsed(key, ADDRESS_REMEDY, Eip55::parse);
   }
 
-  /** Reads an optional contract or account address. */
-  Optional<BridgeAddress> addressIfAny(String key) {
-    return has(key) ? address(key) : Optional.empty();
-  }
-
   /** Reads a required secp256k1 public key of 64 bytes. */
   Optional<Bytes> publicKey(String key) {
     String remedy =

@@ -1,6 +1,7 @@
 package dev.mallard.family;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
@@ -88,21 +89,44 @@ public final class ConfiguredChains {
     if (chains.stream().anyMatch(other -> other.id().equals(chain.id()))) {
       return Optional.of("remove it: chain " + chain.id() + " is already listed");
     }
+    if (!configuredFamily(chain).map(chain.family()::equals).orElse(true)) {
+      String key = isOwn(chain) ? "chain.family" : "remote.family";
+      return Optional.of(
+          "correct the mismatch: its family is "
+              + chain.family()
+              + ", but "
+              + key
+              + " in this configuration is not");
+    }
     if (isOwn(chain)) {
       return Families.of(config.chain())
           .flatMap(family -> family.outboxOf(config.chain()))
-          .flatMap(own -> remedy("outbox", chain.outbox(), "chain.outbox", own))
-          .or(() -> remedy("inbox", chain.inbox(), "chain.inbox", config.chain().inbox()));
+          .flatMap(own -> remedy(chain, "outbox", chain.outbox(), "chain.outbox", own))
+          .or(() -> remedy(chain, "inbox", chain.inbox(), "chain.inbox", config.chain().inbox()));
     }
     return config.remotes().stream()
         .filter(remote -> remote.id().equals(chain.id()))
         .findFirst()
-        .map(remote -> remedy("inbox", chain.inbox(), "remote.inbox", remote.inbox()))
+        .map(remote -> remedy(chain, "inbox", chain.inbox(), "remote.inbox", remote.inbox()))
         .orElse(Optional.of("remove it: this node does not serve chain " + chain.id()));
   }
 
+  private Optional<String> configuredFamily(ChainDescriptor chain) {
+    return isOwn(chain)
+        ? Families.of(config.chain()).map(Family::name)
+        : config.remotes().stream()
+            .filter(remote -> remote.id().equals(chain.id()))
+            .map(NodeConfig.Remote::family)
+            .findFirst();
+  }
+
   private static Optional<String> remedy(
-      String name, BridgeAddress inFile, String key, BridgeAddress configured) {
+      ChainDescriptor chain,
+      String name,
+      BridgeAddress inFile,
+      String key,
+      BridgeAddress configured) {
+    Notation notation = Families.of(chain).notation();
     return inFile.equals(configured)
         ? Optional.empty()
         : Optional.of(
@@ -110,8 +134,8 @@ public final class ConfiguredChains {
                 Locale.ROOT,
                 "correct the mismatch: its %s is %s, but %s in this configuration is %s",
                 name,
-                inFile.toHex(),
+                notation.address(inFile),
                 key,
-                configured.toHex()));
+                notation.address(configured)));
   }
 }

@@ -22,7 +22,12 @@ public record BridgeDirectory(
     abis = Map.copyOf(abis);
   }
 
-  /** A chain and the addresses of its contracts. The URLs are public endpoints. */
+  /**
+   * A chain and the addresses of its contracts. The URLs are public endpoints.
+   *
+   * @param bridge the TokenBridge; zero if the chain has none
+   * @param display empty if the chain writes addresses in hex
+   */
   public record Chain(
       RsmId id,
       String name,
@@ -33,7 +38,12 @@ public record BridgeDirectory(
       BridgeAddress bridge,
       Currency nativeToken,
       Optional<String> explorer,
-      Optional<BridgeAddress> gateway) {}
+      Optional<BridgeAddress> gateway,
+      String family,
+      Optional<Contracts> display) {}
+
+  /** The addresses of a chain's contracts in its own notation. */
+  public record Contracts(String outbox, String inbox, String registry) {}
 
   /** A chain's native token. */
   public record Currency(String symbol, String name, int decimals) {}

@@ -45,6 +45,11 @@ public interface BridgeGuide extends AutoCloseable {
   /** Decodes the revert data of a message's recipient, without blocking. */
   Revert explain(Bytes data);
 
+  /** Decodes the reason that a recipient on the given chain has returned, without blocking. */
+  default Revert explain(RsmId destination, Bytes data) {
+    return explain(data);
+  }
+
   @Override
   void close();
 

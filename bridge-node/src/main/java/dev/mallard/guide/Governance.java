@@ -1,6 +1,7 @@
 package dev.mallard.guide;
 
 import dev.mallard.stake.RsmId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -74,7 +75,27 @@ public record Governance(String version, List<Notice> notices) {
    * @param text a description without control characters; part of it may be untrusted text from the
    *     author of a council proposal
    */
-  public record Notice(Kind kind, Optional<RsmId> remote, Optional<Instant> time, String text) {}
+  public record Notice(Kind kind, Optional<RsmId> remote, Optional<Instant> time, String text) {
+    /**
+     * The remaining trusting period below which an expiry is reported. A healthy stream renews its
+     * validator set much earlier.
+     */
+    public static final Duration EXPIRY_WARNING = Duration.ofDays(3);
+
+    /** Returns the notice that a remote validator set has expired, or is about to. */
+    public static Notice expiry(RsmId remote, Instant end, boolean isExpired) {
+      return new Notice(
+          Kind.EXPIRY,
+          Optional.of(remote),
+          Optional.of(end),
+          "the validator set of chain "
+              + remote
+              + (isExpired ? " expired at " : " expires at ")
+              + end
+              + "; once it has expired, no messages are delivered until the administrator replaces"
+              + " it");
+    }
+  }
 
   /** Returns the notices of the given kind. */
   public List<Notice> of(Kind kind) {

@@ -19,6 +19,7 @@ import org.apache.tuweni.bytes.Bytes;
  *     clock; empty if it does not keep the message, {@link Long#MAX_VALUE} for no deadline
  * @param gatewayFailure the revert of the application that the ERC-7786 gateway called; present
  *     while the gateway stores the message for a retry
+ * @param senderAccount the address of the sending account, if the entry holds only its hash
  */
 public record MessageDetails(
     OutboxEntry entry,
@@ -27,7 +28,34 @@ public record MessageDetails(
     Optional<Cost> delivery,
     Optional<Bytes> result,
     OptionalLong keptUntilSeconds,
-    Optional<GatewayFailure> gatewayFailure) {
+    Optional<GatewayFailure> gatewayFailure,
+    Optional<String> senderAccount) {
+  /** Returns the details that the source chain alone shows. */
+  public static MessageDetails ofSending(
+      OutboxEntry entry,
+      Optional<BridgeAddress> transferSender,
+      Optional<String> senderAccount,
+      Cost source) {
+    return new MessageDetails(
+        entry,
+        transferSender,
+        source,
+        Optional.empty(),
+        Optional.empty(),
+        OptionalLong.empty(),
+        Optional.empty(),
+        senderAccount);
+  }
+
+  /** Returns a copy with the details that the destination chain shows. */
+  public MessageDetails withDelivery(
+      Optional<Cost> cost,
+      Optional<Bytes> returned,
+      OptionalLong keptUntil,
+      Optional<GatewayFailure> failure) {
+    return new MessageDetails(
+        entry, transferSender, source, cost, returned, keptUntil, failure, senderAccount);
+  }
 
   /**
    * A revert of the application to which the ERC-7786 gateway forwarded a message. The gateway
@@ -41,6 +69,7 @@ public record MessageDetails(
   /**
    * The gas cost of a whole transaction, which may carry several messages.
    *
+   * @param gasUsed 0 on a chain without gas
    * @param weiPerGas the effective gas price; empty if the chain's receipts do not include it
    * @param messages the number of messages that the transaction sent or delivered
    */

@@ -6,6 +6,8 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The current cost of a message or transfer, with warnings about anything that would delay or
@@ -35,8 +37,36 @@ public record Quote(
     warnings = List.copyOf(warnings);
   }
 
+  /** Returns the quote of a message, which moves no token. */
+  public static Quote ofMessage(
+      Optional<Price> price, Optional<BigInteger> balance, List<Warning> warnings) {
+    return new Quote(
+        price, Optional.empty(), balance, Optional.empty(), Optional.empty(), 0, warnings);
+  }
+
+  /** Returns a quote without a price. */
+  public static Quote refused(Warning reason) {
+    return ofMessage(Optional.empty(), Optional.empty(), List.of(reason));
+  }
+
+  /** Returns a copy with further warnings. A pause comes first, and only once. */
+  public Quote withWarnings(List<Warning> further) {
+    List<Warning> all = Stream.concat(warnings.stream(), further.stream()).toList();
+    Predicate<Warning> isPause = warning -> warning.code().equals(StreamWarning.PAUSED);
+    return new Quote(
+        price,
+        arrives,
+        balance,
+        allowance,
+        balanceThere,
+        limitSeconds,
+        Stream.concat(all.stream().filter(isPause).limit(1), all.stream().filter(isPause.negate()))
+            .distinct()
+            .toList());
+  }
+
   /**
-   * The price of a message or transfer, in wei.
+   * The price of a message or transfer, in the smallest unit of the source's native token.
    *
    * @param value the value to send with the transaction: the fee, a reserve that is refunded if
    *     unused, and any native tokens that are transferred

@@ -2,6 +2,7 @@ package dev.mallard.guide;
 
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.util.Optional;
 
@@ -13,6 +14,11 @@ public sealed interface QuoteRequest {
   /** Returns the destination chain. */
   RsmId to();
 
+  /** Returns the stream from the source to the destination. */
+  default StreamId stream() {
+    return new StreamId(from(), to());
+  }
+
   /**
    * A quote request for a message to a contract.
    *
@@ -20,6 +26,8 @@ public sealed interface QuoteRequest {
    * @param flags the flags for {@code Outbox.send}; requesting a response raises the fee
    * @param account the sender, if known
    * @param recipient the receiving contract, if known
+   * @param accountText the sender as the client wrote it, if not in hex; {@code account} may be
+   *     only its hash
    */
   record OfMessage(
       RsmId from,
@@ -28,8 +36,21 @@ public sealed interface QuoteRequest {
       long flags,
       long payloadBytes,
       Optional<BridgeAddress> account,
-      Optional<BridgeAddress> recipient)
-      implements QuoteRequest {}
+      Optional<BridgeAddress> recipient,
+      Optional<String> accountText)
+      implements QuoteRequest {
+    /** Creates a request whose sender, if any, was written in hex. */
+    public OfMessage(
+        RsmId from,
+        RsmId to,
+        long gas,
+        long flags,
+        long payloadBytes,
+        Optional<BridgeAddress> account,
+        Optional<BridgeAddress> recipient) {
+      this(from, to, gas, flags, payloadBytes, account, recipient, Optional.empty());
+    }
+  }
 
   /**
    * A quote request for a transfer of native or ERC-20 tokens.

@@ -1,86 +1,93 @@
 package dev.mallard.node;
 
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.node.CombinedGuide;
+import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.node.NodeFeeds.CoverageFeed;
+import dev.mallard.family.node.NodeFeeds.FeeFeed;
+import dev.mallard.family.node.NodeFeeds.GovernanceFeed;
 import dev.mallard.guide.BridgeGuide;
-import dev.mallard.guide.FeeReport;
-import dev.mallard.guide.Governance;
-import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.BridgeTraits;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 
 /**
  * Reads auxiliary data from the contracts of the local and remote chains: fee quotes, governance
- * state, stake coverage and peer addresses. The implementation is found by {@link ServiceLoader},
- * not through the local chain's connector, because even a node of a chain without contracts may
- * serve a remote chain that has them.
+ * state, stake coverage and peer addresses. It combines the {@link NodeFeeds} of all families,
+ * because a remote chain's family may differ from the local one.
  */
-public interface ContractServices {
+public final class ContractServices {
+  private final Map<String, NodeFeeds> feeds = new LinkedHashMap<>();
+
+  private ContractServices() {
+    Families.all().forEach(family -> feeds.put(family.name(), family.nodeFeeds()));
+  }
+
+  /** Returns the services of all families on the class path. */
+  public static ContractServices installed() {
+    return new ContractServices();
+  }
+
   /**
-   * Opens the service that supplies the REST API with fee quotes, contract addresses and message
+   * Opens the service that supplies the REST API with quotes, contract addresses and message
    * details. The caller must close it.
    */
-  BridgeGuide guide(NodeConfig config) throws IOException;
+  public BridgeGuide guide(List<ChainDescriptor> files) {
+    return new CombinedGuide(
+        files.stream().map(ChainDescriptor::id).toList(),
+        feeds.values().stream().map(family -> family.guide(files)).toList());
+  }
 
-  /**
-   * Returns a reader of the governance state, such as pauses and council proposals, for each chain
-   * whose contracts this node can read.
-   */
-  List<GovernanceFeed> governance(NodeConfig config) throws IOException;
+  /** Returns a reader for each chain whose contracts this node can read, the local chain first. */
+  public List<GovernanceFeed> governance(NodeConfig config, List<ChainDescriptor> files) {
+    return feeds.values().stream()
+        .flatMap(family -> family.governance(config, files).stream())
+        .sorted(Comparator.comparing(feed -> !feed.id().equals(config.chain().id())))
+        .toList();
+  }
 
-  /**
-   * Returns a reader that compares fees with delivery costs, for each incoming stream whose
-   * messages pay fees.
-   */
-  List<FeeFeed> fees(NodeConfig config) throws IOException;
+  List<FeeFeed> fees(NodeConfig config, List<ChainDescriptor> files) {
+    return feeds.values().stream().flatMap(family -> family.fees(config, files).stream()).toList();
+  }
 
-  /**
-   * Returns a reader of the share of the local chain's stake that runs a bridge node; empty if that
-   * chain has no StakeRegistry.
-   */
-  Optional<CoverageFeed> coverage(NodeConfig config);
+  /** Returns empty if the local chain has no StakeRegistry. */
+  Optional<CoverageFeed> coverage(NodeConfig config) {
+    return feeds.values().stream().flatMap(family -> family.coverage(config).stream()).findFirst();
+  }
+
+  /** Returns the traits of the local and remote chains. */
+  BridgeTraits traits(NodeConfig config) {
+    Map<RsmId, ChainTraits> chains = new HashMap<>();
+    Families.of(config.chain())
+        .ifPresent(own -> chains.put(config.chain().id(), own.nodeFeeds().traits()));
+    feeds.forEach((name, family) ->
+        config.remotesOf(name).forEach(remote -> chains.put(remote.id(), family.traits())));
+    return new BridgeTraits(chains);
+  }
 
   /**
    * Reads a remote chain's validator registry. Only the endpoints are used, because the remote RPC
    * may be Byzantine.
    */
-  Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
-
-  /** Returns the first implementation on the class path. */
-  static ContractServices installed() {
-    return ServiceLoader.load(ContractServices.class).findFirst().orElseThrow();
+  public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
+      throws IOException {
+    NodeFeeds family = feeds.get(registry.family());
+    if (family == null) {
+      throw new IOException(
+          "the family "
+              + registry.family()
+              + " has no StakeRegistry: correct remote.family, or use remote.contacts");
+    }
+    return family.remoteRegistry(chain, registry);
   }
-
-  /** A blocking reader of one chain's governance state. */
-  interface GovernanceFeedReader {
-    /** Reads the governance state at the newest block. */
-    Governance read() throws IOException;
-  }
-
-  /**
-   * The governance reader of one chain. A single thread uses it, and runs {@code closer} when done.
-   */
-  record GovernanceFeed(RsmId id, GovernanceFeedReader reader, Runnable closer) {}
-
-  /** A blocking reader that compares the fees of one stream's deliveries with their cost. */
-  interface FeeFeedReader {
-    /** Returns a report of whether the fees of the most recent deliveries covered their cost. */
-    FeeReport read() throws IOException;
-  }
-
-  /** The fee reader of one stream. A single thread uses it, and runs {@code closer} when done. */
-  record FeeFeed(StreamId stream, FeeFeedReader reader, Runnable closer) {}
-
-  /** A blocking reader of the share of the local chain's stake that runs a bridge node. */
-  interface CoverageFeedReader {
-    /** Reads the coverage at the newest block, and fails if that is before {@code blockMin}. */
-    StakeCoverage read(long blockMin) throws IOException;
-  }
-
-  /** The coverage reader. A single thread uses it, and runs {@code closer} when done. */
-  record CoverageFeed(CoverageFeedReader reader, Runnable closer) {}
 }

@@ -1,7 +1,7 @@
 package dev.mallard.node;
 
+import dev.mallard.family.node.NodeFeeds.CoverageFeed;
 import dev.mallard.guide.StakeCoverage;
-import dev.mallard.node.ContractServices.CoverageFeed;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.status.NodeStatus.Identity;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.mallard.node;
 
+import dev.mallard.family.node.NodeFeeds.FeeFeed;
 import dev.mallard.guide.FeeReport;
-import dev.mallard.node.ContractServices.FeeFeed;
 import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.mallard.node;
 
+import dev.mallard.family.node.NodeFeeds.GovernanceFeed;
+import dev.mallard.family.node.NodeFeeds.GovernanceFeedReader;
 import dev.mallard.guide.Governance;
-import dev.mallard.node.ContractServices.GovernanceFeed;
-import dev.mallard.node.ContractServices.GovernanceFeedReader;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;

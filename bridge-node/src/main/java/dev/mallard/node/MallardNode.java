@@ -5,6 +5,8 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.ConfiguredChains;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureScheme;
@@ -59,9 +61,10 @@ public final class MallardNode implements AutoCloseable {
   private MallardNode(NodeConfig config, NodeEnvironment environment) throws IOException {
     SignatureScheme scheme = SignatureSchemes.fastest();
     ContractServices contracts = ContractServices.installed();
-    BridgeGuide guide = contracts.guide(config);
-    this.governance = new GovernanceWatch(contracts.governance(config));
-    this.fees = new FeeWatch(contracts.fees(config));
+    List<ChainDescriptor> files = ConfiguredChains.read(config);
+    BridgeGuide guide = contracts.guide(files);
+    this.governance = new GovernanceWatch(contracts.governance(config, files));
+    this.fees = new FeeWatch(contracts.fees(config, files));
     this.coverage = new CoverageWatch(contracts.coverage(config), InstantSource.system());
     BridgeSigner key = environment.key(config, scheme);
     this.store =

@@ -51,6 +51,7 @@ final class FakeDetails {
                 Optional.of(new MessageDetails.Cost(90_000, Optional.empty(), 4)),
                 Optional.of(Bytes.of(1)),
                 OptionalLong.of(2_000_000_000),
-                Optional.of(new MessageDetails.GatewayFailure(Hash32.ZERO, Bytes.of(1, 2, 3, 4)))));
+                Optional.of(new MessageDetails.GatewayFailure(Hash32.ZERO, Bytes.of(1, 2, 3, 4))),
+                Optional.empty()));
   }
 }

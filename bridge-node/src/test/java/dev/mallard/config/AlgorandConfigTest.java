@@ -4,14 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the keys of the chain family "algorand". */
 final class AlgorandConfigTest {
@@ -61,5 +66,46 @@ final class AlgorandConfigTest {
         ConfigFolder.errors(example.read(Map.of(), Map.of("chain.algod-token-file", TOKEN)));
     assertEquals(1, errors.size(), errors::toString);
     assertFalse(errors.toString().contains(TOKEN), errors::toString);
+  }
+
+  private ConfigResult withRemote(String lines) throws IOException {
+    return example.with("inbox = ", lines).read();
+  }
+
+  @Test
+  void aRemoteNamesItsApplicationsByTextOrNumber() throws IOException {
+    String lines =
+        "family = 'algorand'\ninbox = '1003'\nregistry = 1002\nrpc-urls = ['http://127.0.0.1:1']";
+    NodeConfig.Remote remote = ConfigFolder.validConfig(withRemote(lines)).remotes().getFirst();
+
+    assertEquals("algorand", remote.family());
+    assertEquals(ShortAddresses.ofApplication(1003), remote.inbox());
+    assertEquals(
+        Optional.of(
+            new NodeConfig.RemoteRegistry(
+                ShortAddresses.ofApplication(1002),
+                List.of(URI.create("http://127.0.0.1:1")),
+                "algorand")),
+        remote.registry());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "algorand | 0 | an application id",
+        "algorand | -1 | an application id",
+        "algorand | 9223372036854775808 | an application id",
+        "algorand | 0x0000000000000000000000000000000000000b02 | an application id",
+        "algorand | none | needs no family",
+        "algorant | 1003 | algorand",
+        "evm | 1003 | 40 hex digits"
+      })
+  void aWrongRemoteGetsOneError(String family, String inbox, String remedy) throws IOException {
+    List<String> errors =
+        ConfigFolder.errors(withRemote("family = '" + family + "'\ninbox = '" + inbox + "'"));
+
+    assertEquals(1, errors.size(), errors::toString);
+    assertTrue(errors.getFirst().contains(remedy), errors::toString);
   }
 }

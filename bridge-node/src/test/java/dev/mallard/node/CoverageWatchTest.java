@@ -2,10 +2,10 @@ package dev.mallard.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.family.node.NodeFeeds.CoverageFeed;
+import dev.mallard.family.node.NodeFeeds.CoverageFeedReader;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
-import dev.mallard.node.ContractServices.CoverageFeed;
-import dev.mallard.node.ContractServices.CoverageFeedReader;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;

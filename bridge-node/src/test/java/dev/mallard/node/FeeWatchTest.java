@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.family.node.NodeFeeds.FeeFeed;
+import dev.mallard.family.node.NodeFeeds.FeeFeedReader;
 import dev.mallard.guide.FeeReport;
-import dev.mallard.node.ContractServices.FeeFeed;
-import dev.mallard.node.ContractServices.FeeFeedReader;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus.Health;
 import java.io.IOException;

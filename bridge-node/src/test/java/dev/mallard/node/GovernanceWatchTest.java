@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
@@ -32,7 +33,7 @@ final class GovernanceWatchTest {
     return poll(() -> new Governance(ContractsVersion.CURRENT.toString(), List.of(notices)));
   }
 
-  private NodeStatus.Health poll(ContractServices.GovernanceFeedReader reading) {
+  private NodeStatus.Health poll(NodeFeeds.GovernanceFeedReader reading) {
     status = GovernanceWatch.poll(status, reading, logged::add);
     return GovernanceWatch.health(status);
   }

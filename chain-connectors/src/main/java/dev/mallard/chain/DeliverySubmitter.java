@@ -1,5 +1,7 @@
 package dev.mallard.chain;
 
+import dev.mallard.stake.Hash32;
+
 /**
  * Submits a stream's deliveries to the local chain ([DLV-2]). Several deliveries may be pending in
  * sequence, each starting where the previous one ends. Calls block. One thread submits, and another
@@ -68,5 +70,10 @@ public interface DeliverySubmitter {
    */
   default boolean hasEmptyBlocks() {
     return true;
+  }
+
+  /** Returns a transaction's id in the chain's own notation, for logs. Never blocks. */
+  default String transactionId(Hash32 transaction) {
+    return transaction.toHex();
   }
 }

@@ -16,7 +16,6 @@ import dev.mallard.guide.Governance.Notice;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,11 +28,6 @@ import java.util.Optional;
  * bounded number of proposals, however many a council has. Each instance serves a single read.
  */
 final class GovernanceReader {
-  /**
-   * The remaining trusting period below which an expiry warning is reported. A healthy stream
-   * renews its validator set much earlier.
-   */
-  private static final Duration EXPIRY_WARNING = Duration.ofDays(3);
 
   private static final int CALL_CHARS_MAX = 240;
   private static final String ADVICE =
@@ -152,17 +146,8 @@ final class GovernanceReader {
   private void readExpiry(RsmId remote) throws IOException {
     BigInteger seconds = callView(pinned.inbox().tableEnd(BigInteger.valueOf(remote.value())));
     Instant end = ChainTime.instant(seconds);
-    if (seconds.signum() != 0 && end.isBefore(now.plus(EXPIRY_WARNING))) {
-      add(
-          Kind.EXPIRY,
-          remote,
-          Optional.of(end),
-          "the validator set of chain "
-              + remote
-              + (end.isBefore(now) ? " expired at " : " expires at ")
-              + end
-              + "; once it has expired, no messages are delivered until the administrator replaces"
-              + " it");
+    if (seconds.signum() != 0 && end.isBefore(now.plus(Notice.EXPIRY_WARNING))) {
+      notices.add(Notice.expiry(remote, end, end.isBefore(now)));
     }
   }
 

@@ -13,6 +13,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.price.PriceNotices;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.guide.Governance;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -67,7 +68,7 @@ public final class GovernanceSource implements AutoCloseable {
 
   /**
    * Returns a {@code GovernanceSource} for the node's own chain if it has contracts, then one for
-   * each remote chain with a known RPC.
+   * each remote EVM chain with a known RPC.
    */
   public static List<GovernanceSource> of(NodeConfig config, List<ChainFile> files) {
     RsmId own = config.chain().id();
@@ -84,7 +85,7 @@ public final class GovernanceSource implements AutoCloseable {
                     contracts.inbox(),
                     Optional.ofNullable(bridges.get(own)),
                     remotes)));
-    for (NodeConfig.Remote remote : config.remotes()) {
+    for (NodeConfig.Remote remote : config.remotesOf(ChainDescriptor.DEFAULT_FAMILY)) {
       List<URI> rpcs = new ArrayList<>();
       remote.registry().ifPresent(registry -> rpcs.addAll(registry.rpcUrls()));
       files.stream().filter(file -> file.id().equals(remote.id())).forEach(f -> rpcs.add(f.rpc()));

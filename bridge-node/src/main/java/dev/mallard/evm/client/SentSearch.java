@@ -59,17 +59,23 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
      * a failed execution; zero if the Inbox does not store it.
      */
     public BigInteger keptUntil(Inbox inbox) throws IOException {
-      // The Inbox's kept mapping is keyed by the hash of the ABI-encoded source id and entry.
-      String arguments =
-          FunctionEncoder.encodeConstructor(
-              List.of(new Uint64(stream.source().value()), forInbox()));
-      return callView(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
+      return SentSearch.keptUntil(inbox, stream.source(), entry);
     }
 
     /** Returns the message ID by which users refer to the entry. */
     public MessageId id() {
       return new MessageId(stream, entry.index());
     }
+  }
+
+  /** Returns {@link Sent#keptUntil} for an entry from a chain of any family. */
+  public static BigInteger keptUntil(Inbox inbox, RsmId source, OutboxEntry entry)
+      throws IOException {
+    // The Inbox's kept mapping is keyed by the hash of the ABI-encoded source id and entry.
+    String arguments =
+        FunctionEncoder.encodeConstructor(
+            List.of(new Uint64(source.value()), InboxCalls.entry(entry)));
+    return callView(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
   }
 
   /** Finds the entry with a user-supplied message ID, or throws if it has not been sent. */

@@ -4,27 +4,26 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.family.node.ReadLimit;
+import dev.mallard.guide.AnswerPayload;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
@@ -38,11 +37,9 @@ import org.web3j.utils.Numeric;
 public final class MessageReceipts {
   private static final BigInteger NEVER = BigInteger.valueOf(Long.MAX_VALUE);
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
-
   private static final int READS_MAX = 4;
 
-  private final Semaphore reads = new Semaphore(READS_MAX, true);
+  private final ReadLimit reads = new ReadLimit(READS_MAX);
   private final Function<RsmId, DeployedChain> chains;
 
   /**
@@ -54,61 +51,54 @@ public final class MessageReceipts {
   }
 
   /**
-   * Returns the details of a message, or empty if the source chain does not show the message in the
-   * transaction {@code sentIn}.
+   * Returns the details that the source chain shows, or empty if it does not show the message in
+   * the transaction {@code sentIn}.
    */
-  public Optional<MessageDetails> read(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
-      throws IOException {
-    try {
-      if (!reads.tryAcquire(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IOException("too many receipt reads are in progress");
-      }
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", stopped);
-    }
-    try {
-      return details(id, sentIn, deliveredIn);
-    } finally {
-      reads.release();
-    }
+  public Optional<MessageDetails> sending(MessageId id, Hash32 sentIn) throws IOException {
+    return reads.run(() -> readSending(id, sentIn));
   }
 
-  private Optional<MessageDetails> details(
-      MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn) throws IOException {
+  /** Adds the details that the destination chain shows. */
+  public MessageDetails delivery(MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn)
+      throws IOException {
+    return reads.run(() -> readDelivery(id, sent, deliveredIn));
+  }
+
+  private Optional<MessageDetails> readSending(MessageId id, Hash32 sentIn) throws IOException {
     DeployedChain source = chains.apply(id.stream().source());
-    DeployedChain destination = chains.apply(id.stream().destination());
     Optional<TransactionReceipt> sending = source.chain().receipt(sentIn.toHex());
     if (sending.isEmpty()) {
       return Optional.empty();
     }
     List<Log> sent =
         EventLogs.of(sending.get().getLogs(), source.file().outbox(), Outbox.SENT_EVENT);
-    Optional<Sent> own =
-        SentSearch.in(sent, source.file(), destination.number()).stream()
-            .filter(candidate -> candidate.id().equals(id))
-            .findFirst();
-    if (own.isEmpty()) {
-      return Optional.empty();
-    }
-    OutboxEntry entry = own.get().entry();
+    BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
+    return SentSearch.in(sent, source.file(), destination).stream()
+        .filter(candidate -> candidate.id().equals(id))
+        .findFirst()
+        .map(own ->
+            MessageDetails.ofSending(
+                own.entry(),
+                transferSender(id, sending.get(), source),
+                Optional.empty(),
+                cost(sending.get(), sent.size())));
+  }
+
+  private MessageDetails readDelivery(
+      MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
+    DeployedChain destination = chains.apply(id.stream().destination());
+    OutboxEntry entry = sent.entry();
     Optional<TransactionReceipt> delivery =
         deliveredIn.isEmpty()
             ? Optional.empty()
             : destination.chain().receipt(deliveredIn.get().toHex());
-    return Optional.of(
-        new MessageDetails(
-            entry,
-            transferSender(id, sending.get(), source),
-            cost(sending.get(), sent.size()),
-            delivery.map(receipt -> cost(receipt, deliveredCount(receipt, destination))),
-            delivery.flatMap(receipt -> result(id, receipt, destination)),
-            entry.has(OutboxEntry.KEEP | OutboxEntry.SYSTEM)
-                ? keptUntil(own.get(), destination)
-                : OptionalLong.empty(),
-            delivery.isEmpty()
-                ? Optional.empty()
-                : gatewayFailure(id, delivery.get(), destination)));
+    return sent.withDelivery(
+        delivery.map(receipt -> cost(receipt, deliveredCount(receipt, destination))),
+        delivery.flatMap(receipt -> result(id, receipt, destination)),
+        entry.has(OutboxEntry.KEEP | OutboxEntry.SYSTEM)
+            ? keptUntil(id.stream().source(), entry, destination)
+            : OptionalLong.empty(),
+        delivery.isEmpty() ? Optional.empty() : gatewayFailure(id, delivery.get(), destination));
   }
 
   private static Optional<BridgeAddress> transferSender(
@@ -151,11 +141,9 @@ public final class MessageReceipts {
   private static Optional<Bytes> result(
       MessageId id, TransactionReceipt delivery, DeployedChain destination) {
     BigInteger back = BigInteger.valueOf(id.stream().source().value());
-    return SentSearch.in(delivery.getLogs(), destination.file(), back).stream()
-        .flatMap(sent -> AnswerPayload.of(sent.entry()).stream())
-        .filter(answer -> answer.index() == id.index() && answer.isExecuted())
-        .map(AnswerPayload::result)
-        .findFirst();
+    return AnswerPayload.resultOf(
+        id.index(),
+        SentSearch.in(delivery.getLogs(), destination.file(), back).stream().map(Sent::entry));
   }
 
   private static Optional<MessageDetails.GatewayFailure> gatewayFailure(
@@ -183,9 +171,10 @@ public final class MessageReceipts {
    * Inbox stores it, or the message's own deadline if that is earlier. The result is empty if the
    * Inbox does not store the message for a retry.
    */
-  private static OptionalLong keptUntil(Sent sent, DeployedChain destination) throws IOException {
-    BigInteger until = sent.keptUntil(destination.inbox());
-    BigInteger deadline = sent.entry().deadlineSeconds() == 0 ? NEVER : sent.forInbox().deadline;
+  private static OptionalLong keptUntil(RsmId source, OutboxEntry entry, DeployedChain destination)
+      throws IOException {
+    BigInteger until = SentSearch.keptUntil(destination.inbox(), source, entry);
+    BigInteger deadline = entry.deadlineSeconds() == 0 ? NEVER : InboxCalls.entry(entry).deadline;
     return until.signum() == 0
         ? OptionalLong.empty()
         : OptionalLong.of(until.min(deadline).min(NEVER).longValueExact());

@@ -8,6 +8,7 @@ import dev.mallard.evm.price.DeliveryTotals;
 import dev.mallard.evm.price.LossNote;
 import dev.mallard.evm.price.PriceBounds;
 import dev.mallard.evm.price.RecentDeliveries;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.RsmId;
@@ -45,14 +46,14 @@ public final class FeeSource implements AutoCloseable {
   }
 
   /**
-   * Returns an instance for each incoming stream between chains with contracts. Ledgers are left
-   * out, because they have no fees.
+   * Returns an instance for each incoming stream between EVM chains. Ledgers are left out, because
+   * they have no fees.
    */
   static List<FeeSource> of(NodeConfig config, List<ChainFile> files) {
     List<GovernanceSource> chains = GovernanceSource.of(config, files);
     Optional<GovernanceSource> own = find(chains, config.chain().id());
     List<FeeSource> sources = new ArrayList<>();
-    for (NodeConfig.Remote remote : config.remotes()) {
+    for (NodeConfig.Remote remote : config.remotesOf(ChainDescriptor.DEFAULT_FAMILY)) {
       if (own.isPresent() && !remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {
         sources.add(new FeeSource(remote.id(), find(chains, remote.id()), own.get()));
       }

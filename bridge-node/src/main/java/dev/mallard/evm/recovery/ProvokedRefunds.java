@@ -6,7 +6,6 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
@@ -14,6 +13,7 @@ import dev.mallard.evm.message.SentEntries;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
+import dev.mallard.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.util.HashMap;

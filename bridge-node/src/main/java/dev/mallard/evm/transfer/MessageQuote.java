@@ -1,13 +1,19 @@
 package dev.mallard.evm.transfer;
 
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.Quote.Price;
 import dev.mallard.guide.QuoteRequest;
+import dev.mallard.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,29 +25,28 @@ final class MessageQuote {
 
   static Quote read(QuoteRequest.OfMessage message, DeployedChain source, DeployedChain destination)
       throws IOException {
-    IoFuture<Boolean> isSourcePaused =
-        IoFuture.start(source.outbox().isPaused(destination.number()));
-    IoFuture<Boolean> isDestinationPaused =
-        IoFuture.start(destination.inbox().isPaused(source.number()));
+    IoFuture<List<Quote.Warning>> delivery = IoFuture.start(() -> delivery(message, destination));
+    return sending(message, source).withWarnings(delivery.get());
+  }
+
+  /** Returns the part of the quote that the source chain determines. */
+  static Quote sending(QuoteRequest.OfMessage message, DeployedChain source) throws IOException {
+    BigInteger destination = BigInteger.valueOf(message.to().value());
+    IoFuture<Boolean> isPaused = IoFuture.start(source.outbox().isPaused(destination));
     IoFuture<BigInteger> fee =
         IoFuture.start(
             source
                 .outbox()
                 .quote(
-                    destination.number(),
+                    destination,
                     BigInteger.valueOf(message.gas()),
                     BigInteger.valueOf(message.flags()),
                     BigInteger.valueOf(message.payloadBytes())));
     var funds =
         IoFuture.start(message.account(), account -> source.balance(BridgeAddress.ZERO, account));
-    var isContract =
-        IoFuture.start(
-            message.recipient(), holder -> destination.chain().isContract(holder.toHex()));
-    QuoteWarnings warnings = new QuoteWarnings(source, destination);
-    if (isSourcePaused.get()) {
+    QuoteWarnings warnings = new QuoteWarnings(message.stream());
+    if (isPaused.get()) {
       warnings.sourcePaused();
-    } else if (isDestinationPaused.get()) {
-      warnings.destinationPaused(/* isFatal= */ false);
     }
     Optional<Price> price =
         warnings.fee(fee).map(wei -> new Price(wei, Transfer.value(wei, BigInteger.ZERO)));
@@ -51,10 +56,41 @@ final class MessageQuote {
         && balance.get().compareTo(price.get().value()) < 0) {
       warnings.insufficientBalance();
     }
+    return Quote.ofMessage(price, balance, warnings.found());
+  }
+
+  /** Returns the warnings that the destination chain's state gives. */
+  static List<Quote.Warning> delivery(QuoteRequest.OfMessage message, DeployedChain destination)
+      throws IOException {
+    var isContract =
+        IoFuture.start(
+            message.recipient(), holder -> destination.chain().isContract(holder.toHex()));
+    QuoteWarnings warnings = new QuoteWarnings(message.stream());
+    if (ContractViews.callView(
+        destination.inbox().isPaused(BigInteger.valueOf(message.from().value())))) {
+      warnings.destinationPaused(/* isFatal= */ false);
+    }
     if (!isContract.get().orElse(true)) {
       warnings.noContract(message.recipient().orElseThrow());
     }
-    return new Quote(
-        price, Optional.empty(), balance, Optional.empty(), Optional.empty(), 0, warnings.found());
+    return warnings.found();
+  }
+
+  /**
+   * Returns a warning if a chain's Inbox trusts no validator set of the other end of the stream.
+   */
+  static Optional<Quote.Warning> trust(StreamId stream, DeployedChain chain) throws IOException {
+    boolean isSource = chain.id().equals(stream.source());
+    RsmId remote = isSource ? stream.destination() : stream.source();
+    BigInteger end =
+        ContractViews.callView(chain.inbox().tableEnd(BigInteger.valueOf(remote.value())));
+    StreamWarning warning = new StreamWarning(stream);
+    if (end.signum() == 0) {
+      return Optional.of(warning.notConnected());
+    }
+    return ChainTime.now(chain.chain()).compareTo(end) > 0
+        ? Optional.of(ChainTime.instant(end))
+            .map(isSource ? warning::expiredAtSource : warning::expiredAtDestination)
+        : Optional.empty();
   }
 }

@@ -12,8 +12,8 @@ import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.message.MessageReceipts;
+import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.guide.BridgeDirectory;
-import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
@@ -36,7 +36,7 @@ import org.apache.tuweni.bytes.Bytes;
  * The {@code BridgeGuide} for EVM chains. It reads the contracts through the RPC endpoints in the
  * chain files.
  */
-public final class QuoteService implements BridgeGuide {
+public final class QuoteService implements FamilyGuide {
   /**
    * How long a {@link TokenRoute}, with the pauses and the rate limit that apply to a token's
    * transfers, is cached.
@@ -154,13 +154,35 @@ public final class QuoteService implements BridgeGuide {
         new BridgeDirectory.Currency(
             currency.symbol(), currency.name(), currency.decimals().orElseThrow()),
         file.listing().explorer().map(URI::toString),
-        file.gateway());
+        file.gateway(),
+        file.family(),
+        Optional.empty());
   }
 
   @Override
-  public Optional<MessageDetails> details(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
-      throws IOException {
-    return receipts.read(id, sentIn, deliveredIn);
+  public Optional<MessageDetails> readSending(MessageId id, Hash32 sentIn) throws IOException {
+    return receipts.sending(id, sentIn);
+  }
+
+  @Override
+  public MessageDetails readDelivery(
+      MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {
+    return receipts.delivery(id, sent, deliveredIn);
+  }
+
+  @Override
+  public Quote quoteSending(QuoteRequest.OfMessage message) throws IOException {
+    DeployedChain source = chain(message.from());
+    return MessageQuote.sending(message, source)
+        .withWarnings(MessageQuote.trust(message.stream(), source).stream().toList());
+  }
+
+  @Override
+  public List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message) throws IOException {
+    DeployedChain destination = chain(message.to());
+    List<Quote.Warning> warnings = new ArrayList<>(MessageQuote.delivery(message, destination));
+    MessageQuote.trust(message.stream(), destination).ifPresent(warnings::add);
+    return warnings;
   }
 
   @Override

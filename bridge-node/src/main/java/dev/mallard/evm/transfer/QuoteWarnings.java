@@ -4,7 +4,9 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.guide.Quote.Warning;
+import dev.mallard.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -14,16 +16,15 @@ import java.util.Optional;
 
 /** Collects the warnings of one quote between two chains. An instance is used once. */
 final class QuoteWarnings {
-  private static final String PAUSE_REMEDY =
-      "Try again later; a pause ends within a week, unless the administrator prolongs it.";
-
-  private final DeployedChain source;
-  private final DeployedChain destination;
+  private final StreamId stream;
   private final List<Warning> found = new ArrayList<>();
 
   QuoteWarnings(DeployedChain source, DeployedChain destination) {
-    this.source = source;
-    this.destination = destination;
+    this(new StreamId(source.id(), destination.id()));
+  }
+
+  QuoteWarnings(StreamId stream) {
+    this.stream = stream;
   }
 
   List<Warning> found() {
@@ -35,19 +36,11 @@ final class QuoteWarnings {
   }
 
   void sourcePaused() {
-    add(
-        "paused",
-        "Sending from chain " + source.id() + " to chain " + destination.id() + " is paused.",
-        PAUSE_REMEDY,
-        true);
+    found.add(new StreamWarning(stream).sourcePaused());
   }
 
   void destinationPaused(boolean isFatal) {
-    add(
-        "paused",
-        "Arrivals from chain " + source.id() + " are paused on chain " + destination.id() + ".",
-        PAUSE_REMEDY,
-        isFatal);
+    found.add(new StreamWarning(stream).destinationPaused(isFatal));
   }
 
   void insufficientBalance() {
@@ -61,7 +54,7 @@ final class QuoteWarnings {
   void noContract(BridgeAddress recipient) {
     add(
         "recipient-has-no-receiver",
-        "There is no contract at " + recipient.toHex() + " on chain " + destination.id() + ".",
+        "There is no contract at " + recipient.toHex() + " on chain " + stream.destination() + ".",
         "Choose a contract that accepts cross-chain calls.",
         true);
   }

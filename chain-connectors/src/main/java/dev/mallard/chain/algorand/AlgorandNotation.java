@@ -2,11 +2,14 @@ package dev.mallard.chain.algorand;
 
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.apache.tuweni.bytes.Bytes32;
 
 /** Writes applications as decimal ids, and accounts and hashes in base32. */
@@ -26,5 +29,36 @@ public final class AlgorandNotation implements Notation {
   @Override
   public String hash(Hash32 hash) {
     return new TransactionId(Bytes32.wrap(hash.toBytes())).toString();
+  }
+
+  @Override
+  public Optional<String> contractForm() {
+    return Optional.of("an application id");
+  }
+
+  @Override
+  public Optional<BridgeAddress> parseContract(String text) {
+    return text.matches("[1-9][0-9]{0,18}")
+        ? parsed(() -> ShortAddresses.ofApplication(Long.parseLong(text)))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<BridgeAddress> parseAddress(String text) {
+    return parseContract(text)
+        .or(() -> parsed(() -> ShortAddresses.ofAccount(Address.parse(text))));
+  }
+
+  @Override
+  public Optional<Hash32> parseHash(String text) {
+    return parsed(() -> Hash32.of(TransactionId.parse(text).bytes().toArray()));
+  }
+
+  private static <T> Optional<T> parsed(Supplier<T> parser) {
+    try {
+      return Optional.of(parser.get());
+    } catch (IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
   }
 }

@@ -1,8 +1,9 @@
-package dev.mallard.evm.client;
+package dev.mallard.guide;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -22,6 +23,17 @@ public record AnswerPayload(Bytes payload) {
     return entry.has(OutboxEntry.SYSTEM) && entry.payload().get(0) == KIND
         ? Optional.of(new AnswerPayload(entry.payload()))
         : Optional.empty();
+  }
+
+  /**
+   * Returns the return data of a message, if one of the entries reports its successful execution.
+   */
+  public static Optional<Bytes> resultOf(long index, Stream<OutboxEntry> sentBack) {
+    return sentBack
+        .flatMap(entry -> of(entry).stream())
+        .filter(answer -> answer.index() == index && answer.isExecuted())
+        .map(AnswerPayload::result)
+        .findFirst();
   }
 
   /** Returns the stream index of the message that this receipt is for. */

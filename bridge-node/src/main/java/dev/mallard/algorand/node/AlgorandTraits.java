@@ -1,0 +1,49 @@
+package dev.mallard.algorand.node;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.guide.ChainTraits;
+import dev.mallard.stake.RsmId;
+
+/** How Algorand differs in what a node shows and advises. */
+final class AlgorandTraits implements ChainTraits {
+  @Override
+  public Notation notation() {
+    return new AlgorandNotation();
+  }
+
+  @Override
+  public String currency() {
+    return AlgorandChain.ALGO.label();
+  }
+
+  @Override
+  public boolean keepsFailedMessages() {
+    return false;
+  }
+
+  @Override
+  public String rpcKey() {
+    return "chain.algod-urls";
+  }
+
+  @Override
+  public String unreachableRemedy() {
+    return "start algod, or correct chain.algod-urls or chain.algod-token-file";
+  }
+
+  @Override
+  public String noBlocksRemedy() {
+    return "check with `goal node status` that algod is synced and the network produces blocks";
+  }
+
+  @Override
+  public String expiryRemedy(RsmId remote) {
+    return "this chain's administrator must register the current validator set: run"
+        + (" `mallard council call Outbox.announceReplacement "
+            + remote
+            + "`, and after the notice")
+        + (" `mallard council call Inbox.renewTable " + remote + "`");
+  }
+}

@@ -1,0 +1,93 @@
+package dev.mallard.algorand.node;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.guide.Governance;
+import dev.mallard.guide.Governance.Kind;
+import dev.mallard.guide.Governance.Notice;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Derives the governance notices of one connection of an Algorand deployment ([EPOCH-8]). */
+record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
+  /** The applications have no version number. */
+  private static final String VERSION = "algorand";
+
+  /** It must match {@code REPLACEMENT_SECONDS} in notices.py. */
+  private static final Duration REPLACEMENT_PERIOD = Duration.ofDays(14);
+
+  /** Reads the notices of the connections with the given chains. */
+  static Governance read(ChainAccess access, List<RsmId> remotes) throws IOException {
+    AlgorandChain chain = access.chain();
+    Duration period = Duration.ofSeconds(chain.reader().globals().settings().noticeSeconds());
+    List<Notice> notices = new ArrayList<>();
+    for (RsmId remote : remotes) {
+      access
+          .connection(remote)
+          .ifPresent(state ->
+              notices.addAll(new GovernanceNotices(chain.id(), remote, state).all(period)));
+    }
+    notices.sort(Comparator.comparing(Notice::kind));
+    return new Governance(VERSION, notices);
+  }
+
+  List<Notice> all(Duration noticePeriod) {
+    List<Notice> notices = new ArrayList<>();
+    if (state.outgoing().isAnnounced()) {
+      notices.add(replacement(noticePeriod));
+    }
+    if (state.outgoing().isAnnouncedThere()) {
+      String text =
+          ("the administrator of chain " + remote)
+              + (" has announced a replacement of the validator set of chain " + chain)
+              + ("; only chain " + remote + " shows whether the announcement still stands");
+      notices.add(new Notice(Kind.REMOTE_REPLACEMENT, Optional.of(remote), Optional.empty(), text));
+    }
+    if (state.expiresWithin(Notice.EXPIRY_WARNING)) {
+      notices.add(Notice.expiry(remote, state.trustedUntil(), state.isExpired()));
+    }
+    state
+        .pausedUntil()
+        .map(end ->
+            notice(
+                Kind.PAUSE,
+                end,
+                "messages to and from chain " + remote + " are paused until " + end))
+        .ifPresent(notices::add);
+    return notices;
+  }
+
+  private Notice replacement(Duration noticePeriod) {
+    StreamBox stream = state.outgoing();
+    long quietSince =
+        Math.max(stream.announcedAt(), Math.max(stream.disturbedUntil(), stream.pausedUntil()));
+    Instant ready = ConnectionState.time(quietSince).plus(noticePeriod);
+    Instant lapse = ready.plus(REPLACEMENT_PERIOD);
+    String action = " replace the validator set of chain " + remote;
+    if (state.blockTime().isAfter(lapse)) {
+      return notice(
+          Kind.LAPSED,
+          lapse,
+          ("the announcement on chain " + chain + " to" + action + " lapsed at " + lapse)
+              + "; any account can withdraw it with `mallard council call Outbox.withdrawReplacement "
+              + (remote + " --at " + chain + "`"));
+    }
+    return notice(
+        Kind.REPLACEMENT,
+        ready,
+        ("the administrator of chain " + chain + " can" + action)
+            + (ready.isAfter(state.blockTime()) ? " from " : " at any time since ")
+            + (ready + " until " + lapse)
+            + "; a set of its choice could forge that chain's messages");
+  }
+
+  private Notice notice(Kind kind, Instant time, String text) {
+    return new Notice(kind, Optional.of(remote), Optional.of(time), text);
+  }
+}

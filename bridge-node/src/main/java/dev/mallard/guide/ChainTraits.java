@@ -1,0 +1,52 @@
+package dev.mallard.guide;
+
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.stake.RsmId;
+
+/**
+ * How a chain's family affects what a node shows, and what it advises. The defaults describe EVM
+ * chains, and also serve chains without contracts.
+ */
+public interface ChainTraits {
+  /** The traits with all defaults. */
+  ChainTraits DEFAULT = new ChainTraits() {};
+
+  /** Returns how the chain's users write addresses and ids. */
+  default Notation notation() {
+    return Notation.HEX;
+  }
+
+  /** Returns the words that follow an amount of the native token. */
+  default String currency() {
+    return "native tokens";
+  }
+
+  /** Returns whether the Inbox keeps a failed message for a retry, if its sender asks for that. */
+  default boolean keepsFailedMessages() {
+    return true;
+  }
+
+  /** Returns the configuration key that lists the chain's nodes. */
+  default String rpcKey() {
+    return "chain.rpc-urls";
+  }
+
+  /** Returns the advice for a chain node that does not respond. */
+  default String unreachableRemedy() {
+    return "start the chain node or correct its address, chain.rpc-urls or chain.ledger";
+  }
+
+  /** Returns the advice for a chain that shows no new block. */
+  default String noBlocksRemedy() {
+    return "check that the chain node is synced and the chain produces blocks; if it produces"
+        + " them only for transactions, set chain.empty-blocks = false";
+  }
+
+  /** Returns the advice for a remote validator set that has expired in this chain's Inbox. */
+  default String expiryRemedy(RsmId remote) {
+    return "this chain's council must register the current validator set: `mallard"
+        + " council propose Inbox.renewTable "
+        + remote
+        + "`";
+  }
+}
