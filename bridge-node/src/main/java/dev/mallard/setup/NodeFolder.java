@@ -1,9 +1,12 @@
 package dev.mallard.setup;
 
 import dev.mallard.certify.Protection;
+import dev.mallard.chain.TextFile;
 import dev.mallard.config.SecretFile;
 import dev.mallard.config.TomlText;
-import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureScheme;
@@ -14,11 +17,15 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.tuweni.toml.TomlArray;
+import org.apache.tuweni.toml.TomlTable;
 
 /**
  * The folder with the files that a validator's node needs to run: its key, the key's password and
@@ -69,8 +76,8 @@ public final class NodeFolder {
    * @param data the node's data folder; a relative path is resolved against the node's folder
    */
   public static String configOf(
-      ChainFile local,
-      List<ChainFile> remotes,
+      ChainDescriptor local,
+      List<ChainDescriptor> remotes,
       Path data,
       Endpoint endpoint,
       String listenHost,
@@ -83,13 +90,14 @@ public final class NodeFolder {
    * private CAs.
    */
   public static String configOf(
-      ChainFile local,
-      List<ChainFile> remotes,
+      ChainDescriptor local,
+      List<ChainDescriptor> remotes,
       Path data,
       Endpoint endpoint,
       String listenHost,
       int apiPort,
       Optional<Path> rpcCaFile) {
+    NodeSetup setup = Families.of(local).nodeSetup();
     String ca =
         rpcCaFile
             .map(file -> "rpc-ca-file = " + TomlText.quoted(file.toString()) + "\n")
@@ -99,44 +107,32 @@ public final class NodeFolder {
             """
             # A validator's bridge node beside chain %1$d, written by `mallard init`.
             # `mallard run --example-config` lists all other keys with their meanings and defaults.
-            data-folder = %11$s
+            data-folder = %2$s
 
             [identity]
             keystore = "bridge-key.json"
             password-file = "bridge-key.password"
 
-            # The local chain. Set rpc-urls to your own chain node.
+            # The local chain. Set %3$s to your own chain node.
             [chain]
-            id = %1$d
-            rpc-urls = ["%2$s"]
-            outbox = "%3$s"
-            inbox = "%4$s"
-            registry = "%5$s"
-            bridge = "%12$s"
-            deployment-block = %6$d
-            %13$s
+            %4$s
             # The address at which the other validators of all these chains reach this node.
             [net]
-            endpoint = "%7$s"
-            listen-host = "%8$s"
-            port = %9$d
+            endpoint = "%5$s"
+            listen-host = "%6$s"
+            port = %7$d
 
             [api]
-            port = %10$d
+            port = %8$d
             """,
             local.id().value(),
-            local.rpc(),
-            local.outbox().toHex(),
-            local.inbox().toHex(),
-            local.registry().toHex(),
-            local.deploymentBlock(),
+            TomlText.quoted(data.toString()),
+            setup.urlsKey(),
+            setup.chainKeys(local, local.rpc()) + ca,
             endpoint,
             listenHost,
             endpoint.port(),
-            apiPort,
-            TomlText.quoted(data.toString()),
-            local.bridge().toHex(),
-            ca + local.profile().toToml())
+            apiPort)
         + (remotes.isEmpty() ? "" : chainFilesOf(local, remotes))
         + remotes.stream().map(NodeFolder::remoteOf).collect(Collectors.joining());
   }
@@ -209,13 +205,13 @@ public final class NodeFolder {
         contacts.stream().map(contact -> "\"" + contact + "\"").collect(Collectors.joining(", ")));
   }
 
-  private static String chainFilesOf(ChainFile local, List<ChainFile> remotes) {
+  private static String chainFilesOf(ChainDescriptor local, List<ChainDescriptor> remotes) {
     return Stream.concat(Stream.of(local), remotes.stream())
         .map(chain -> '"' + nameOf(chain) + '"')
         .collect(Collectors.joining(", ", "chain-files = [", "]\n"));
   }
 
-  private static String nameOf(ChainFile chain) {
+  private static String nameOf(ChainDescriptor chain) {
     return "chain-" + chain.id() + ".toml";
   }
 
@@ -223,7 +219,7 @@ public final class NodeFolder {
    * Copies a chain file into the folder unless it exists there, so that the node can serve its
    * details to dapps.
    */
-  public void writeChain(ChainFile chain) throws IOException {
+  public void writeChain(ChainDescriptor chain) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
     if (Files.notExists(copy)) {
       chain.write(copy);
@@ -231,24 +227,27 @@ public final class NodeFolder {
   }
 
   /** Returns the {@code [[remote]]} section for a chain with contracts. */
-  public static String remoteOf(ChainFile remote) {
-    return String.format(
-        Locale.ROOT,
-        """
+  public static String remoteOf(ChainDescriptor remote) {
+    return """
 
-        # A chain that is connected to this one. Any RPC of it will do: it is used only to look up that chain's bridge nodes.
-        [[remote]]
-        id = %d
-        inbox = "%s"
-        bridge = "%s"
-        registry = "%s"
-        rpc-urls = ["%s"]
-        """,
-        remote.id().value(),
-        remote.inbox().toHex(),
-        remote.bridge().toHex(),
-        remote.registry().toHex(),
-        remote.rpc());
+    # A chain that is connected to this one. Any RPC of it will do: it is used only to look up that chain's bridge nodes.
+    [[remote]]
+    """
+        + Families.of(remote).nodeSetup().remoteKeys(remote);
+  }
+
+  /** Returns whether the configuration file has a remote chain with this id and this Inbox. */
+  public boolean hasRemote(ChainDescriptor remote) throws IOException {
+    String inbox = Families.of(remote).notation().address(remote.inbox());
+    return TomlText.parse(TextFile.read(config()), new ArrayList<>(), TomlText::redactQuotes)
+        .map(toml -> toml.get("remote"))
+        .stream()
+        .flatMap(
+            value -> value instanceof TomlArray array ? array.toList().stream() : Stream.of(value))
+        .anyMatch(value ->
+            value instanceof TomlTable table
+                && Objects.equals(table.get("id"), remote.id().value())
+                && inbox.equalsIgnoreCase(String.valueOf(table.get("inbox"))));
   }
 
   /** Writes the configuration file. Returns false and changes nothing if the file exists. */

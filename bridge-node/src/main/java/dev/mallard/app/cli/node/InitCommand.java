@@ -5,9 +5,13 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.ListenOptions;
 import dev.mallard.app.cli.RpcCaOption;
+import dev.mallard.app.cli.RpcTokenOption;
 import dev.mallard.app.cli.Terminal;
-import dev.mallard.chain.TextFile;
-import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.chain.http.TokenUrl;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
@@ -21,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,10 +66,11 @@ public final class InitCommand extends BaseCommand {
       paramLabel = "URL",
       converter = Converters.Url.class,
       description =
-          "The JSON-RPC URL of your own node of the chain (default: the one in the chain's file,"
+          "The RPC URL of your own node of the chain (default: the one in the chain's file,"
               + " which a third party runs).")
   private @Nullable URI rpc;
 
+  @Mixin private RpcTokenOption token = new RpcTokenOption();
   @Mixin private ListenOptions listen = new ListenOptions();
 
   @Option(
@@ -77,7 +81,17 @@ public final class InitCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    ChainFile local = ChainFile.read(chain);
+    ChainDescriptor local = Families.read(chain);
+    Family family = Families.of(local);
+    NodeSetup setup = family.nodeSetup();
+    // Without --rpc, the token would go to the third party whose URL is in the chain's file.
+    require(!token.isGiven() || rpc != null, "--rpc-token-file requires --rpc");
+    require(
+        !token.isGiven() || setup.takesRpcToken(),
+        "--rpc-token-file: the nodes of chain "
+            + local.id()
+            + " take no API token; write any credentials into --rpc");
+    URI ownRpc = rpc == null ? local.rpc() : token.applyTo(rpc);
     List<Path> withContracts = new ArrayList<>();
     StringBuilder ledgers = new StringBuilder();
     for (Path file : remotes) {
@@ -86,18 +100,19 @@ public final class InitCommand extends BaseCommand {
               ledger -> ledgers.append(NodeFolder.remoteOf(ledger.id(), ledger.contacts())),
               () -> withContracts.add(file));
     }
-    List<ChainFile> remoteChains = readRemoteChains(local, withContracts);
+    List<ChainDescriptor> remoteChains = readRemoteChains(local, withContracts);
     Endpoint publicEndpoint = endpoint();
     NodeFolder node = listen.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
-    node.writeChain(local);
-    for (ChainFile other : remoteChains) {
+    // Commands that read the copy need the token too.
+    node.writeChain(TokenUrl.token(ownRpc).isPresent() ? local.withPrivateRpc(ownRpc) : local);
+    for (ChainDescriptor other : remoteChains) {
       node.writeChain(other);
     }
     boolean isNew =
         node.writeConfig(
             NodeFolder.configOf(
-                    rpc == null ? local : local.withRpc(rpc),
+                    local.withRpc(ownRpc),
                     remoteChains,
                     data == null ? Path.of("data") : data.toAbsolutePath(),
                     publicEndpoint,
@@ -106,29 +121,34 @@ public final class InitCommand extends BaseCommand {
                     RpcCaOption.file(command(), System.getenv()))
                 + ledgers);
     println("The bridge key is " + key.address().toHex() + ". Back up its keystore and password.");
+    String account = family.notation().account(key.address());
+    if (!account.equals(key.address().toHex())) {
+      println("Its account, which pays for the node's transactions, is " + account + ".");
+    }
     println(
         isNew
             ? node.config()
                 + " is written"
-                + (rpc == null ? "; set chain.rpc-urls to your own chain node." : ".")
+                + (rpc == null
+                    ? "; set chain." + setup.urlsKey() + " to your own chain node."
+                    : ".")
             : node.config() + " already exists and was not changed.");
     if (!isNew) {
       warnOfUnused("on an existing node.toml: set chain.rpc-ca-file there", "--rpc-ca-file");
+      warnOfUnused(
+          "on an existing node.toml: set chain." + setup.urlsKey() + " there", "--rpc-token-file");
       printMissingRemotes(node, remoteChains);
     }
-    println("Next: mallard validator join --bond AMOUNT --key OWNER.json");
-    println(
-        "      (without --bond where the chain's own stake counts; on Sonic and QBFT chains with"
-            + " --authorization)");
+    setup.nextSteps().forEach(this::println);
     return ExitCode.OK;
   }
 
-  private static List<ChainFile> readRemoteChains(ChainFile local, List<Path> remotes)
+  private static List<ChainDescriptor> readRemoteChains(ChainDescriptor local, List<Path> remotes)
       throws IOException {
     Set<RsmId> ids = new HashSet<>(Set.of(local.id()));
-    List<ChainFile> remoteChains = new ArrayList<>();
+    List<ChainDescriptor> remoteChains = new ArrayList<>();
     for (Path file : remotes) {
-      ChainFile other = ChainFile.read(file);
+      ChainDescriptor other = Families.read(file);
       if (!ids.add(other.id())) {
         throw new IOException(
             file + " also describes chain " + other.id() + ": name each chain once");
@@ -142,13 +162,15 @@ public final class InitCommand extends BaseCommand {
    * Prints the section to add for each remote chain that an existing {@code node.toml} lacks, such
    * as a chain connected after the file was written.
    */
-  private void printMissingRemotes(NodeFolder node, List<ChainFile> remoteChains)
+  private void printMissingRemotes(NodeFolder node, List<ChainDescriptor> remoteChains)
       throws IOException {
-    String written = TextFile.read(node.config()).toLowerCase(Locale.ROOT);
-    for (ChainFile other : remoteChains) {
-      if (!written.contains(other.inbox().toHex())) {
+
+    for (ChainDescriptor other : remoteChains) {
+      if (!node.hasRemote(other)) {
         println("To serve chain " + other.id() + " too, add this to it:");
-        println(NodeFolder.remoteOf(other));
+        URI url = other.rpc();
+        URI shown = TokenUrl.token(url).isPresent() ? TokenUrl.with(url, "TOKEN") : url;
+        println(NodeFolder.remoteOf(other.withRpc(shown)));
       }
     }
   }
