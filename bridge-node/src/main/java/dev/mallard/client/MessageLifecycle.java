@@ -2,6 +2,7 @@ package dev.mallard.client;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.mallard.chain.Printable;
 import dev.mallard.text.TextTable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The lifecycle of one message, merged from the reports of several nodes. */
 public final class MessageLifecycle {
@@ -36,6 +38,10 @@ public final class MessageLifecycle {
   private final Map<Integer, Reached> stages = new TreeMap<>();
   private final Map<String, String> fields = new TreeMap<>();
   private final Map<String, JsonNode> values = new TreeMap<>();
+
+  /** The fields that a chain writes in a notation other than hex. */
+  private final Map<String, String> display = new TreeMap<>();
+
   private final List<String> waits = new ArrayList<>();
   private boolean receiptWanted;
   private boolean isReportedDelayed;
@@ -78,7 +84,23 @@ public final class MessageLifecycle {
     MessageLifecycle lifecycle = new MessageLifecycle(id);
     nodes.forEach(
         (name, node) -> node.message(id).ifPresent(json -> lifecycle.onMessage(name, json)));
+    if (lifecycle.display.containsKey("sourceTransaction")
+        && !lifecycle.display.containsKey("sender")) {
+      // The entry holds only a hash of the sending account, whose address is in the transaction.
+      nodes.values().stream()
+          .flatMap(node -> node.details(id).stream())
+          .findFirst()
+          .ifPresent(details -> lifecycle.addDisplay("sender", details));
+    }
     return lifecycle.stages.isEmpty() ? Optional.empty() : Optional.of(lifecycle);
+  }
+
+  private void addDisplay(String field, JsonNode response) {
+    JsonNode text = response.path("display").path(field);
+    if (text.isString()) {
+      display.put(field, Printable.of(text.asString()));
+      values.put("display", JsonMapper.shared().valueToTree(display));
+    }
   }
 
   void onMessage(String node, JsonNode message) {
@@ -96,6 +118,7 @@ public final class MessageLifecycle {
         fields.put(field, message.path(field).asString(""));
         values.put(field, message.path(field));
       }
+      addDisplay(field, message);
     }
     JsonNode transfer = message.path("transfer");
     if (!transfer.isMissingNode()) {
@@ -206,15 +229,20 @@ public final class MessageLifecycle {
                 String.format(Locale.ROOT, "%.1f s", (reached.millis() - begin) / 1000.0),
                 reached.node())));
     lines.addAll(table.lines());
-    fields.forEach((name, value) -> lines.add("  " + name + ": " + value));
+    fields.forEach(
+        (name, value) -> lines.add("  " + name + ": " + display.getOrDefault(name, value)));
+    // The command supports only pairs of EVM chains, whose fields need no other notation.
+    String retry =
+        display.isEmpty()
+            ? "`mallard retry " + id + "`"
+            : "the method `retry` of the source's Inbox";
     untakenAnswer.ifPresent(answer ->
         lines.add(
             "  its response failed in the sending contract: once that is fixed, any account may"
                 + " retry "
                 + answer
-                + " with `mallard retry "
-                + id
-                + "`"));
+                + " with "
+                + retry));
     summary().waitsOn().forEach(wait -> lines.add("  waits: " + wait));
     return lines;
   }

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -73,10 +74,59 @@ public final class BridgeOptions extends CommandSupport {
     return !files.isEmpty() || folder != null;
   }
 
-  /** Returns all chains in the order of their files, and fails if there are fewer than two. */
+  /**
+   * Returns the EVM chains in the order of their files, and fails if there are fewer than two. It
+   * warns of each chain of another family.
+   */
   public List<ChainFile> chains() throws IOException {
+    List<ChainFile> chains = twoOrMore();
+    warnOfSkipped();
+    return chains;
+  }
+
+  /**
+   * Returns {@link #chains()} for a command whose options name chains, and refuses those of another
+   * family.
+   */
+  public List<ChainFile> chains(@Nullable Long from, @Nullable Long to) throws IOException {
+    requireEvm(from);
+    requireEvm(to);
+    return from != null && to != null ? twoOrMore() : chains();
+  }
+
+  /** Returns the chains that a command for EVM chains leaves out. */
+  public List<ChainDescriptor> skipped() throws IOException {
+    return findDescriptors().stream().filter(chain -> !(chain instanceof ChainFile)).toList();
+  }
+
+  /** Fails if the id is that of a known chain of another family. */
+  public void requireEvm(@Nullable Long id) throws IOException {
+    refuseSkipped(chain -> id != null && chain.id().value() == id);
+  }
+
+  private void refuseSkipped(Predicate<ChainDescriptor> isNeeded) throws IOException {
+    Optional<ChainDescriptor> needed = skipped().stream().filter(isNeeded).findFirst();
+    if (needed.isPresent()) {
+      throw new IOException(unsupported(needed.get()));
+    }
+  }
+
+  private void warnOfSkipped() throws IOException {
+    skipped().forEach(chain -> warn(unsupported(chain) + ": it skips that chain"));
+  }
+
+  private static String unsupported(ChainDescriptor chain) {
+    return "chain "
+        + chain.id()
+        + " is of the family \""
+        + chain.family()
+        + "\", but this command supports only EVM chains";
+  }
+
+  private List<ChainFile> twoOrMore() throws IOException {
     List<ChainFile> chains = findChains();
     if (chains.size() < 2) {
+      refuseSkipped(_ -> true);
       refuseLocalNetwork("two chains");
       throw new IOException(
           files.isEmpty()
@@ -143,12 +193,14 @@ public final class BridgeOptions extends CommandSupport {
   }
 
   /**
-   * Returns the chain that {@code --at} names, or all chains if {@code id} is null. Fails rather
-   * than return an empty list.
+   * Returns the EVM chain that {@code --at} names, or all EVM chains if {@code id} is null. Fails
+   * rather than return an empty list.
    */
   public List<ChainFile> at(@Nullable Long id) throws IOException {
+    requireEvm(id);
     List<ChainFile> chains = findChains();
     if (chains.isEmpty()) {
+      refuseSkipped(_ -> true);
       refuseLocalNetwork("a chain");
       throw new IOException("no chain file was found: name one with --chain");
     }
@@ -163,18 +215,22 @@ public final class BridgeOptions extends CommandSupport {
                   .map(chain -> chain.id().toString())
                   .collect(Collectors.joining(", ")));
     }
+    if (id == null) {
+      warnOfSkipped();
+    }
     return named;
   }
 
   /** Returns the source and destination chains of a message, in that order. */
   public List<ChainFile> of(MessageId id) throws IOException {
-    List<ChainFile> chains = chains();
-    return List.of(named(chains, id.stream().source()), named(chains, id.stream().destination()));
+    var _ = chains(id.stream().source().value(), id.stream().destination().value());
+    return List.of(named(id.stream().source()), named(id.stream().destination()));
   }
 
   /** Returns the file of a chain that a message ID refers to, and fails if there is none. */
-  public static ChainFile named(List<ChainFile> chains, RsmId id) throws IOException {
-    return ChainFile.find(chains, id)
+  public ChainFile named(RsmId id) throws IOException {
+    requireEvm(id.value());
+    return ChainFile.find(findChains(), id)
         .orElseThrow(() ->
             new IOException("check the ID, or give the file of chain " + id + " with --chain"));
   }

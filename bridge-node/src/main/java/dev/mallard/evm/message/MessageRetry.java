@@ -9,6 +9,7 @@ import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.message.Arrival;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -99,7 +100,7 @@ public final class MessageRetry {
   private static void requireExecuted(Sent sent, WritableChain source, WritableChain destination)
       throws IOException {
     MessageId id = sent.id();
-    MessageTracker.Arrival arrival =
+    Arrival arrival =
         new MessageTracker(source, destination)
             .arrival(id)
             .orElseThrow(() ->

@@ -70,6 +70,9 @@ final class Claim {
     if (isForRefund) {
       return "ask chain " + remote + " to confirm the cancelled refund of " + sent.id();
     }
+    if (!sent.entry().has(OutboxEntry.SYSTEM) && sent.transfer(deployment.file()).isEmpty()) {
+      return "tell the sender of " + sent.id() + " that it failed on chain " + remote;
+    }
     return sent.entry().has(OutboxEntry.SYSTEM)
         ? "confirm a refund to chain " + remote + ", by sending " + sent.id() + " again"
         : "refund " + sent.id() + ", whose payout chain " + remote + " cancelled";

@@ -74,7 +74,7 @@ final class ClaimSearch {
             + " in the Outbox's logs: its payout was forged. It stays open.");
   }
 
-  private Map<Hash32, List<byte[]>> openCausesBySubject() throws IOException {
+  Map<Hash32, List<byte[]>> openCausesBySubject() throws IOException {
     Map<Hash32, List<byte[]>> causes = new LinkedHashMap<>();
     Set<Hash32> seen = new HashSet<>();
     for (Log log : deployment.events(deployment.outbox(), Outbox.CLAIMOPENED_EVENT).all()) {

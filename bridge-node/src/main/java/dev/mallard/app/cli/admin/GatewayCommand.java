@@ -296,7 +296,8 @@ public final class GatewayCommand extends CommandGroup {
       @Mixin TransactionOptions options)
       throws IOException {
     MessageId id = messageId(text);
-    ChainFile file = BridgeOptions.named(bridge.findChains(), id.stream().destination());
+    bridge.requireEvm(id.stream().source().value());
+    ChainFile file = bridge.named(id.stream().destination());
     try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
       WritableChain end = chains.open(file);
       GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));

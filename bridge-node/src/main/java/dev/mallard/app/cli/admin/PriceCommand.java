@@ -161,6 +161,9 @@ public final class PriceCommand extends BaseCommand {
   }
 
   private List<ChainFile> chains() throws IOException {
+    if (files.isEmpty()) {
+      bridge.requireEvm(from);
+    }
     List<ChainFile> chains = files.chains(bridge);
     if (from != null) {
       ChainFile _ = new TokenChoice(this).chain("--from", from, chains);

@@ -87,7 +87,10 @@ final class TokenAddCommand extends BaseCommand {
     TokenMetadata given =
         new TokenMetadata(
             name, symbol, decimals == null ? OptionalInt.empty() : OptionalInt.of(decimals));
-    List<ChainFile> files = bridge.chains();
+    for (Long id : to) {
+      bridge.requireEvm(id);
+    }
+    List<ChainFile> files = bridge.chains(from, null);
     List<ChainFile> named = to.stream().map(id -> choice.chain("--to", id, files)).toList();
     List<ChainFile> origins = from == null ? files : List.of(choice.chain("--from", from, files));
     try (WritableChains chains = new WritableChains(changes.key())) {

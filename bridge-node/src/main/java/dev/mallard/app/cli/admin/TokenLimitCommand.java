@@ -82,7 +82,7 @@ final class TokenLimitCommand extends BaseCommand {
     require(
         isRemoved ? capacity == null && perDay == null : capacity != null,
         "give either --capacity, with or without --per-day, or --none");
-    List<ChainFile> files = bridge.chains();
+    List<ChainFile> files = bridge.chains(from, to);
     Entry entry = entry(files);
     Direction direction = direction(entry);
     BigInteger atOnce = BigInteger.ZERO;

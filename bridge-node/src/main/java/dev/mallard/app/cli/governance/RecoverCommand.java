@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.governance;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
@@ -14,7 +15,9 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.Rewind;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +60,7 @@ public final class RecoverCommand extends CommandGroup {
     private int forEach(StreamAction action) throws IOException {
       List<DeployedChain> chains = new ArrayList<>();
       try {
-        for (ChainFile file : bridge.chains()) {
+        for (ChainFile file : bridge.chains(from, null)) {
           chains.add(new DeployedChain(file, ChainClient.connect(file)));
         }
         return forEach(chains, action);
@@ -89,7 +92,10 @@ public final class RecoverCommand extends CommandGroup {
     }
   }
 
-  record Report(boolean ok, List<RecoveryStatus.Report> streams) {}
+  record Report(
+      boolean ok,
+      List<RecoveryStatus.Report> streams,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> skippedChains) {}
 
   @Command(
       name = "status",
@@ -110,7 +116,11 @@ public final class RecoverCommand extends CommandGroup {
           }
           return status.isHealthy();
         });
-    json.print(new Report(code == ExitCode.OK, rows));
+    json.print(
+        new Report(
+            code == ExitCode.OK,
+            rows,
+            streams.bridge.skipped().stream().map(ChainDescriptor::id).toList()));
     return code;
   }
 

@@ -11,9 +11,17 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.transfer.Claimable;
 import dev.mallard.evm.transfer.Claimables;
+import dev.mallard.evm.transfer.MessageClaims;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +35,7 @@ import picocli.CommandLine.Parameters;
     name = "claim",
     description = {
       "Claim refunds for cancelled payouts, and release delayed payouts that are ready.",
+      "With the ID of a message that Algorand has cancelled, run its sender's callback.",
       "Any account may pay the gas; tokens go only to the transfer's own accounts."
     })
 public final class ClaimCommand extends BaseCommand {
@@ -35,7 +44,7 @@ public final class ClaimCommand extends BaseCommand {
       paramLabel = "ID",
       arity = "0..1",
       description =
-          "One transfer, as in 31337-31338-7 (default: all open claims, and the account's delayed"
+          "One transfer or message, as in 31337-31338-7 (default: all open claims, and the account's delayed"
               + " payouts).")
   private @Nullable String text;
 
@@ -45,21 +54,63 @@ public final class ClaimCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     Optional<MessageId> id = Optional.ofNullable(text).map(this::messageId);
-    List<ChainFile> files = id.isPresent() ? bridge.of(id.get()) : bridge.chains();
+    Map<RsmId, Integer> cancelling = cancellingChains();
+    Integer bytesMax = id.map(one -> cancelling.get(one.stream().destination())).orElse(null);
+    if (bytesMax != null) {
+      return claimMessage(id.orElseThrow(), bytesMax);
+    }
+    List<ChainFile> files =
+        id.isPresent()
+            ? bridge.of(id.get())
+            : cancelling.isEmpty() ? bridge.chains() : bridge.at(null);
     try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
       List<WritableChain> ends = chains.open(files);
       List<Claimable> found =
           id.isPresent()
               ? Claimables.of(id.get(), ends.getFirst(), ends.getLast())
-              : Claimables.all(ends);
+              : all(ends, cancelling.keySet());
       if (found.isEmpty()) {
-        println("There is no open claim and no delayed payout.");
+        println(
+            "There is no open claim and no delayed payout"
+                + (cancelling.isEmpty() || id.isPresent() ? "." : " on the EVM chains."));
         for (MessageId last : Claimables.inFlight(ends)) {
           println("Entries in flight may still create one:  mallard deliver " + last);
         }
       }
       return collect(found);
     }
+  }
+
+  /**
+   * Returns the chains that cancel failed messages, each with the longest payload that it answers.
+   */
+  private Map<RsmId, Integer> cancellingChains() throws IOException {
+    Map<RsmId, Integer> chains = new LinkedHashMap<>();
+    for (ChainDescriptor chain : bridge.findDescriptors()) {
+      Families.of(chain)
+          .messages()
+          .answeredBytesMax()
+          .ifPresent(bytes -> chains.put(chain.id(), bytes));
+    }
+    return chains;
+  }
+
+  private int claimMessage(MessageId id, int answeredBytesMax) throws IOException {
+    ChainFile source = bridge.named(id.stream().source());
+    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
+      return collect(List.of(new MessageClaims(chains.open(source)).of(id, answeredBytesMax)));
+    }
+  }
+
+  private static List<Claimable> all(List<WritableChain> ends, Set<RsmId> cancelling)
+      throws IOException {
+    List<Claimable> found = new ArrayList<>(Claimables.all(ends));
+    for (WritableChain source : ends) {
+      for (RsmId destination : cancelling) {
+        found.addAll(new MessageClaims(source).list(destination));
+      }
+    }
+    return found;
   }
 
   /**

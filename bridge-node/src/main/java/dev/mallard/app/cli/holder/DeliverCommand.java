@@ -11,8 +11,10 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.message.SelfDelivery;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.message.MessageReader;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.util.List;
@@ -45,9 +47,9 @@ public final class DeliverCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     MessageId id = messageId(text);
-    List<ChainFile> chains = bridge.findChains();
-    ChainFile destination = BridgeOptions.named(chains, id.stream().destination());
-    Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
+    ChainFile destination = bridge.named(id.stream().destination());
+    Optional<ChainDescriptor> source =
+        ChainDescriptor.find(bridge.findDescriptors(), id.stream().source());
     try (HttpClient http = NodeApi.newHttpClient();
         ChainClient chain = ChainClient.connect(destination)) {
       List<NodeApi> nodes = nodeOptions.nodes(bridge.folder(), http);
@@ -56,7 +58,7 @@ public final class DeliverCommand extends BaseCommand {
           new SelfDelivery(new WritableChain(destination, chain, payer), id, nodes);
       boolean wasDone = delivery.isDone();
       if (!wasDone) {
-        if (source.isPresent() && isUnsent(id, source.get(), destination)) {
+        if (source.isPresent() && isUnsent(id, source.get())) {
           throw new IOException("message " + id + " has not been sent: check the ID");
         }
         if (nodes.isEmpty()) {
@@ -67,34 +69,37 @@ public final class DeliverCommand extends BaseCommand {
           return end.exitCode();
         }
       }
-      String outcome = source.map(file -> outcome(id, file, destination)).orElse("");
+      String outcome = source.map(_ -> outcome(id, destination)).orElse("");
       println("message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
+      boolean canDeliverReply = source.stream().allMatch(ChainFile.class::isInstance);
       delivery
           .reply()
           .ifPresent(reply ->
               println(
-                  "Receipts and refunds return automatically, or with:  mallard deliver " + reply));
+                  "Receipts and refunds return automatically"
+                      + (canDeliverReply ? ", or with:  mallard deliver " + reply : ".")));
       return ExitCode.OK;
     }
   }
 
   /**
-   * Returns whether the source chain shows that the message has not been sent. Returns false if
-   * either chain cannot be read, so that an unreachable source chain does not prevent the delivery:
-   * the bundles come from bridge nodes.
+   * Returns whether the source chain shows that the message has not been sent. Returns false if it
+   * cannot be read, so that an unreachable source chain does not prevent the delivery: the bundles
+   * come from bridge nodes.
    */
-  private static boolean isUnsent(MessageId id, ChainFile source, ChainFile destination) {
-    try (MessageTracker tracker = MessageTracker.open(source, destination)) {
-      return tracker.count().sent() < id.index();
+  private static boolean isUnsent(MessageId id, ChainDescriptor source) {
+    try (MessageReader reader = Families.of(source).messages().open(source)) {
+      return reader.sentTo(id.stream().destination()) < id.index();
     } catch (IOException unreachable) {
       return false;
     }
   }
 
-  private static String outcome(MessageId id, ChainFile source, ChainFile destination) {
-    try (MessageTracker tracker = MessageTracker.open(source, destination)) {
-      return tracker
-          .arrival(id)
+  private static String outcome(MessageId id, ChainFile destination) {
+    try (MessageReader reader = Families.of(destination).messages().open(destination)) {
+      return reader
+          .arrival(id, Optional.empty())
+          .found()
           .map(arrival ->
               ": "
                   + arrival.outcome().name().toLowerCase(Locale.ROOT)

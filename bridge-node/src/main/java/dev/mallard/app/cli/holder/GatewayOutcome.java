@@ -3,11 +3,10 @@ package dev.mallard.app.cli.holder;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.client.NodeApi;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.gateway.GatewayContract;
-import dev.mallard.evm.gateway.GatewayMessages;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.message.MessageReader;
+import dev.mallard.family.message.Messages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,8 +44,12 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
    * Reads the outcome from the destination chain if the message's recipient is that chain's
    * gateway, and returns {@link #NONE} otherwise.
    */
-  static GatewayOutcome ofRecipient(MessageId id, ChainFile destination, String recipient) {
-    return destination.gateway().filter(one -> one.toHex().equalsIgnoreCase(recipient)).isPresent()
+  static GatewayOutcome ofRecipient(MessageId id, ChainDescriptor destination, String recipient) {
+    return Families.of(destination)
+            .messages()
+            .gateway(destination)
+            .filter(one -> one.toHex().equalsIgnoreCase(recipient))
+            .isPresent()
         ? ofChain(id, destination, destination.deploymentBlock())
         : NONE;
   }
@@ -57,14 +60,13 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
    *
    * @param fromBlock the first block to search, which must not be after the delivery
    */
-  static GatewayOutcome ofChain(MessageId id, ChainFile destination, long fromBlock) {
-    if (destination.gateway().isEmpty()) {
+  static GatewayOutcome ofChain(MessageId id, ChainDescriptor destination, long fromBlock) {
+    Messages messages = Families.of(destination).messages();
+    if (messages.gateway(destination).isEmpty()) {
       return NONE;
     }
-    try (ChainClient chain = ChainClient.connect(destination)) {
-      GatewayContract gateway = GatewayContract.open(new DeployedChain(destination, chain));
-      return new GatewayOutcome(
-          new GatewayMessages(gateway).failure(id, fromBlock), Optional.empty());
+    try (MessageReader chain = messages.open(destination)) {
+      return new GatewayOutcome(chain.gatewayFailure(id, fromBlock), Optional.empty());
     } catch (IOException unreadable) {
       return new GatewayOutcome(
           Optional.empty(), Optional.of(String.valueOf(unreadable.getMessage())));

@@ -10,18 +10,16 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.client.MessageLifecycle;
 import dev.mallard.client.NodeApi;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.message.MessageTracker;
-import dev.mallard.evm.message.MessageTracker.Arrival;
-import dev.mallard.evm.message.MessageTracker.ChainLocation;
-import dev.mallard.stake.RsmId;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.message.Arrival;
+import dev.mallard.family.message.MessageReader;
+import dev.mallard.family.message.MessageTrace;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,17 +53,8 @@ public final class MessageCommand extends BaseCommand {
       String id,
       boolean known,
       @JsonUnwrapped @Nullable Record message,
-      @JsonUnwrapped GatewayOutcome.Fields gateway) {}
-
-  record OnChains(
-      String state,
-      List<Stage> stages,
-      String sourceTransaction,
-      Optional<String> outcome,
-      Optional<String> deliveryTransaction,
-      Optional<String> reason) {}
-
-  record Stage(String stage, Instant at, long block) {}
+      @JsonUnwrapped GatewayOutcome.Fields gateway,
+      @JsonUnwrapped Settlement settlement) {}
 
   @Override
   public Integer call() throws IOException {
@@ -78,13 +67,19 @@ public final class MessageCommand extends BaseCommand {
             + id
             + " was not found: check the ID, or select the nodes or chains to query with --config,"
             + " --chain or --dir");
-    json.print(new Report(id.toString(), false, null, GatewayOutcome.NONE.toJson(id)));
+    json.print(
+        new Report(id.toString(), false, null, GatewayOutcome.NONE.toJson(id), Settlement.NONE));
     return ExitCode.FAILED;
   }
 
-  private void show(MessageId id, List<String> lines, Record message, GatewayOutcome gateway) {
-    gateway.addTo(id, lines).forEach(json::printText);
-    json.print(new Report(id.toString(), true, message, gateway.toJson(id)));
+  private void show(
+      MessageId id,
+      List<String> lines,
+      Record message,
+      GatewayOutcome gateway,
+      Settlement settlement) {
+    settlement.addTo(id, gateway.addTo(id, lines)).forEach(json::printText);
+    json.print(new Report(id.toString(), true, message, gateway.toJson(id), settlement));
   }
 
   /** Prints the message's status if a node knows the message, and returns whether one did. */
@@ -94,9 +89,28 @@ public final class MessageCommand extends BaseCommand {
       Optional<MessageLifecycle> lifecycle = MessageLifecycle.read(apis, id.toString());
       if (lifecycle.isPresent()) {
         GatewayOutcome gateway = gatewayOutcome(id, lifecycle.get(), apis.values());
-        show(id, lifecycle.get().lines(), lifecycle.get().summary(), gateway);
+        show(
+            id,
+            lifecycle.get().lines(),
+            lifecycle.get().summary(),
+            gateway,
+            settlement(id, lifecycle.get()));
       }
       return lifecycle.isPresent();
+    }
+  }
+
+  /** Reads what the nodes do not report. Their report is shown even if a chain file is unusable. */
+  private Settlement settlement(MessageId id, MessageLifecycle lifecycle) {
+    Optional<String> outcome = lifecycle.field("outcome");
+    if (outcome.filter(known -> !known.equals("failed")).isPresent()) {
+      return Settlement.NONE;
+    }
+    try {
+      return Settlement.read(id, bridge.findDescriptors(), outcome.isEmpty());
+    } catch (IOException unusable) {
+      warn(String.valueOf(unusable.getMessage()));
+      return Settlement.NONE;
     }
   }
 
@@ -115,7 +129,7 @@ public final class MessageCommand extends BaseCommand {
     if (reported.isPresent()) {
       return reported.get();
     }
-    return ChainFile.find(bridge.findChains(), id.stream().destination())
+    return ChainDescriptor.find(bridge.findDescriptors(), id.stream().destination())
         .map(file -> GatewayOutcome.ofRecipient(id, file, lifecycle.field("recipient").orElse("")))
         .orElse(GatewayOutcome.NONE);
   }
@@ -125,71 +139,34 @@ public final class MessageCommand extends BaseCommand {
    * or the source has not sent the message.
    */
   private boolean showFromChains(MessageId id) throws IOException {
-    List<ChainFile> chains = bridge.findChains();
-    Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
-    Optional<ChainFile> destination = ChainFile.find(chains, id.stream().destination());
-    if (source.isEmpty() || destination.isEmpty()) {
+    List<ChainDescriptor> chains = bridge.findDescriptors();
+    ChainDescriptor source = ChainDescriptor.find(chains, id.stream().source()).orElse(null);
+    ChainDescriptor destination =
+        ChainDescriptor.find(chains, id.stream().destination()).orElse(null);
+    if (source == null || destination == null) {
       return false;
     }
-    try (MessageTracker tracker = MessageTracker.open(source.get(), destination.get())) {
-      Optional<ChainLocation> departure = tracker.departure(id);
-      if (departure.isEmpty()) {
+    Family from = Families.of(source);
+    Family to = Families.of(destination);
+    try (MessageReader sender = from.messages().open(source);
+        MessageReader receiver = to.messages().open(destination)) {
+      MessageTrace trace = MessageTrace.read(id, sender, receiver).orElse(null);
+      if (trace == null) {
         return false;
       }
-      Optional<Arrival> arrival = tracker.arrival(id);
+      Optional<Arrival> executed =
+          trace.arrival().found().filter(arrived -> arrived.outcome() == Outcome.EXECUTED);
       GatewayOutcome gateway =
-          arrival
-              .filter(arrived -> arrived.outcome() == Outcome.EXECUTED)
-              .map(arrived -> GatewayOutcome.ofChain(id, destination.get(), arrived.mark().block()))
+          executed
+              .map(arrived -> GatewayOutcome.ofChain(id, destination, arrived.mark().block()))
               .orElse(GatewayOutcome.NONE);
-      show(id, lines(id, departure.get(), arrival), describe(departure.get(), arrival), gateway);
+      Settlement settlement =
+          executed.isPresent()
+              ? Settlement.NONE
+              : Settlement.withClaim(id, trace.pending(), Optional.of(source), to.messages());
+      TraceReport report = new TraceReport(id, trace, from.notation(), to.notation());
+      show(id, report.lines(), report.toJson(), gateway, settlement);
       return true;
     }
-  }
-
-  private static List<String> lines(
-      MessageId id, ChainLocation departure, Optional<Arrival> arrival) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "message " + id + ": " + arrival.map(MessageCommand::outcomeName).orElse("in flight"));
-    lines.add(line("sent", id.stream().source(), departure));
-    arrival.ifPresent(arrived -> {
-      lines.add(line(outcomeName(arrived), id.stream().destination(), arrived.mark()));
-      if (!arrived.reason().isEmpty()) {
-        lines.add("  reason: " + arrived.reason());
-      }
-    });
-    return lines;
-  }
-
-  private static OnChains describe(ChainLocation departure, Optional<Arrival> arrival) {
-    List<Stage> stages = new ArrayList<>();
-    stages.add(new Stage("sent", departure.at(), departure.block()));
-    Optional<ChainLocation> delivery = arrival.map(Arrival::mark);
-    delivery.ifPresent(mark -> stages.add(new Stage("executed", mark.at(), mark.block())));
-    Optional<String> outcome = arrival.map(MessageCommand::outcomeName);
-    return new OnChains(
-        outcome.orElse("sent"),
-        stages,
-        departure.transaction(),
-        outcome,
-        delivery.map(ChainLocation::transaction),
-        arrival.map(Arrival::reason).filter(reason -> !reason.isEmpty()));
-  }
-
-  private static String outcomeName(Arrival arrival) {
-    Outcome outcome = arrival.outcome();
-    return outcome.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static String line(String stage, RsmId chain, ChainLocation mark) {
-    return String.format(
-        Locale.ROOT,
-        "  %-8s  %s  chain %s, block %d%n            transaction %s",
-        stage,
-        mark.at(),
-        chain,
-        mark.block(),
-        mark.transaction());
   }
 }

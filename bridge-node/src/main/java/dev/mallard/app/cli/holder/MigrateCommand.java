@@ -156,7 +156,7 @@ public final class MigrateCommand extends BaseCommand {
   }
 
   private List<ChainFile> oldFiles(List<ChainFile> next) throws IOException {
-    List<ChainFile> all = bridge.chains();
+    List<ChainFile> all = bridge.chains(next.getFirst().id().value(), next.getLast().id().value());
     List<ChainFile> old = new ArrayList<>();
     for (ChainFile file : next) {
       List<ChainFile> same = all.stream().filter(one -> one.id().equals(file.id())).toList();

@@ -164,7 +164,7 @@ public final class TransferCommand extends BaseCommand {
   }
 
   private boolean send(TransferReport report) throws IOException {
-    List<ChainFile> chains = sourceAndDestination(bridge.chains());
+    List<ChainFile> chains = sourceAndDestination(bridge.chains(from, to));
     BridgeKey key = options.open(bridge.testUserKeystore());
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
       WritableChain sourceChain =
@@ -189,7 +189,7 @@ public final class TransferCommand extends BaseCommand {
         recipient != null,
         "--sender needs --recipient: a smart account's address may have no owner on the other"
             + " chain");
-    List<ChainFile> chains = sourceAndDestination(bridge.chains());
+    List<ChainFile> chains = sourceAndDestination(bridge.chains(from, to));
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
       List<Call> calls = plan(chains, source, request(chains, source, account), account, report);
       if (!calls.isEmpty()) {
@@ -206,7 +206,7 @@ public final class TransferCommand extends BaseCommand {
     require(
         hash.matches("(?i)0x[0-9a-f]{64}"),
         "--follow '" + hash + "' is not a transaction hash: expected 0x and 64 hex digits");
-    List<ChainFile> chains = bridge.chains();
+    List<ChainFile> chains = bridge.chains(from, to);
     for (ChainFile source : from == null ? chains : List.of(choice.chain("--from", from, chains))) {
       Optional<List<TransferSent>> found = TransferSent.find(source, hash.toLowerCase(Locale.ROOT));
       if (found.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.node;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
@@ -8,8 +9,9 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeOptions;
 import dev.mallard.client.Diagnosis;
 import dev.mallard.client.NodeApi;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.message.MessageReader;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
@@ -40,7 +42,12 @@ public final class StatusCommand extends BaseCommand {
       @JsonUnwrapped Optional<Counts> counts,
       Optional<String> error) {}
 
-  record Counts(long sent, long arrived, long inFlight) {}
+  /** The counts of a stream. Entries that are accepted but {@code pending} count as in flight. */
+  record Counts(
+      long sent,
+      long arrived,
+      long inFlight,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long pending) {}
 
   record Node(
       String name,
@@ -52,7 +59,7 @@ public final class StatusCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
 
-    List<ChainFile> chains = bridge.findChains();
+    List<ChainDescriptor> chains = bridge.findDescriptors();
     try (HttpClient http = NodeApi.newHttpClient()) {
       Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
       if (chains.size() < 2 && apis.isEmpty()) {
@@ -77,9 +84,9 @@ public final class StatusCommand extends BaseCommand {
    * Prints and returns the message counts for each direction. Counts that involve an unreachable
    * chain are printed as question marks.
    */
-  private List<Traffic> showTraffic(List<ChainFile> chains) {
+  private List<Traffic> showTraffic(List<ChainDescriptor> chains) {
     List<Traffic> streams = new ArrayList<>();
-    for (ChainFile from : chains) {
+    for (ChainDescriptor from : chains) {
       chains.stream().filter(to -> !to.equals(from)).forEach(to -> streams.add(count(from, to)));
     }
     TextTable table = new TextTable(List.of("from", "to", "sent", "arrived", "in flight"));
@@ -94,15 +101,25 @@ public final class StatusCommand extends BaseCommand {
     }
     table.lines().forEach(json::printText);
     json.printText("(messages, including receipts)");
+    for (Traffic stream : streams) {
+      long pending = stream.counts().map(Counts::pending).orElse(0L);
+      if (pending > 0) {
+        json.printText(
+            ("chain " + stream.destination() + " has accepted, but not yet executed, " + pending)
+                + (" of those in flight from chain " + stream.source()));
+      }
+    }
     streams.stream().flatMap(stream -> stream.error().stream()).distinct().forEach(json::printText);
     return streams;
   }
 
-  private static Traffic count(ChainFile from, ChainFile to) {
-    try (MessageTracker tracker = MessageTracker.open(from, to)) {
-      MessageTracker.Count count = tracker.count();
-      Counts counts =
-          new Counts(count.sent(), count.arrived(), Math.max(0, count.sent() - count.arrived()));
+  private static Traffic count(ChainDescriptor from, ChainDescriptor to) {
+    try (MessageReader source = Families.of(from).messages().open(from);
+        MessageReader destination = Families.of(to).messages().open(to)) {
+      long sent = source.sentTo(to.id());
+      MessageReader.Received received = destination.receivedFrom(from.id());
+      long arrived = received.accepted() - received.pending();
+      Counts counts = new Counts(sent, arrived, Math.max(0, sent - arrived), received.pending());
       return new Traffic(from.id(), to.id(), Optional.of(counts), Optional.empty());
     } catch (IOException unreachable) {
       String error = String.valueOf(unreachable.getMessage());

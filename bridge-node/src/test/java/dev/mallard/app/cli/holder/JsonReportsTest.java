@@ -135,6 +135,10 @@ final class JsonReportsTest {
          'outcome': 'executed', 'waitsOn': [], 'gatewayError': 'e'}
         """,
         new MessageCommand.Report(
-            "1-2-7", true, summary, new GatewayOutcome.Fields(Optional.empty(), Optional.of("e"))));
+            "1-2-7",
+            true,
+            summary,
+            new GatewayOutcome.Fields(Optional.empty(), Optional.of("e")),
+            Settlement.NONE));
   }
 }

@@ -1,0 +1,91 @@
+package dev.mallard.algorand.message;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Block;
+import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.EventDecoder;
+import dev.mallard.family.message.Arrival;
+import dev.mallard.family.message.ChainLocation;
+import dev.mallard.family.message.Lookup;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** Finds an event that the applications' state shows to have happened. */
+public record EventSearch(AlgorandChain chain) {
+  /** Finds the event that sent an entry, and returns what {@code read} makes of it. */
+  public <T> Lookup<T> sent(
+      MessageId id, Optional<Instant> near, BiFunction<ChainLocation, AppEvent.Sent, T> read)
+      throws IOException {
+    return find(
+        near,
+        (location, event) ->
+            event instanceof AppEvent.Sent sent
+                    && sent.destination().equals(id.stream().destination())
+                    && sent.entry().index() == id.index()
+                ? Optional.of(read.apply(location, sent))
+                : Optional.empty());
+  }
+
+  Lookup<Arrival> settled(MessageId id, Optional<Instant> near) throws IOException {
+    return find(
+        near,
+        (location, event) ->
+            event instanceof AppEvent.Settled settled
+                    && settled.source().equals(id.stream().source())
+                    && settled.index() == id.index()
+                ? Optional.of(new Arrival(location, settled.outcome(), settled.reason()))
+                : Optional.empty());
+  }
+
+  private <T> Lookup<T> find(
+      Optional<Instant> near, BiFunction<ChainLocation, AppEvent, Optional<T>> match)
+      throws IOException {
+    BlockSearch search =
+        new BlockSearch(
+            chain.id(),
+            this::block,
+            chain.file().deploymentBlock(),
+            chain.algod().status().lastRound(),
+            InstantSource.system());
+    try {
+      return search.find(near, block -> firstIn(block, match));
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException(
+          "algod at "
+              + chain.algod().name()
+              + " returned a malformed event: "
+              + malformed.getMessage(),
+          malformed);
+    }
+  }
+
+  private <T> Optional<T> firstIn(
+      Block block, BiFunction<ChainLocation, AppEvent, Optional<T>> match) {
+    for (Block.Entry entry : block.transactions()) {
+      for (AppEvent event : EventDecoder.events(chain.apps(), entry.transaction())) {
+        Optional<T> found =
+            match.apply(
+                new ChainLocation(
+                    block.timestamp(), block.round(), entry.id().bytes().toHexString()),
+                event);
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Block> block(long round) throws IOException {
+    try {
+      return Optional.of(chain.algod().block(round));
+    } catch (AlgodException.NotFound pruned) {
+      return Optional.empty();
+    }
+  }
+}

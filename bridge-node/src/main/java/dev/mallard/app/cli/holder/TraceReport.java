@@ -1,0 +1,126 @@
+package dev.mallard.app.cli.holder;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.family.message.Arrival;
+import dev.mallard.family.message.ChainLocation;
+import dev.mallard.family.message.MessageTrace;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Presents what the chains show of a message, in the notations of its source and destination. */
+record TraceReport(MessageId id, MessageTrace trace, Notation source, Notation destination) {
+  /**
+   * The fields of the {@code --json} report. Transactions are in hex.
+   *
+   * @param display the fields that their chain writes differently, in its notation
+   * @param unavailable for each stage that was reached but whose block cannot be read, the reason
+   */
+  record Fields(
+      String state,
+      List<Stage> stages,
+      Optional<String> sourceTransaction,
+      Optional<String> outcome,
+      Optional<String> deliveryTransaction,
+      Optional<String> reason,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> display,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> unavailable) {}
+
+  record Stage(String stage, Instant at, long block) {}
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    String state = state().orElse("in flight");
+    lines.add("message " + id + ": " + state);
+    trace
+        .departure()
+        .found()
+        .ifPresent(mark -> lines.add(line("sent", id.stream().source(), mark, source)));
+    trace
+        .departure()
+        .obstacle()
+        .ifPresent(why -> lines.add("  it was sent, but its transaction is unknown: " + why));
+    delivery()
+        .ifPresent(mark -> lines.add(line(state, id.stream().destination(), mark, destination)));
+    trace
+        .arrival()
+        .obstacle()
+        .ifPresent(
+            why -> lines.add("  it may have been executed, or have failed or expired: " + why));
+    reason().ifPresent(reason -> lines.add("  reason: " + reason));
+    return lines;
+  }
+
+  Fields toJson() {
+    List<Stage> stages = new ArrayList<>();
+    Map<String, String> display = new LinkedHashMap<>();
+    trace
+        .departure()
+        .found()
+        .ifPresent(mark -> {
+          stages.add(new Stage("sent", mark.at(), mark.block()));
+          display(mark, source).ifPresent(text -> display.put("sourceTransaction", text));
+        });
+    delivery()
+        .ifPresent(mark -> {
+          stages.add(new Stage("executed", mark.at(), mark.block()));
+          display(mark, destination).ifPresent(text -> display.put("deliveryTransaction", text));
+        });
+    Map<String, String> unavailable = new LinkedHashMap<>();
+    trace.departure().obstacle().ifPresent(why -> unavailable.put("sent", why));
+    trace.arrival().obstacle().ifPresent(why -> unavailable.put("executed", why));
+    return new Fields(
+        state().orElse("sent"),
+        stages,
+        trace.departure().found().map(ChainLocation::transaction),
+        outcome(),
+        delivery().map(ChainLocation::transaction),
+        reason(),
+        display,
+        unavailable);
+  }
+
+  private Optional<String> state() {
+    return outcome().or(() -> trace.arrival().obstacle().map(_ -> "arrived"));
+  }
+
+  private Optional<String> outcome() {
+    return trace
+        .arrival()
+        .found()
+        .map(arrival -> arrival.outcome().name().toLowerCase(Locale.ROOT));
+  }
+
+  private Optional<ChainLocation> delivery() {
+    return trace.arrival().found().map(Arrival::mark);
+  }
+
+  private Optional<String> reason() {
+    return trace.arrival().found().map(Arrival::reason).filter(reason -> !reason.isEmpty());
+  }
+
+  private static Optional<String> display(ChainLocation mark, Notation notation) {
+    return notation.equals(Notation.HEX)
+        ? Optional.empty()
+        : Optional.of(notation.hash(Hash32.fromHex(mark.transaction())));
+  }
+
+  private static String line(String stage, RsmId chain, ChainLocation mark, Notation notation) {
+    return String.format(
+        Locale.ROOT,
+        "  %-8s  %s  chain %s, block %d%n            transaction %s",
+        stage,
+        mark.at(),
+        chain,
+        mark.block(),
+        display(mark, notation).orElse(mark.transaction()));
+  }
+}

@@ -1,0 +1,36 @@
+package dev.mallard.family.message;
+
+import dev.mallard.chain.MessageId;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What its two chains show of a message that was sent.
+ *
+ * @param pending what the message waits for, while it is accepted without an outcome
+ */
+public record MessageTrace(
+    Lookup<ChainLocation> departure, Optional<String> pending, Lookup<Arrival> arrival) {
+  /**
+   * Reads both chains. Returns empty only if the source's state shows that it has not sent the
+   * message.
+   */
+  public static Optional<MessageTrace> read(
+      MessageId id, MessageReader source, MessageReader destination) throws IOException {
+    Lookup<ChainLocation> departure = source.departure(id, Optional.empty());
+    if (departure instanceof Lookup.NotYet) {
+      return Optional.empty();
+    }
+    Optional<String> pending = destination.pending(id);
+    Lookup<Arrival> arrival =
+        pending.isPresent()
+            ? new Lookup.NotYet<>()
+            : destination.arrival(id, departure.found().map(ChainLocation::at));
+    Optional<Instant> arrivedAt = arrival.found().map(found -> found.mark().at());
+    if (departure.found().isEmpty() && arrivedAt.isPresent()) {
+      departure = source.departure(id, arrivedAt);
+    }
+    return Optional.of(new MessageTrace(departure, pending, arrival));
+  }
+}
