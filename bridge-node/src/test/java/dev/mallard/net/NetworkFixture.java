@@ -311,6 +311,10 @@ public final class NetworkFixture implements AutoCloseable {
     return all;
   }
 
+  Vertx vertx() {
+    return vertx;
+  }
+
   public List<Channel> sockets() {
     synchronized (sockets) {
       return List.copyOf(sockets);

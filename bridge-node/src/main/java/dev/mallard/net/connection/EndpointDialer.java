@@ -8,6 +8,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.wire.PeerMessage;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
@@ -24,6 +25,7 @@ public final class EndpointDialer {
   private final TlsSockets tls;
   private final ConnectionRegistry connections;
   private final DialPacer pacer;
+  private boolean isClosed;
 
   public EndpointDialer(
       NetClient client, TlsSockets tls, ConnectionRegistry connections, DialPacer pacer) {
@@ -57,17 +59,29 @@ public final class EndpointDialer {
   /** Queues a dial. Must be called on an event loop, which later also runs the callback. */
   void dial(DialRequest request, DialListener listener) {
     Context context = Objects.requireNonNull(Vertx.currentContext());
-    pacer.submit(() -> context.runOnContext(ignored -> connect(request, listener)));
+    pacer.submit(() -> VertxInternals.runUnlessStopped(context, () -> connect(request, listener)));
   }
 
-  /** Drops the dials that have not yet started. */
+  /**
+   * Drops the dials that have not yet started, and all later ones. The client may be closed once
+   * this method has returned; a closed client would throw on a dial.
+   */
   public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
     pacer.clear();
   }
 
   private void connect(DialRequest request, DialListener listener) {
-    client
-        .connect(request.endpoint().port(), request.endpoint().host())
+    Future<NetSocket> connecting;
+    synchronized (this) {
+      if (isClosed) {
+        return;
+      }
+      connecting = client.connect(request.endpoint().port(), request.endpoint().host());
+    }
+    connecting
         .onSuccess(socket -> onConnected(socket, request, listener))
         .onFailure(error -> listener.onEnded(TlsFailure.reason(error), 0, false));
   }

@@ -2,6 +2,7 @@ package dev.mallard.net.connection;
 
 import dev.mallard.net.discovery.GrowthDetector;
 import dev.mallard.net.discovery.JitteredBackoff;
+import dev.mallard.net.vertx.VertxInternals;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -69,7 +70,7 @@ public final class PeerDiscovery {
 
   /** Opens the discovery connections that are due. May be called on any thread. */
   public void onSweep() {
-    context.runOnContext(ignored -> startDueVisits());
+    VertxInternals.runUnlessStopped(context, () -> startDueVisits());
   }
 
   private void startDueVisits() {

@@ -54,16 +54,18 @@ public final class PeerReconnector {
    * be called on any thread.
    */
   public void dialNow() {
-    context.runOnContext(ignored -> {
-      if (!isDialing && peer.banRemainingMillis() == 0) {
-        context.owner().cancelTimer(timer);
-        dial();
-      }
-    });
+    VertxInternals.runUnlessStopped(
+        context,
+        () -> {
+          if (!isDialing && peer.banRemainingMillis() == 0) {
+            context.owner().cancelTimer(timer);
+            dial();
+          }
+        });
   }
 
   public void close() {
-    context.runOnContext(ignored -> closed = true);
+    VertxInternals.runUnlessStopped(context, () -> closed = true);
   }
 
   /**

@@ -13,6 +13,7 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Confines all use of {@code io.vertx.core.internal}, which any Vert.x release may change, to one
@@ -47,6 +48,20 @@ public final class VertxInternals {
   /** Creates a context on the next event loop, regardless of the calling thread. */
   public static Context newEventLoopContext(Vertx vertx) {
     return ((VertxInternal) vertx).createEventLoopContext();
+  }
+
+  /**
+   * Runs a task on a context, or drops it if that context's event loop has stopped. Event loops
+   * stop independently, so during a shutdown one can still hand tasks to another that has stopped.
+   */
+  public static void runUnlessStopped(Context context, Runnable task) {
+    try {
+      context.runOnContext(ignored -> task.run());
+    } catch (RejectedExecutionException rejected) {
+      if (!((ContextInternal) context).nettyEventLoop().isShuttingDown()) {
+        throw rejected;
+      }
+    }
   }
 
   /** Sets a timer that fires on the given context, and returns its id. */

@@ -13,7 +13,8 @@ public final class NodeLogs {
   private NodeLogs() {}
 
   /**
-   * Returns the warning and error lines that each node logged after it was asked to stop.
+   * Returns the warning and error lines that each node logged after it was asked to stop, with
+   * their stack traces.
    *
    * @throws IOException if no log shows a graceful shutdown
    */
@@ -29,6 +30,8 @@ public final class NodeLogs {
             stops++;
           } else if (isStopping && (line.contains(" WARN ") || line.contains(" ERROR "))) {
             warnings.add(log.getFileName() + ": " + line);
+          } else if (isStopping && !warnings.isEmpty() && line.startsWith("\t")) {
+            warnings.add(line);
           }
         }
       }
