@@ -13,6 +13,9 @@ import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.validator.Earnings;
+import dev.mallard.family.validator.EpochFees;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -22,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads and claims the fees that a remote chain's Outbox holds for one bridge key. */
-public final class FeeAccount {
+public final class FeeAccount implements Earnings {
   /** The approximate gas of the first {@code payFees} call for an epoch. */
   private static final long CLAIM_GAS = 100_000;
 
@@ -88,6 +91,7 @@ public final class FeeAccount {
    * Returns the newest epoch of the validator's own chain that the remote chain's Inbox has
    * adopted, or 0 if it has adopted none.
    */
+  @Override
   public long newestEpoch() throws IOException {
     return callView(inbox.stream(localChain)).component3().longValue();
   }
@@ -96,6 +100,7 @@ public final class FeeAccount {
    * Returns the fees of each epoch in {@code first..last} in which the key has earned any, in
    * order.
    */
+  @Override
   public List<EpochFees> read(long first, long last) throws IOException {
     List<EpochFees> earned = new ArrayList<>();
     for (long done = 0; done <= last - first; done += EPOCHS_AT_ONCE) {
@@ -186,6 +191,7 @@ public final class FeeAccount {
   }
 
   /** Returns the cost of claiming one epoch's fees at the current gas price, in wei. */
+  @Override
   public BigInteger claimCost() throws IOException {
     return remote.feePerGas().multiply(BigInteger.valueOf(CLAIM_GAS));
   }
@@ -194,7 +200,9 @@ public final class FeeAccount {
    * Returns a plan with one claim transaction for each epoch. Any account may pay the gas; the fees
    * go to the bridge key's account.
    */
-  public TransactionPlan planClaim(Wallet payer, List<EpochFees> epochs) {
+  @Override
+  public TransactionPlan planClaim(BridgeKey from, List<EpochFees> epochs) throws IOException {
+    Wallet payer = Wallet.open(remote, from);
     List<Step> steps = new ArrayList<>();
     for (EpochFees fees : epochs) {
       Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();

@@ -1,6 +1,5 @@
 package dev.mallard.evm.validator;
 
-import static dev.mallard.chain.evm.ContractsFeature.RETURNING_BONDS;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
@@ -16,6 +15,10 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.family.validator.BondPlan;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.Membership;
+import dev.mallard.family.validator.StakeLimits;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
@@ -33,7 +36,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * rotates the key, resigns, and withdraws the bond. If a staking module holds the stake, the owner
  * is the validator's operator in that module, and no native tokens are bonded.
  */
-public final class Registration {
+public final class Registration implements Membership {
   private final StakeRegistry registry;
   private final ChainClient chain;
   private final Operator operator;
@@ -69,6 +72,7 @@ public final class Registration {
    * @param bond the wanted total bond in wei, including any existing bond; ignored if a staking
    *     module holds the stake
    */
+  @Override
   public TransactionPlan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond)
       throws IOException {
     if (!isRegistered()) {
@@ -125,6 +129,11 @@ public final class Registration {
     return plan(missing, after(refresh, add, updateEndpoint));
   }
 
+  @Override
+  public Registration withKey(BridgeAddress other) {
+    return new Registration(BridgeAddress.fromHex(registry.getContractAddress()), operator, other);
+  }
+
   private static List<Step> after(List<Step> first, Step... steps) {
     return Stream.concat(first.stream(), Stream.of(steps)).toList();
   }
@@ -161,7 +170,7 @@ public final class Registration {
     requireModuleStake(planRefresh());
   }
 
-  /** Returns whether the key has too little stake in a module, and the registry still has more. */
+  @Override
   public boolean hasUnrecordedLoss() throws IOException {
     return hasStakingModule()
         && isListed()
@@ -213,12 +222,13 @@ public final class Registration {
   /**
    * Returns how much of the wanted bond the registry accepts now.
    *
-   * @param outlook the result of {@link EpochOutlook#read}, with this registration's key passed as
+   * @param outlook the result of {@link OutlookReader#read}, with this registration's key passed as
    *     {@code own}
    * @param bond the wanted total bond in wei, including any existing bond
    * @throws IOException if the owner needs the administrator's admission, or if another key has
    *     replaced this key
    */
+  @Override
   public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
     EpochOutlook.Member own = outlook.member(key).orElseThrow();
     if (isRegistered() && isReplaced()) {
@@ -227,7 +237,7 @@ public final class Registration {
     long leftFrom = callView(registry.leftFrom(key.toHex())).longValueExact();
     boolean isTopUp = !hasStakingModule() && bond.compareTo(own.bonded()) > 0;
     boolean bringsStake =
-        outlook.version().has(RETURNING_BONDS)
+        outlook.traits().exemptsReturningBonds()
             ? isTopUp || (!own.isListed() && leftFrom <= outlook.epoch())
             : !own.isListed() && own.stakeBehind().signum() == 0;
     if (outlook.epoch() > 0
@@ -258,6 +268,7 @@ public final class Registration {
    * Returns a plan that removes the key from the validator set at the end of the epoch. The bond
    * stays locked until the unbonding period ends.
    */
+  @Override
   public TransactionPlan planLeave() throws IOException {
     requireRegistered();
     Step leave =
@@ -275,12 +286,11 @@ public final class Registration {
    *
    * @param next the new key, whose account pays for a heartbeat that it sends itself
    */
+  @Override
   public TransactionPlan planKeyRotation(BridgeKey next) throws IOException {
     requireRegistered();
     String successor = next.address().toHex();
-    Registration after =
-        new Registration(
-            BridgeAddress.fromHex(registry.getContractAddress()), operator, next.address());
+    Registration after = withKey(next.address());
     if (isReplaced()) {
       requireReplacedBy(after);
     } else if (after.isRegistered()) {
@@ -341,7 +351,7 @@ public final class Registration {
             : replaced + ": to replace the current key, add --old-key " + current.toHex());
   }
 
-  /** Returns a plan that pays the bond of a key that has left back to its owner. */
+  @Override
   public TransactionPlan planWithdrawal() throws IOException {
     Step withdraw =
         new Step(
@@ -359,6 +369,7 @@ public final class Registration {
    * Returns a plan that tops up the bridge key's account, which pays for the node's deliveries, to
    * the given balance.
    */
+  @Override
   public TransactionPlan planFunding(BigInteger wei) throws IOException {
     String account = key.toHex();
     BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
@@ -383,7 +394,7 @@ public final class Registration {
     return operator.transaction(registry, value, call);
   }
 
-  /** Returns the registry's minimum bond, in wei. */
+  @Override
   public BigInteger bondMin() throws IOException {
     return callView(registry.bondMin());
   }
@@ -392,6 +403,7 @@ public final class Registration {
    * Returns whether a staking module holds the stake, in which case nothing is bonded in the
    * registry.
    */
+  @Override
   public boolean hasStakingModule() throws IOException {
     return isNonZero(callView(registry.stakeModule()));
   }
@@ -444,6 +456,7 @@ public final class Registration {
    *
    * @throws IOException if another account has registered the key, or the key is tombstoned
    */
+  @Override
   public boolean isRegistered() throws IOException {
     BridgeAddress registrant = callAddressView(registry.ownerOf(key.toHex()));
     if (registrant.equals(BridgeAddress.ZERO)) {

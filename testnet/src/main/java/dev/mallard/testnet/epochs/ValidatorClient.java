@@ -6,8 +6,9 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.OutlookReader;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.StakingModule;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
@@ -70,7 +71,7 @@ public final class ValidatorClient implements AutoCloseable {
 
   /** Returns the current validator set, and the pending changes that the next epoch would apply. */
   public EpochOutlook outlook() throws IOException {
-    return EpochOutlook.read(address, chain, Optional.empty());
+    return OutlookReader.read(address, chain, Optional.empty());
   }
 
   /** Returns the registry's record of a node's validator, or empty if it has no bond. */

@@ -1,14 +1,13 @@
 package dev.mallard.app.cli.validator;
 
 import dev.mallard.app.cli.CommandSupport;
-import dev.mallard.evm.validator.Authorization;
-import java.io.IOException;
+import dev.mallard.family.validator.AuthorizationFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that give a command a chain validator's {@link Authorization}. */
+/** The options that give a command a chain validator's authorization. */
 final class AuthorizationOptions extends CommandSupport {
   @Option(
       names = "--authorization",
@@ -25,12 +24,9 @@ final class AuthorizationOptions extends CommandSupport {
   private @Nullable String signature;
 
   /** Returns the authorization, if one is given. */
-  Optional<Authorization> read() throws IOException {
+  Optional<AuthorizationFile> file() {
     require(signature == null || file != null, "--signature requires --authorization");
-    if (file == null) {
-      return Optional.empty();
-    }
-    Authorization authorization = Authorization.read(file);
-    return Optional.of(signature == null ? authorization : authorization.withSignature(signature));
+    return Optional.ofNullable(file)
+        .map(path -> new AuthorizationFile(path, Optional.ofNullable(signature)));
   }
 }

@@ -7,8 +7,10 @@ import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.AtomicFile;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.input.PrivateKeys;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.validator.Authorization;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.validator.Validators;
+import dev.mallard.family.validator.Validators.Feature;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -16,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard validator authorize}: signs an {@link Authorization}, without a network. */
+/** {@code mallard validator authorize}: signs an authorization, without a network. */
 @Command(
     name = "authorize",
     description = {
@@ -44,10 +45,9 @@ final class AuthorizeCommand extends BaseCommand {
   @Option(
       names = "--owner",
       paramLabel = "ADDRESS",
-      converter = Converters.Address.class,
       required = true,
       description = "The account that will register the bridge key, and may replace it.")
-  private BridgeAddress owner = BridgeAddress.ZERO;
+  private String ownerText = "";
 
   @Option(
       names = "--key",
@@ -67,11 +67,10 @@ final class AuthorizeCommand extends BaseCommand {
   @Option(
       names = "--validator",
       paramLabel = "ADDRESS",
-      converter = Converters.Address.class,
       description =
           "In place of --key: write unsigned EIP-712 typed data for this validator, to sign with"
               + " another tool.")
-  private @Nullable BridgeAddress validator;
+  private @Nullable String validator;
 
   @Option(
       names = "--out",
@@ -83,24 +82,23 @@ final class AuthorizeCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     require((keyFile == null) != (validator == null), "give either --key or --validator");
+    ChainDescriptor chain = Families.read(chainFile);
+    Validators validators = Families.of(chain).validators();
+    // This comes first, because the addresses of such a family may not parse.
+    Optional<String> unsupported = validators.whyUnsupported(Feature.AUTHORIZATIONS);
+    require(unsupported.isEmpty(), unsupported.orElse(""));
+    BridgeAddress owner = address("--owner", ownerText);
     require(!owner.equals(BridgeAddress.ZERO), "--owner must not be the zero address");
     // A mistyped --out must not overwrite a key.
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new IOException(file + " exists already: name another file");
     }
-    ChainFile chain = ChainFile.read(chainFile);
+
     Optional<BridgeKey> key = keyFile == null ? Optional.empty() : Optional.of(open(keyFile));
     BridgeAddress signer =
-        key.map(BridgeKey::address).orElseGet(() -> Objects.requireNonNull(validator));
-    Authorization unsigned =
-        new Authorization(
-            chain.id(),
-            chain.registry(),
-            signer,
-            owner,
-            Instant.now().getEpochSecond(),
-            Optional.empty());
-    AtomicFile.write(file, key.map(unsigned::signedBy).orElse(unsigned).toJson());
+        key.map(BridgeKey::address)
+            .orElseGet(() -> address("--validator", Objects.requireNonNull(validator)));
+    AtomicFile.write(file, validators.authorization(chain, signer, owner, key));
     return done(
         file
             + " lets "

@@ -1,9 +1,11 @@
 package dev.mallard.app.cli.validator;
 
-import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.validator.FeeLedger;
+import dev.mallard.family.validator.Validators;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -17,13 +19,19 @@ import java.util.stream.Stream;
  *
  * @param rpcUrls the endpoints in the order in which they are tried; may be empty
  */
-record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile profile) {
+record FeeChain(
+    Family family,
+    RsmId id,
+    BridgeAddress inbox,
+    List<URI> rpcUrls,
+    Optional<ChainDescriptor> file) {
   FeeChain {
     rpcUrls = List.copyOf(rpcUrls);
   }
 
-  static FeeChain of(ChainFile file) {
-    return new FeeChain(file.id(), file.inbox(), List.of(file.rpc()), file.profile());
+  static FeeChain of(ChainDescriptor file) {
+    return new FeeChain(
+        Families.of(file), file.id(), file.inbox(), List.of(file.rpc()), Optional.of(file));
   }
 
   /**
@@ -33,33 +41,39 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
    *     configuration
    * @param configured the chain files that the configuration names
    */
-  static FeeChain of(NodeConfig.Remote remote, List<ChainFile> chosen, List<ChainFile> configured) {
-    Optional<ChainFile> file = ChainFile.find(configured, remote.id());
+  static FeeChain of(
+      NodeConfig.Remote remote, List<ChainDescriptor> chosen, List<ChainDescriptor> configured)
+      throws IOException {
+    Optional<ChainDescriptor> file = ChainDescriptor.find(configured, remote.id());
     List<URI> urls =
         Stream.concat(
                 remote.registry().stream().flatMap(registry -> registry.rpcUrls().stream()),
-                file.map(ChainFile::rpc).stream())
+                file.map(ChainDescriptor::rpc).stream())
             .distinct()
             .toList();
-    ChainProfile profile = file.map(ChainFile::profile).orElse(ChainProfile.NONE);
-    return ChainFile.find(chosen, remote.id())
+    Family family =
+        file.map(Families::of)
+            .or(() -> Families.named(remote.family()))
+            .orElseThrow(() ->
+                new IOException(
+                    "this command does not support the family of chain " + remote.id()));
+    return ChainDescriptor.find(chosen, remote.id())
         .map(FeeChain::of)
-        .orElse(new FeeChain(remote.id(), remote.inbox(), urls, profile));
+        .orElse(new FeeChain(family, remote.id(), remote.inbox(), urls, file));
+  }
+
+  /** Returns why the chain has no fees of earlier epochs, or empty if it keeps them. */
+  Optional<String> whyNoHistory() {
+    return family.validators().whyUnsupported(Validators.Feature.FEE_HISTORY);
   }
 
   /** Connects to the first RPC endpoint that responds with this chain's ID. */
-  ChainClient connect() throws IOException {
+  FeeLedger connect() throws IOException {
     IOException failure =
         new IOException("no RPC endpoint is configured: give the chain's file with --chain");
     for (URI url : rpcUrls) {
       try {
-        ChainClient chain = ChainClient.connect(url, profile);
-        if (chain.chainId() == id.value()) {
-          return chain;
-        }
-        chain.close();
-        failure =
-            new IOException("its RPC serves chain " + chain.chainId() + ": check the address");
+        return family.validators().openFees(id, inbox, url, file);
       } catch (IOException unreachable) {
         failure = unreachable;
       }

@@ -1,14 +1,12 @@
 package dev.mallard.app.cli.validator;
 
-import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.validator.BondPlan;
-import dev.mallard.evm.validator.EpochOutlook;
-import dev.mallard.evm.validator.EpochOutlook.Member;
-import dev.mallard.evm.validator.StakeLimits;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.validator.BondPlan;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.EpochOutlook.Member;
+import dev.mallard.family.validator.StakeLimits;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,6 @@ import java.util.Optional;
  * admit new validators.
  */
 final class StakeLimitsText {
-  private static final MathContext DISPLAY_PRECISION = new MathContext(6, RoundingMode.DOWN);
 
   /** Amounts are shown in wei if all stakes and bonds are below this value, as on test chains. */
   private static final BigInteger WEI_DISPLAY_THRESHOLD = BigInteger.TEN.pow(12);
@@ -37,9 +34,10 @@ final class StakeLimitsText {
   }
 
   static boolean isInWei(EpochOutlook outlook) {
-    return outlook.members().stream()
-        .allMatch(
-            member -> member.stake().max(member.bonded()).compareTo(WEI_DISPLAY_THRESHOLD) < 0);
+    return !AmountText.isExact(outlook.traits().currency())
+        && outlook.members().stream()
+            .allMatch(
+                member -> member.stake().max(member.bonded()).compareTo(WEI_DISPLAY_THRESHOLD) < 0);
   }
 
   /**
@@ -163,9 +161,9 @@ final class StakeLimitsText {
                 + " the bridge stops when the present validator set expires.");
   }
 
-  private String remaining(BigInteger wei) {
-    boolean isSingular = outlook.hasEqualWeights() && validatorCount(wei).equals(BigInteger.ONE);
-    return amount(wei) + (isSingular ? " remains" : " remain");
+  private String remaining(BigInteger units) {
+    boolean isSingular = outlook.hasEqualWeights() && validatorCount(units).equals(BigInteger.ONE);
+    return amount(units) + (isSingular ? " remains" : " remain");
   }
 
   private String moreStake() {
@@ -176,16 +174,17 @@ final class StakeLimitsText {
   }
 
   /** Returns how many validators of equal weight it takes to reach the given total. */
-  private static BigInteger validatorCount(BigInteger wei) {
-    return wei.add(EQUAL_WEIGHT).subtract(BigInteger.ONE).divide(EQUAL_WEIGHT);
+  private static BigInteger validatorCount(BigInteger units) {
+    return units.add(EQUAL_WEIGHT).subtract(BigInteger.ONE).divide(EQUAL_WEIGHT);
   }
 
-  private String amount(BigInteger wei) {
+  private String amount(BigInteger units) {
     if (outlook.hasEqualWeights()) {
-      BigInteger count = validatorCount(wei);
+      BigInteger count = validatorCount(units);
       return count + (count.equals(BigInteger.ONE) ? " validator" : " validators");
     }
-    return isInWei ? wei + " wei" : Amounts.ofWei(wei, DISPLAY_PRECISION) + " native tokens";
+    Currency currency = outlook.traits().currency();
+    return isInWei ? units + " wei" : AmountText.detailed(currency, units) + " " + currency.label();
   }
 
   /** Formats a duration in the largest of days, hours and seconds that gives a whole number. */

@@ -4,26 +4,23 @@ import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ConfigOptions;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
-import dev.mallard.app.cli.Preflight;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.Authorization;
-import dev.mallard.evm.validator.AuthorizedOperator;
-import dev.mallard.evm.validator.BondPlan;
-import dev.mallard.evm.validator.EpochOutlook;
-import dev.mallard.evm.validator.KeyReuse;
-import dev.mallard.evm.validator.LostStake;
-import dev.mallard.evm.validator.Operator;
-import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.validator.AuthorizationFile;
+import dev.mallard.family.validator.BondPlan;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.Membership;
+import dev.mallard.family.validator.ValidatorRegistry;
+import dev.mallard.family.validator.Validators.Feature;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureSchemes;
-import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -70,7 +67,8 @@ public final class ValidatorCommand extends CommandGroup {
             + " authorize` has named.",
         "Run it again to top up the bond to --bond, or to update the node's endpoint in the"
             + " registry.",
-        "A validator that has left rejoins with it."
+        "A validator that has left rejoins with it. On Algorand, once the epoch in which it left"
+            + " has ended, it must first withdraw its bond."
       },
       mixinStandardHelpOptions = true,
       footer = {
@@ -105,10 +103,10 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
-        authorization.read(),
+        authorization.file(),
         Optional.empty(),
         context -> {
-          Preflight.require(context.chain(), out());
+          context.registry().requireUsable(this::println);
           Endpoint endpoint =
               context
                   .node()
@@ -118,22 +116,22 @@ public final class ValidatorCommand extends CommandGroup {
                       new IOException(
                           config.file()
                               + ": set net.endpoint, the address at which peers reach this node"));
-          BigInteger allowed = allowedBond(context, bond(bond, context.registration()));
+          BigInteger allowed = allowedBond(context, bond(bond, context));
           requireUnused(context, context.key().address(), isUnused);
           return List.of(
-              context.registration().planJoin(context.key(), endpoint, allowed),
-              context.registration().planFunding(Amounts.toWei(fund)));
+              context.membership().planJoin(context.key(), endpoint, allowed),
+              context.membership().planFunding(toUnits(context, "--fund", fund)));
         });
   }
 
   /**
-   * Returns the total bond to request, in wei: {@code wanted}, or less if the StakeRegistry's cap
-   * on newly bonded stake does not allow it all. In that case it prints an explanation. Throws if
-   * the cap keeps the key from joining at all.
+   * Returns the total bond to request: {@code wanted}, or less if the StakeRegistry's cap on newly
+   * bonded stake does not allow it all. In that case it prints an explanation. Throws if the cap
+   * keeps the key from joining at all.
    */
   private BigInteger allowedBond(ValidatorContext context, BigInteger wanted) throws IOException {
     EpochOutlook outlook = context.outlook();
-    BondPlan plan = context.registration().bondPlan(outlook, wanted);
+    BondPlan plan = context.membership().bondPlan(outlook, wanted);
     new StakeLimitsText(outlook)
         .explain(plan, outlook.member(context.key().address()).orElseThrow(), wanted)
         .forEach(this::println);
@@ -149,15 +147,14 @@ public final class ValidatorCommand extends CommandGroup {
    */
   private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isDeclaredUnused)
       throws IOException {
-    if (!isDeclaredUnused && !context.registration(key).isRegistered()) {
-      new KeyReuse(context.chain(), context.contracts().registry(), err()::println)
-          .requireSafe(key);
+    if (!isDeclaredUnused && !context.membership().withKey(key).isRegistered()) {
+      context.registry().requireUnused(key, err()::println);
     }
   }
 
-  private static BigInteger bond(Optional<BigDecimal> chosen, Registration registration)
+  private BigInteger bond(Optional<BigDecimal> chosen, ValidatorContext context)
       throws IOException {
-    if (registration.hasStakingModule()) {
+    if (context.membership().hasStakingModule()) {
       if (chosen.isPresent()) {
         throw new IOException(
             "--bond: validators of this chain have their weight in its consensus, and post no bond:"
@@ -165,14 +162,14 @@ public final class ValidatorCommand extends CommandGroup {
       }
       return BigInteger.ZERO;
     }
-    BigInteger minimum = registration.bondMin();
-    BigInteger given = chosen.map(Amounts::toWei).orElse(minimum);
+    BigInteger minimum = context.membership().bondMin();
+    BigInteger given = chosen.map(amount -> toUnits(context, "--bond", amount)).orElse(minimum);
     if (given.compareTo(minimum) < 0) {
       throw new IOException(
           "--bond "
-              + Amounts.rounded(given)
+              + AmountText.brief(context.family().currency(), given)
               + " is below the registry's minimum bond, "
-              + Amounts.rounded(minimum));
+              + AmountText.brief(context.family().currency(), minimum));
     }
     return given;
   }
@@ -184,7 +181,8 @@ public final class ValidatorCommand extends CommandGroup {
       footer = {
         "",
         "The node must keep running for a while: `mallard validator status` shows when it may",
-        "be stopped, and when the unbonding period ends. Then withdraw the bond."
+        "be stopped, and when the unbonding period ends. Then withdraw the bond.",
+        "On Algorand, repeat this command once the node may be stopped: that shortens unbonding."
       })
   int leave(@Mixin ConfigOptions config, @Mixin TransactionOptions options) throws IOException {
     return change(
@@ -193,7 +191,7 @@ public final class ValidatorCommand extends CommandGroup {
         Optional.empty(),
         Optional.empty(),
         context -> {
-          TransactionPlan leaving = context.registration().planLeave();
+          Plan leaving = context.membership().planLeave();
           EpochOutlook outlook = context.outlook();
           new StakeLimitsText(outlook)
               .exitWarning(outlook.member(context.key().address()).orElseThrow())
@@ -206,7 +204,8 @@ public final class ValidatorCommand extends CommandGroup {
       name = "rotate-key",
       description = {
         "Move this node's membership and bond to another bridge key at the next epoch.",
-        "Each key needs its own node, and both nodes run during the transition."
+        "Each key needs its own node, and both nodes run during the transition.",
+        "Algorand has no key rotation: join with the new key, then leave with the old one."
       },
       mixinStandardHelpOptions = true,
       footer = {
@@ -254,17 +253,21 @@ public final class ValidatorCommand extends CommandGroup {
     return change(
         config,
         options,
-        authorization.read(),
+        authorization.file(),
         oldKey,
         context -> {
-          TransactionPlan replacement = context.registration().planKeyRotation(next);
-          if (fund.signum() == 0 && lacksGas(context.chain(), context.chain().balance(account))) {
+          Plan replacement = context.membership().planKeyRotation(next);
+          if (fund.signum() == 0 && context.registry().balance(next.address()).lacksFunds()) {
             throw new IOException(
                 "account " + account + " of the new key has no funds for gas: add --fund 1");
           }
           requireUnused(context, next.address(), isUnused);
           return List.of(
-              context.registration(next.address()).planFunding(Amounts.toWei(fund)), replacement);
+              context
+                  .membership()
+                  .withKey(next.address())
+                  .planFunding(toUnits(context, "--fund", fund)),
+              replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
         "If it has a different endpoint: mallard validator join --config NEW/node.toml",
@@ -292,46 +295,42 @@ public final class ValidatorCommand extends CommandGroup {
                     + own.key().toHex()
                     + " has not left: `mallard validator leave` first");
           }
-          if (own.unbondsAt().filter(free -> !free.isAfter(outlook.now())).isEmpty()) {
+          if (own.unbondsAt().filter(outlook.now()::isBefore).isPresent()) {
             throw new IOException(
                 "the unbonding period ends at "
                     + own.unbondsAt().orElseThrow()
-                    + ": try again then");
+                    + ": try again then"
+                    + outlook
+                        .shortenedUnbonding(own)
+                        .map(end -> ", or repeat `mallard validator leave` now to end it at " + end)
+                        .orElse(""));
           }
-          return List.of(context.registration().planWithdrawal());
+          return List.of(context.membership().planWithdrawal());
         });
   }
 
   /**
-   * A node's configuration and bridge key, a connection to its chain, and the account that owns its
-   * bond.
+   * A node's configuration and bridge key, a connection to its chain's registry, and the membership
+   * to change.
    *
    * @param subject the bridge key whose membership changes; usually the node's own
    */
   private record ValidatorContext(
       NodeConfig node,
-      EvmChain contracts,
-      ChainClient chain,
-      Operator owner,
+      Family family,
+      ValidatorRegistry registry,
+      Membership membership,
       BridgeSigner key,
       BridgeAddress subject) {
-    Registration registration() {
-      return registration(subject);
-    }
-
-    Registration registration(BridgeAddress bridgeKey) {
-      return new Registration(contracts.registry(), owner, bridgeKey);
-    }
-
     EpochOutlook outlook() throws IOException {
-      return EpochOutlook.read(contracts.registry(), chain, Optional.of(subject));
+      return registry.outlook(Optional.of(subject));
     }
   }
 
   /** Plans the transactions of a subcommand. */
   @FunctionalInterface
   private interface Change {
-    List<TransactionPlan> plans(ValidatorContext context) throws IOException;
+    List<Plan> plans(ValidatorContext context) throws IOException;
   }
 
   /**
@@ -344,7 +343,7 @@ public final class ValidatorCommand extends CommandGroup {
   private int change(
       ConfigOptions config,
       TransactionOptions options,
-      Optional<Authorization> authorization,
+      Optional<AuthorizationFile> authorization,
       Optional<BridgeAddress> otherKey,
       Change change,
       String... extraLines)
@@ -354,28 +353,32 @@ public final class ValidatorCommand extends CommandGroup {
       return ExitCode.CONFIG;
     }
     NodeConfig node = read.get();
+    Family family = Families.require(node.chain());
+    requireFeature(family, "--new-key", Feature.KEY_ROTATION);
+    requireFeature(family, "--authorization", Feature.AUTHORIZATIONS);
+    requireFeature(family, "--unused-key", Feature.KEY_REUSE_SEARCH);
     BridgeSigner key = node.identity().key().open(SignatureSchemes.fastest());
-    EvmChain contracts = EvmChain.require(node.chain());
-    try (ChainClient chain =
-        ChainClient.connect(
-            contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox())) {
+    try (ValidatorRegistry registry = family.validators().open(node.chain())) {
       BridgeAddress subject = otherKey.orElse(key.address());
-      Operator owner =
-          AuthorizedOperator.resolve(
-              contracts.registry(), Wallet.open(chain, options.open()), subject, authorization);
-      ValidatorContext context = new ValidatorContext(node, contracts, chain, owner, key, subject);
+      Membership membership = registry.membership(options.open(), subject, authorization);
+      ValidatorContext context =
+          new ValidatorContext(node, family, registry, membership, key, subject);
       TransactionOptions.Result result = options.execute(change.plans(context));
       if (result.isDone()) {
         EpochOutlook outlook = context.outlook();
-        if (context.registration().hasUnrecordedLoss()) {
+        if (context.membership().hasUnrecordedLoss()) {
           println(
-              "The node of " + subject.toHex() + " will be left out: " + LostStake.REASON + ".");
+              "The node of "
+                  + subject.toHex()
+                  + " will be left out: "
+                  + Membership.LOST_STAKE
+                  + ".");
           println("Keep it running until `mallard validator status` says that it may be stopped.");
         } else {
           new ValidatorText(outlook).advice(subject, 0).forEach(this::println);
         }
         if (outlook.member(subject).orElseThrow().isListed()) {
-          printBalance(chain, subject);
+          printBalance(context);
         }
         List.of(extraLines).forEach(this::println);
       }
@@ -383,20 +386,34 @@ public final class ValidatorCommand extends CommandGroup {
     }
   }
 
-  /** Returns whether an account with this balance is empty on a chain that charges for gas. */
-  private static boolean lacksGas(ChainClient chain, BigInteger balance) throws IOException {
-    return balance.signum() == 0 && chain.feePerGas().signum() > 0;
+  /** Makes it a usage error to give an option that needs a feature which the family lacks. */
+  private void requireFeature(Family family, String option, Feature feature) {
+    Optional<String> unsupported = family.validators().whyUnsupported(feature);
+    if (isGiven(option) && unsupported.isPresent()) {
+      throw usageError(option + ": " + unsupported.get());
+    }
   }
 
-  private void printBalance(ChainClient chain, BridgeAddress key) throws IOException {
-    BigInteger balance = chain.balance(key.toHex());
+  private BigInteger toUnits(ValidatorContext context, String option, BigDecimal amount) {
+    try {
+      return Amounts.units(amount, context.family().currency().decimals());
+    } catch (IllegalArgumentException invalid) {
+      throw usageError(option + " " + amount.toPlainString() + ": " + invalid.getMessage());
+    }
+  }
+
+  private void printBalance(ValidatorContext context) throws IOException {
+    ValidatorRegistry.KeyBalance balance = context.registry().balance(context.subject());
+    Currency currency = context.family().currency();
+    String account = context.family().notation().account(context.subject());
     println(
-        "Its deliveries are paid by its account, which has "
-            + Amounts.rounded(balance)
-            + " native tokens"
-            + (lacksGas(chain, balance)
-                ? ": send it some, or run this again with --fund 1."
-                : "."));
+        "Its deliveries are paid by its account"
+            + (account.equals(context.subject().toHex()) ? "" : " " + account)
+            + (", which has "
+                + AmountText.brief(currency, balance.amount())
+                + " "
+                + currency.label())
+            + (balance.lacksFunds() ? ": send it some, or run this again with --fund 1." : "."));
     println("Next: mallard check --live, until only peer checks fail; then mallard run");
   }
 }

@@ -8,13 +8,12 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.validator.EpochFees;
-import dev.mallard.evm.validator.FeeAccount;
 import dev.mallard.family.ConfiguredChains;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.validator.Earnings;
+import dev.mallard.family.validator.EpochFees;
+import dev.mallard.family.validator.FeeLedger;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.keys.SigningDomain;
@@ -100,9 +99,12 @@ final class ValidatorFeesCommand extends BaseCommand {
       long lastEpoch,
       BigInteger due,
       BigInteger claimed,
-      List<Earned> epochs) {
-    Account withClaimed(BigInteger wei) {
-      return new Account(chain, validatorOf, firstEpoch, lastEpoch, due, wei, epochs);
+      List<Earned> epochs,
+      Optional<String> paidTo,
+      Optional<CurrencyJson> currency) {
+    Account withClaimed(BigInteger amount) {
+      return new Account(
+          chain, validatorOf, firstEpoch, lastEpoch, due, amount, epochs, paidTo, currency);
     }
   }
 
@@ -145,17 +147,19 @@ final class ValidatorFeesCommand extends BaseCommand {
   }
 
   private int processFromConfig(NodeConfig node, BridgeAddress key) throws IOException {
-    List<ChainFile> chosen = bridge.isChosen() ? bridge.findChains() : List.of();
-    List<ChainFile> configured = ChainFile.among(ConfiguredChains.read(node));
+    List<ChainDescriptor> chosen = bridge.isChosen() ? bridge.findDescriptors() : List.of();
+    List<ChainDescriptor> configured = ConfiguredChains.read(node);
     List<FeeChain> chains = new ArrayList<>();
     for (NodeConfig.Remote remote : node.remotes()) {
-      if (remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {
+      // In other families, an Inbox's id can equal the chain id.
+      if (remote.family().equals(ChainDescriptor.DEFAULT_FAMILY)
+          && remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {
         note("Chain " + remote.id() + " has no contracts, and pays no fees.");
       } else {
         chains.add(FeeChain.of(remote, chosen, configured));
       }
     }
-    return processChains(chains, key, (chain, client) -> List.of(node.chain().id()));
+    return processChains(chains, key, (chain, ledger) -> List.of(node.chain().id()));
   }
 
   /**
@@ -164,15 +168,15 @@ final class ValidatorFeesCommand extends BaseCommand {
    * Outbox is queried once for every chain connected to it.
    */
   private int processFromChainFiles(BridgeAddress key) throws IOException {
-    List<FeeChain> chains = bridge.findChains().stream().map(FeeChain::of).toList();
+    List<FeeChain> chains = bridge.findDescriptors().stream().map(FeeChain::of).toList();
     if (chains.isEmpty()) {
       throw new IOException("fees are held on the remote chain: give its file with --chain");
     }
     return processChains(
         chains,
         key,
-        (chain, client) -> {
-          List<RsmId> validatorChains = FeeAccount.earners(client, chain.inbox());
+        (chain, ledger) -> {
+          List<RsmId> validatorChains = ledger.earners();
           if (validatorChains.isEmpty()) {
             note("Chain " + chain.id() + " is not connected to any chain.");
           }
@@ -188,24 +192,22 @@ final class ValidatorFeesCommand extends BaseCommand {
   /** Lists the chains whose validators can earn fees from a given chain's Outbox. */
   @FunctionalInterface
   private interface ValidatorChains {
-    List<RsmId> on(FeeChain chain, ChainClient client) throws IOException;
+    List<RsmId> on(FeeChain chain, FeeLedger ledger) throws IOException;
   }
 
   private int processChains(
       List<FeeChain> chains, BridgeAddress key, ValidatorChains validatorChains)
       throws IOException {
+    checkToEpoch(chains);
     payer = claims ? Optional.of(options.open()) : Optional.empty();
     report("Fees of bridge key " + key.toHex() + ", in the paying chain's native tokens.");
     boolean isComplete = true;
     for (FeeChain chain : chains) {
       report("");
-      try (ChainClient client = chain.connect()) {
-        for (RsmId validatorChain : validatorChains.on(chain, client)) {
+      try (FeeLedger ledger = chain.connect()) {
+        for (RsmId validatorChain : validatorChains.on(chain, ledger)) {
           isComplete &=
-              showAndClaim(
-                  client,
-                  validatorChain,
-                  new FeeAccount(client, chain.inbox(), validatorChain, key));
+              showAndClaim(chain, validatorChain, key, ledger.earnings(validatorChain, key));
         }
       } catch (IOException failed) {
         isComplete = false;
@@ -221,26 +223,44 @@ final class ValidatorFeesCommand extends BaseCommand {
    * Shows the fees that one chain holds for a validator of {@code validatorChain} and, with {@code
    * --claim}, claims the unpaid ones. Returns false if the user declined to send the transactions.
    */
-  private boolean showAndClaim(ChainClient client, RsmId validatorChain, FeeAccount account)
+  private boolean showAndClaim(
+      FeeChain chain, RsmId validatorChain, BridgeAddress key, Earnings account)
       throws IOException {
-    String title = "On chain " + client.chainId() + ", as a validator of chain " + validatorChain;
-    long last = toEpoch.isPresent() ? toEpoch.get() : account.newestEpoch();
+    String title = "On chain " + chain.id() + ", as a validator of chain " + validatorChain;
+    boolean hasHistory = chain.whyNoHistory().isEmpty();
+    long last = hasHistory && toEpoch.isPresent() ? toEpoch.get() : account.newestEpoch();
     if (last <= 0) {
       note(title + ": the chains are not connected.");
       return true;
     }
-    long first = Math.max(1, last - EPOCHS_MAX + 1);
+    long first = hasHistory ? Math.max(1, last - EPOCHS_MAX + 1) : last;
+    Currency currency = chain.family().currency();
+    Optional<String> payee =
+        Optional.of(chain.family().notation().account(key))
+            .filter(address -> !address.equals(key.toHex()));
     List<EpochFees> earned = account.read(first, last);
     List<Earned> rows = earned.stream().map(Earned::of).toList();
     accounts.add(
         new Account(
-            client.chainId(), validatorChain, first, last, due(earned), BigInteger.ZERO, rows));
-    String epochs = last == 1 ? ", epoch 1:" : ", epochs " + first + " to " + last + ":";
-    report(title + epochs + (earned.isEmpty() ? " nothing earned." : ""));
+            chain.id().value(),
+            validatorChain,
+            first,
+            last,
+            due(earned),
+            BigInteger.ZERO,
+            rows,
+            payee,
+            CurrencyJson.of(currency)));
+    String epochs =
+        last == first ? ", epoch " + last + ":" : ", epochs " + first + " to " + last + ":";
+    String nothing = hasHistory ? " nothing earned." : " nothing is due.";
+    report(title + epochs + (earned.isEmpty() ? nothing : ""));
     if (!earned.isEmpty()) {
-      FeesText.table(earned).forEach(this::report);
+      new FeesText(currency).table(earned).forEach(this::report);
+      payee.ifPresent(address -> report("Claims pay " + currency.label() + " to " + address + "."));
+      chain.whyNoHistory().ifPresent(why -> note("Chain " + chain.id() + ": " + why + "."));
     }
-    if (first > 1) {
+    if (hasHistory && first > 1) {
       report("Older epochs were not read: add --to-epoch " + (first - 1) + " for them.");
     }
     List<EpochFees> due = earned.stream().filter(fees -> fees.due().signum() > 0).toList();
@@ -251,15 +271,28 @@ final class ValidatorFeesCommand extends BaseCommand {
       report("To claim what is due, add --claim --key FILE.");
       return true;
     }
-    return claim(client, account, due, payer.get());
+    return claim(chain, account, due, payer.get());
+  }
+
+  /** Refuses {@code --to-epoch} if no chain keeps earlier epochs, and warns if only some do. */
+  private void checkToEpoch(List<FeeChain> chains) {
+    List<FeeChain> without =
+        chains.stream().filter(chain -> chain.whyNoHistory().isPresent()).toList();
+    for (FeeChain chain : without) {
+      require(
+          toEpoch.isEmpty() || without.size() < chains.size(),
+          "--to-epoch: " + chain.whyNoHistory().orElseThrow());
+      warnOfUnused("on chain " + chain.id() + ", which keeps no earlier epochs", "--to-epoch");
+    }
   }
 
   private static BigInteger due(List<EpochFees> epochs) {
     return epochs.stream().map(EpochFees::due).reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  private boolean claim(ChainClient client, FeeAccount account, List<EpochFees> due, BridgeKey from)
+  private boolean claim(FeeChain chain, Earnings account, List<EpochFees> due, BridgeKey from)
       throws IOException {
+    Currency currency = chain.family().currency();
     BigInteger minimum = includesSmall ? BigInteger.ZERO : account.claimCost();
     List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(minimum) < 0).toList();
     List<EpochFees> worthwhile = due.stream().filter(fees -> !small.contains(fees)).toList();
@@ -268,21 +301,24 @@ final class ValidatorFeesCommand extends BaseCommand {
           "Skipping "
               + (small.size() == 1 ? "1 epoch" : small.size() + " epochs")
               + " with less due than the "
-              + Amounts.rounded(minimum)
-              + " native tokens that a claim may cost; --include-small claims that too.");
+              + currency.rounded(minimum)
+              + " "
+              + currency.label()
+              + " that a claim may cost; --include-small claims that too.");
     }
     if (worthwhile.isEmpty()) {
       return true;
     }
-    TransactionOptions.Result result =
-        options.execute(account.planClaim(Wallet.open(client, from), worthwhile));
+    TransactionOptions.Result result = options.execute(account.planClaim(from, worthwhile));
     if (result.isDone()) {
       accounts.add(accounts.removeLast().withClaimed(due(worthwhile)));
       report(
           "Claimed "
-              + FeesText.sum(worthwhile, EpochFees::due)
-              + " native tokens for the bridge key's account on chain "
-              + client.chainId()
+              + new FeesText(currency).sum(worthwhile, EpochFees::due)
+              + " "
+              + currency.label()
+              + " for the bridge key's account on chain "
+              + chain.id()
               + ".");
     }
     return result != TransactionOptions.Result.REFUSED;

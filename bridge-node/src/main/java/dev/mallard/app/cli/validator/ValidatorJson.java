@@ -2,9 +2,9 @@ package dev.mallard.app.cli.validator;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.mallard.evm.validator.EpochOutlook;
-import dev.mallard.evm.validator.EpochOutlook.Member;
-import dev.mallard.evm.validator.StakeLimits;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.EpochOutlook.Member;
+import dev.mallard.family.validator.StakeLimits;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -24,7 +24,8 @@ record ValidatorJson(
     Optional<Instant> canEndWithoutSilentAt,
     List<Validator> validators,
     List<Validator> formerKeys,
-    List<String> warnings) {
+    List<String> warnings,
+    Optional<CurrencyJson> currency) {
 
   /** The JSON fields that describe the current epoch. They are omitted before the first epoch. */
   record Started(
@@ -43,7 +44,9 @@ record ValidatorJson(
       boolean isTombstoned,
       boolean hasHeartbeat,
       Optional<Instant> eligibleAt,
-      Optional<Instant> unbondsAt) {}
+      Optional<Instant> unbondsAt,
+      Optional<Instant> canShortenUnbondingTo,
+      Optional<String> owner) {}
 
   static ValidatorJson of(EpochOutlook outlook) {
     Started started =
@@ -54,7 +57,7 @@ record ValidatorJson(
             outlook.obstacle());
     return new ValidatorJson(
         outlook.chain(),
-        outlook.version().toString(),
+        outlook.traits().version(),
         outlook.epoch(),
         outlook.total(),
         outlook.hasStakingModule(),
@@ -63,7 +66,8 @@ record ValidatorJson(
         outlook.endWithoutOfflineValidators(),
         outlook.members().stream().map(one -> validator(outlook, one)).toList(),
         outlook.formerKeys().stream().map(one -> validator(outlook, one)).toList(),
-        outlook.version().weaknesses());
+        outlook.traits().weaknesses(),
+        CurrencyJson.of(outlook.traits().currency()));
   }
 
   private static Limits limits(StakeLimits limits) {
@@ -85,6 +89,8 @@ record ValidatorJson(
         member.isSlashed(),
         member.hasRecentHeartbeat(),
         member.isListed() ? Optional.of(member.countsFrom()) : Optional.empty(),
-        member.unbondsAt());
+        member.unbondsAt(),
+        outlook.shortenedUnbonding(member),
+        member.owner());
   }
 }

@@ -8,14 +8,14 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.client.NodeApi;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.ValidatorRegistry;
+import dev.mallard.family.validator.Validators;
 import dev.mallard.keys.SignatureSchemes;
-import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class ValidatorStatusCommand extends BaseCommand {
     Optional<OwnNode> own = Optional.empty();
     boolean hasNodeConfig =
         isGiven("--config") || (!bridge.isChosen() && Files.exists(config.file()));
-    List<ChainFile> chains = hasNodeConfig ? List.of() : bridge.findChains();
+    List<ChainDescriptor> chains = hasNodeConfig ? List.of() : bridge.findDescriptors();
     warnOfUnused(
         hasNodeConfig ? "with --config" : "without a node.toml",
         hasNodeConfig ? List.of("--chain", "--dir") : List.of("--set"));
@@ -71,11 +71,11 @@ final class ValidatorStatusCommand extends BaseCommand {
           "found no node.toml or chain file here: name one with --config or"
               + " --chain, or start a local network with `mallard testnet up`");
     } else {
-      for (ChainFile chain : chains) {
+      for (ChainDescriptor chain : chains) {
         if (!chain.equals(chains.getFirst())) {
           json.printText("");
         }
-        show(chain.rpc(), chain.registry(), Optional.empty());
+        show(Families.of(chain).validators().open(chain), Optional.empty());
       }
     }
     json.print(new Report(sets, own));
@@ -84,8 +84,8 @@ final class ValidatorStatusCommand extends BaseCommand {
 
   private OwnNode showOwn(NodeConfig node) throws IOException {
     BridgeAddress key = node.identity().key().open(SignatureSchemes.fastest()).address();
-    EvmChain chain = EvmChain.require(node.chain());
-    EpochOutlook outlook = show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key));
+    Validators validators = Families.require(node.chain()).validators();
+    EpochOutlook outlook = show(validators.open(node.chain()), Optional.of(key));
     json.printText("");
     long held = unexecutedBundles(node);
     List<String> advice = new ValidatorText(outlook).advice(key, held);
@@ -93,10 +93,11 @@ final class ValidatorStatusCommand extends BaseCommand {
     return new OwnNode(key, outlook.member(key).orElseThrow().hasLeft() && held == 0, advice);
   }
 
-  private EpochOutlook show(URI rpc, BridgeAddress registry, Optional<BridgeAddress> own)
+  /** Prints the registry's validator set, and closes the registry. */
+  private EpochOutlook show(ValidatorRegistry registry, Optional<BridgeAddress> own)
       throws IOException {
-    try (ChainClient chain = ChainClient.connect(rpc)) {
-      EpochOutlook outlook = EpochOutlook.read(registry, chain, own);
+    try (registry) {
+      EpochOutlook outlook = registry.outlook(own);
       sets.add(ValidatorJson.of(outlook));
       ValidatorText text = new ValidatorText(outlook);
       text.lines().forEach(json::printText);

@@ -1,10 +1,10 @@
 package dev.mallard.app.cli.validator;
 
 import dev.mallard.app.cli.CandidateTable;
-import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.validator.EpochOutlook;
-import dev.mallard.evm.validator.EpochOutlook.Member;
-import dev.mallard.evm.validator.LostStake;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.EpochOutlook.Member;
+import dev.mallard.family.validator.Membership;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.TextTable;
 import java.math.BigInteger;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Formats a chain's current and next validator set, and the resulting advice for one node's
@@ -20,18 +19,24 @@ import java.util.stream.Stream;
  */
 final class ValidatorText {
   private final EpochOutlook outlook;
+  private final Currency currency;
   private final boolean isInWei;
 
   ValidatorText(EpochOutlook outlook) {
     this.outlook = outlook;
+    this.currency = outlook.traits().currency();
     this.isInWei = StakeLimitsText.isInWei(outlook);
   }
 
   /** Returns a warning for each known weakness of the contracts' version. */
   List<String> warnings() {
     String prefix =
-        "Warning: chain " + outlook.chain() + " has contracts version " + outlook.version() + ": ";
-    return outlook.version().weaknesses().stream().map(weakness -> prefix + weakness).toList();
+        "Warning: chain "
+            + outlook.chain()
+            + " has contracts version "
+            + outlook.traits().version()
+            + ": ";
+    return outlook.traits().weaknesses().stream().map(weakness -> prefix + weakness).toList();
   }
 
   List<String> lines() {
@@ -65,6 +70,10 @@ final class ValidatorText {
       lines.add("");
       lines.addAll(table());
     }
+    if (outlook.members().stream().anyMatch(member -> member.owner().isPresent())) {
+      lines.add("");
+      lines.addAll(owners());
+    }
     for (Member former : outlook.formerKeys()) {
       liability(former).ifPresent(lines::add);
     }
@@ -79,10 +88,19 @@ final class ValidatorText {
         .toLowerCase(java.util.Locale.ROOT);
   }
 
+  private List<String> owners() {
+    TextTable table = new TextTable(List.of("bridge key", "owner"));
+    for (Member member : outlook.members()) {
+      table.row(List.of(member.key().toHex(), member.owner().orElse("-")));
+    }
+    return table.lines();
+  }
+
   private List<String> table() {
+    String stake = currency.equals(Currency.EVM) ? "stake" : currency.label();
     TextTable table =
         new TextTable(
-            List.of("bridge key", isInWei ? "wei" : "stake", "share", "node", "next epoch"));
+            List.of("bridge key", isInWei ? "wei" : stake, "share", "node", "next epoch"));
     for (Member member : outlook.members()) {
       table.row(
           List.of(
@@ -105,8 +123,8 @@ final class ValidatorText {
     return isNeeded ? member.hasRecentHeartbeat() ? "online" : "offline" : "-";
   }
 
-  private String amount(BigInteger wei) {
-    return isInWei ? wei.toString() : Amounts.rounded(wei);
+  private String amount(BigInteger units) {
+    return isInWei ? units.toString() : AmountText.brief(currency, units);
   }
 
   private String nextEpochState(Member member) {
@@ -157,14 +175,16 @@ final class ValidatorText {
     }
     return "its bond of "
         + amount(member.bonded())
-        + (isInWei ? " wei" : " native tokens")
+        + (isInWei ? " wei" : " " + currency.label())
         + member
             .unbondsAt()
             .filter(free -> free.isAfter(outlook.now()))
             .map(free ->
                 " can be withdrawn from "
                     + free
-                    + (member.isTrusted() ? ", or sooner once all connected chains know it" : ""))
+                    + (mayUnbondSooner(member)
+                        ? ", or sooner once all connected chains know it"
+                        : ""))
             .orElse(" can be withdrawn");
   }
 
@@ -176,7 +196,28 @@ final class ValidatorText {
    */
   List<String> advice(BridgeAddress key, long held) {
     Member own = outlook.member(key).orElseThrow();
-    return Stream.concat(membershipAdvice(own, held).stream(), liability(own).stream()).toList();
+    List<String> lines = new ArrayList<>(membershipAdvice(own, held));
+    liability(own).ifPresent(lines::add);
+    shortening(own).ifPresent(lines::add);
+    return lines;
+  }
+
+  /** Returns whether a member's unbonding period may still become shorter without a request. */
+  private boolean mayUnbondSooner(Member member) {
+    return member.isTrusted() && !outlook.traits().shortensUnbondingOnRequest();
+  }
+
+  /** Returns how to shorten the unbonding period, where that needs a request. */
+  private Optional<String> shortening(Member own) {
+    if (outlook.traits().shortensUnbondingOnRequest() && own.isTrusted() && !own.isSlashed()) {
+      return Optional.of(
+          "Repeat `mallard validator leave` once the node may be stopped: unbonding then ends within "
+              + StakeLimitsText.period(outlook.evidence())
+              + ".");
+    }
+    return outlook
+        .shortenedUnbonding(own)
+        .map(end -> "Repeat `mallard validator leave` now to end unbonding at " + end + ".");
   }
 
   /**
@@ -195,7 +236,7 @@ final class ValidatorText {
                     ? " can get its operator tombstoned until "
                     : " can get the whole bond slashed until ")
                 + free
-                + (member.isTrusted()
+                + (mayUnbondSooner(member)
                     ? ", or, if that is sooner, until "
                         + StakeLimitsText.period(outlook.evidence())
                         + " after all connected chains have confirmed an epoch without it"
@@ -222,7 +263,7 @@ final class ValidatorText {
           node
               + (own.isActive() ? " leaves at the end of this epoch: " : " does not validate: ")
               + "as last recorded, "
-              + LostStake.REASON
+              + Membership.LOST_STAKE
               + ".",
           own.isActive()
               ? "Keep it running: its peers need it."

@@ -20,8 +20,9 @@ import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.SourceTrial;
 import dev.mallard.evm.stake.Sources;
-import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.OutlookReader;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.RsmId;
@@ -161,7 +162,7 @@ final class StakingModuleTest {
 
   /** Returns the stakes of the current epoch's validators, in key order. */
   private static List<BigInteger> stakes(ChainFile file, ChainClient client) throws IOException {
-    return EpochOutlook.read(file.registry(), client, Optional.empty()).members().stream()
+    return OutlookReader.read(file.registry(), client, Optional.empty()).members().stream()
         .map(EpochOutlook.Member::stake)
         .toList();
   }

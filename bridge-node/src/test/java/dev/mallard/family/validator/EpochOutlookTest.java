@@ -1,9 +1,9 @@
-package dev.mallard.evm.validator;
+package dev.mallard.family.validator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.evm.validator.EpochOutlook.Member;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.validator.EpochOutlook.Member;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -38,6 +38,7 @@ final class EpochOutlookTest {
         daysLeft == 30,
         after(daysLeft),
         false,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -61,7 +62,7 @@ final class EpochOutlookTest {
         List.of(members),
         List.of(),
         Duration.ofDays(7),
-        ContractsVersion.CURRENT,
+        new RegistryTraits("2.1", List.of(), Currency.EVM, true, false),
         Optional.of(new StakeLimits(BigInteger.valueOf(floor), Optional.of(cap), false)));
   }
 
@@ -121,6 +122,7 @@ final class EpochOutlookTest {
             true,
             after(30),
             false,
+            Optional.empty(),
             Optional.empty());
     EpochOutlook outlook = outlook(50, 0, member(100, 30));
     return BondPlan.of(outlook, left, BigInteger.valueOf(wanted), BigInteger.ONE, 5, leftFrom);

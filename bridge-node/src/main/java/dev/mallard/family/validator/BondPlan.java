@@ -1,8 +1,6 @@
-package dev.mallard.evm.validator;
+package dev.mallard.family.validator;
 
-import static dev.mallard.chain.evm.ContractsFeature.RETURNING_BONDS;
-
-import dev.mallard.evm.validator.EpochOutlook.Member;
+import dev.mallard.family.validator.EpochOutlook.Member;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -12,7 +10,7 @@ import java.util.List;
 
 /**
  * The part of a wanted bond that a key can bond now, given the registry's cap on new stake. All
- * amounts are in wei.
+ * amounts are in the native token's smallest unit.
  */
 public sealed interface BondPlan {
   /** The whole wanted amount can be bonded now. */
@@ -43,10 +41,10 @@ public sealed interface BondPlan {
   record TooLarge() implements BondPlan {}
 
   /**
-   * Computes how much can be bonded now, by the same rules as the registry's cap on new stake. On
-   * contracts with {@code RETURNING_BONDS}, keys that rejoin with an existing bond use a separate
-   * allowance, whose state the registry does not report. The registry may therefore temporarily
-   * refuse a rejoining key that this plan accepts.
+   * Computes how much can be bonded now, by the same rules as the registry's cap on new stake.
+   * Where returning bonds are exempt, keys that rejoin in a later epoch use a separate allowance,
+   * whose state the registry does not report. The registry may therefore temporarily refuse a
+   * rejoining key that this plan accepts.
    *
    * @param wanted the wanted total bond
    * @param bondMin the registry's minimum bond
@@ -69,7 +67,7 @@ public sealed interface BondPlan {
     BigInteger exempt = own.isListed() ? own.bonded() : own.stakeBehind();
     BigInteger entryBond =
         own.isListed() ? BigInteger.ZERO : entryBond(outlook, bondMin, validatorsMax);
-    if (!own.isListed() && outlook.version().has(RETURNING_BONDS)) {
+    if (!own.isListed() && outlook.traits().exemptsReturningBonds()) {
       exempt = leftFrom == 0 ? BigInteger.ZERO : own.bonded();
       if (leftFrom <= outlook.epoch() && exempt.compareTo(cap.allowance().max(entryBond)) > 0) {
         return new TooLarge();
@@ -100,7 +98,7 @@ public sealed interface BondPlan {
 
   /**
    * Returns the smallest bond with which a key can enter the validator set: {@code bondMin} or, if
-   * the set is full, at least one wei more than the lowest bond among the candidates.
+   * the set is full, at least one unit more than the lowest bond among the candidates.
    */
   private static BigInteger entryBond(
       EpochOutlook outlook, BigInteger bondMin, long validatorsMax) {

@@ -1,0 +1,303 @@
+package dev.mallard.algorand.validator;
+
+import static dev.mallard.algorand.validator.Algos.text;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandPlan.Step;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.algorand.internal.app.Bond;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.app.Candidate;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.RegistryClient;
+import dev.mallard.chain.algorand.internal.app.RegistryRules;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.Sha512t256;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.validator.BondPlan;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.Membership;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+
+/** Plans an owner's calls of the StakeRegistry application for one bridge key. */
+record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddress key)
+    implements Membership {
+  /** An estimate of a group's fee in microALGO, with the calls that add budget to it. */
+  private static final long FEE = 10_000;
+
+  @Override
+  public Membership withKey(BridgeAddress other) {
+    return new AlgorandMembership(chain, owner, other);
+  }
+
+  @Override
+  public boolean isRegistered() throws IOException {
+    return bond().isPresent();
+  }
+
+  @Override
+  public boolean hasStakingModule() {
+    return false;
+  }
+
+  @Override
+  public boolean hasUnrecordedLoss() {
+    return false;
+  }
+
+  @Override
+  public BigInteger bondMin() throws IOException {
+    return BigInteger.valueOf(Math.max(1, rules().bondMin()));
+  }
+
+  @Override
+  public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
+    Optional<Bond> held = bond();
+    requireJoinable(held, Algos.checked(bond), outlook.epoch());
+    return BondPlan.of(
+        outlook,
+        outlook.member(key).orElseThrow(),
+        bond,
+        bondMin(),
+        rules().validatorsMax(),
+        held.map(Bond::leftFrom).orElse(0L));
+  }
+
+  @Override
+  public Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException {
+    long target = Algos.checked(bond);
+    long epoch = epoch();
+    Optional<Bond> found = bond();
+    requireJoinable(found, target, epoch);
+    if (found.isEmpty()) {
+      return plan(register(signer, endpoint, target, 0));
+    }
+    Bond held = found.get();
+    Step move =
+        step(
+            "set the node's endpoint in the registry to " + endpoint,
+            0,
+            () -> requireBond().endpoint().equals(endpoint.toString()),
+            List.of(registry().updateEndpoint(owner.signer(), key, endpoint.toString())));
+    if (epoch > 0 || held.isListed()) {
+      return plan(addStake(held, Math.max(target, held.stake()), epoch), move);
+    }
+    // Only a candidate can add stake, and until it is admitted, a key can withdraw at once.
+    return target <= held.stake()
+        ? plan(move)
+        : plan(withdraw(held), register(signer, endpoint, target, held.stake() + Deposits.BOND));
+  }
+
+  /** Throws if the key cannot become a candidate with a total bond of {@code target}. */
+  private void requireJoinable(Optional<Bond> held, long target, long epoch) throws IOException {
+    if (epoch == 0 || held.filter(Bond::isListed).isPresent()) {
+      return;
+    }
+    if (held.isPresent() && held.get().leftFrom() == 0) {
+      throw new IOException(
+          key.toHex()
+              + " was not admitted to the first epoch: run `mallard validator withdraw`, and join"
+              + " again");
+    }
+    if (held.isPresent() && held.get().leftFrom() <= epoch) {
+      throw new IOException(
+          key.toHex()
+              + " left in an earlier epoch, so its bond cannot return: run `mallard validator"
+              + " withdraw`, not before "
+              + Instant.ofEpochSecond(held.get().freeAt())
+              + ", and join again; or join now with a new key from `mallard init --dir FOLDER`");
+    }
+    List<Candidate> candidates = RegistrySnapshot.readCandidates(chain);
+    long lowest = candidates.stream().mapToLong(Candidate::stake).min().orElse(0);
+    if (candidates.size() >= rules().validatorsMax()
+        && Math.max(target, held.map(Bond::stake).orElse(0L)) <= lowest) {
+      throw new IOException(
+          ("all " + candidates.size() + " places are taken: --bond must exceed the lowest bond, ")
+              + text(lowest));
+    }
+  }
+
+  /** Returns the step that registers the key, after earlier steps have paid back {@code refund}. */
+  private Step register(BridgeSigner signer, Endpoint endpoint, long stake, long refund) {
+    Bytes proof = signer.sign(registry().keyProofText(chain.id(), owner.address(), key)).compact();
+    return step(
+        ("register " + key.toHex() + " at " + endpoint + ", and bond " + text(stake))
+            + (" with a refundable deposit of " + text(Deposits.BOND)),
+        stake + Deposits.BOND - refund,
+        () -> bond().filter(held -> held.stake() >= stake).isPresent(),
+        registry().register(owner.signer(), key, stake, endpoint.toString(), proof));
+  }
+
+  private Step addStake(Bond before, long target, long epoch) {
+    long missing = target - before.stake();
+    List<Transaction> calls = new ArrayList<>(registry().addStake(owner.signer(), key, missing));
+    if (missing > 0) {
+      // An interrupted command's group may still be in the pool. The lease lets only one of them
+      // pay.
+      Bytes32 lease =
+          Sha512t256.hash(
+              "MallardBond",
+              Bytes.ofUnsignedLong(registry().id()),
+              Bytes.wrap(key.toBytes()),
+              Bytes.ofUnsignedLong(epoch),
+              Bytes.ofUnsignedLong(before.stake()));
+      calls.set(0, calls.getFirst().withLease(lease));
+    }
+    return new Step(
+        (before.isListed() ? "update the stake of " : "rejoin with ")
+            + key.toHex()
+            + (missing == 0 ? "" : ", and bond " + text(missing)),
+        missing + FEE,
+        () -> bond().filter(held -> held.isListed() && held.stake() >= target).isPresent(),
+        () -> {
+          if (requireBond().stake() != before.stake()) {
+            throw new IOException("the bond has changed meanwhile: repeat the command");
+          }
+          send(calls);
+        });
+  }
+
+  @Override
+  public Plan planFunding(BigInteger balance) throws IOException {
+    long target = Algos.checked(balance);
+    Address address = BridgeKeyAccount.address(key);
+    long missing = target - chain.algod().account(address).amount();
+    if (missing <= 0) {
+      return plan();
+    }
+    if (target <= Deposits.ACCOUNT) {
+      throw new IOException(
+          "--fund must exceed " + text(Deposits.ACCOUNT) + ", which an account cannot spend");
+    }
+    if (address.equals(owner.address())) {
+      throw new IOException(
+          "--fund: --key is the bridge key itself; fund " + address + " from another account");
+    }
+    return plan(
+        step(
+            "send " + text(missing) + " to " + address + ", which pays for deliveries",
+            missing,
+            () -> chain.algod().account(address).amount() >= target,
+            List.of(Transaction.pay(owner.signer(), address, missing))));
+  }
+
+  @Override
+  public Plan planLeave() throws IOException {
+    Bond held = requireBond();
+    Step resign =
+        step(
+            "remove " + key.toHex() + " from the next epoch",
+            0,
+            () -> bond().filter(Bond::isListed).isEmpty(),
+            List.of(registry().resign(owner.signer(), key)));
+    if (epoch() == 0) {
+      // While the bond exists, the administrator could still admit the key.
+      return plan(resign, withdraw(held));
+    }
+    return held.isListed()
+        ? plan(resign)
+        : plan(
+            step(
+                "shorten the unbonding period of " + key.toHex(),
+                0,
+                () -> !canShortenUnbonding(),
+                List.of(registry().shortenUnbonding(owner.signer(), key))));
+  }
+
+  private boolean canShortenUnbonding() throws IOException {
+    EpochOutlook outlook = new AlgorandRegistry(chain).outlook(Optional.of(key));
+    return outlook.member(key).flatMap(outlook::shortenedUnbonding).isPresent();
+  }
+
+  @Override
+  public Plan planKeyRotation(BridgeKey next) throws IOException {
+    throw new IOException(AlgorandValidators.NO_KEY_ROTATION);
+  }
+
+  @Override
+  public Plan planWithdrawal() throws IOException {
+    return bond().map(held -> plan(withdraw(held))).orElseGet(this::plan);
+  }
+
+  private Step withdraw(Bond held) {
+    return step(
+        "withdraw the bond of " + key.toHex() + ": " + text(held.stake()) + " and its deposit",
+        0,
+        () -> !isRegistered(),
+        List.of(registry().withdraw(owner.signer(), key)));
+  }
+
+  /** Reads the key's bond, and throws if this owner cannot change it. */
+  private Optional<Bond> bond() throws IOException {
+    Optional<Bond> bond = chain.reader().bond(key).map(At::value);
+    if (bond.filter(Bond::isSlashed).isPresent()) {
+      throw new IOException(
+          key.toHex()
+              + " was slashed and tombstoned (permanently excluded) because it attested to a"
+              + " message that its chain never sent: make a new key with `mallard init`");
+    }
+    if (bond.isPresent() && !bond.get().owner().equals(owner.address())) {
+      throw new IOException(
+          "account "
+              + bond.get().owner()
+              + " has registered this bridge key: give its key with --key");
+    }
+    return bond;
+  }
+
+  private Bond requireBond() throws IOException {
+    String message = key.toHex() + " is not a validator of chain " + chain.id();
+    return bond()
+        .orElseThrow(
+            () -> new IOException(message + ": `mallard validator status` lists the validators"));
+  }
+
+  private Step step(
+      String description, long payment, AlgorandPlan.Check isDone, List<Transaction> calls) {
+    return new Step(description, payment + FEE, isDone, () -> send(calls));
+  }
+
+  /**
+   * Sends a group. Each plan's cost is checked alone, so an earlier one may have used the funds.
+   */
+  private void send(List<Transaction> calls) throws IOException {
+    long payment = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
+    long spendable = owner.spendable();
+    if (spendable <= payment) {
+      throw new IOException(
+          ("account " + owner.address() + " can spend " + text(spendable) + " and needs about ")
+              + (text(payment + FEE) + ": send it some, and repeat the command"));
+    }
+    owner.execute(chain.apps(), calls);
+  }
+
+  private Plan plan(Step... steps) {
+    return new AlgorandPlan(chain.id().toString(), owner, List.of(steps));
+  }
+
+  private long epoch() throws IOException {
+    return RegistrySnapshot.readState(chain).value().epoch();
+  }
+
+  private RegistryRules rules() throws IOException {
+    return chain.reader().globals().settings().rules();
+  }
+
+  private RegistryClient registry() {
+    return chain.apps().registry();
+  }
+}
