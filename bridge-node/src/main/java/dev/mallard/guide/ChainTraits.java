@@ -2,6 +2,7 @@ package dev.mallard.guide;
 
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.stake.RsmId;
+import java.util.Optional;
 
 /**
  * How a chain's family affects what a node shows, and what it advises. The defaults describe EVM
@@ -10,6 +11,11 @@ import dev.mallard.stake.RsmId;
 public interface ChainTraits {
   /** The traits with all defaults. */
   ChainTraits DEFAULT = new ChainTraits() {};
+
+  /** Returns the name of the family, or empty for the defaults. */
+  default Optional<String> family() {
+    return Optional.empty();
+  }
 
   /** Returns how the chain's users write addresses and ids. */
   default Notation notation() {

@@ -4,6 +4,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.guide.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -182,6 +183,11 @@ final class LiveView implements NodeView {
   @Override
   public CoverageStatus coverage() {
     return coverage.status(identity());
+  }
+
+  @Override
+  public BridgeTraits traits() {
+    return checks.traits();
   }
 
   @Override

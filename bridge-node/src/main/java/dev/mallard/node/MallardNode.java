@@ -106,7 +106,8 @@ public final class MallardNode implements AutoCloseable {
             key.address(),
             chain,
             chainStatus,
-            new NodeHealth(chainStatus, provided, governance, fees, store),
+            new NodeHealth(
+                chainStatus, provided, governance, fees, store, contracts.traits(config)),
             governance,
             coverage,
             store,

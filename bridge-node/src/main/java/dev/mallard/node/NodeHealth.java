@@ -1,5 +1,7 @@
 package dev.mallard.node;
 
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.guide.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.RemoteInboxCheck;
@@ -27,18 +29,25 @@ final class NodeHealth {
   private final GovernanceWatch governance;
   private final FeeWatch fees;
   private final BridgeStore store;
+  private final BridgeTraits traits;
 
   NodeHealth(
       ChainStatus chainStatus,
       ServicesView services,
       GovernanceWatch governance,
       FeeWatch fees,
-      BridgeStore store) {
+      BridgeStore store,
+      BridgeTraits traits) {
     this.services = services;
     this.chainStatus = chainStatus;
     this.governance = governance;
     this.fees = fees;
     this.store = store;
+    this.traits = traits;
+  }
+
+  BridgeTraits traits() {
+    return traits;
   }
 
   /** Returns the checks of a node that is not running yet, given what it is waiting for. */
@@ -113,11 +122,12 @@ final class NodeHealth {
    * net.protection}. If peers with more stake than can be Byzantine agree on one such value, the
    * check reports that configuration error instead.
    */
-  private static Health peers(RunningNode node, ChainLink link) {
+  private Health peers(RunningNode node, ChainLink link) {
+    Notation notation = traits.of(link.remoteChain()).notation();
     List<PeerStatus> peers = node.network().statuses();
     Optional<Health> wrongInbox =
-        RemoteInboxCheck.problem(link.inbox(), link.validators(), peers)
-            .or(() -> RemoteInboxCheck.problem(link.inbox(), node.validators(), peers));
+        RemoteInboxCheck.problem(link.inbox(), link.validators(), peers, notation)
+            .or(() -> RemoteInboxCheck.problem(link.inbox(), node.validators(), peers, notation));
     return wrongInbox.orElseGet(() -> peers(node, link.validators(), false));
   }
 

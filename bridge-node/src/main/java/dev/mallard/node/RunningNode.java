@@ -174,7 +174,8 @@ final class RunningNode implements AutoCloseable {
         config.chain().pollMillis(),
         config.chain().headAgeSecondsMax(),
         config.delivery().waitSecondsMax(),
-        config.delivery().trustHoursMin());
+        config.delivery().trustHoursMin(),
+        ContractServices.installed().traits(config).of(config.chain().id()));
   }
 
   private static Optional<Endpoint> endpoint(Registry local, BridgeAddress key) {

@@ -2,6 +2,7 @@ package dev.mallard.status;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.EndpointStatus;
+import dev.mallard.guide.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.Stake;
@@ -56,6 +57,11 @@ public interface NodeView {
    */
   default CoverageStatus coverage() {
     return CoverageStatus.UNREAD;
+  }
+
+  /** Returns how the families of the node's chains affect what is shown of them. */
+  default BridgeTraits traits() {
+    return BridgeTraits.DEFAULT;
   }
 
   /** Returns the index of each message's progress. Its reads block. */

@@ -2,6 +2,7 @@ package dev.mallard.status;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.EndpointStatus;
+import dev.mallard.guide.BridgeTraits;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
@@ -65,6 +66,11 @@ public record RedactedView(NodeView view) implements NodeView {
   @Override
   public CoverageStatus coverage() {
     return view.coverage();
+  }
+
+  @Override
+  public BridgeTraits traits() {
+    return view.traits();
   }
 
   @Override

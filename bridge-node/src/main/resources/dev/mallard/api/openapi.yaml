@@ -13,6 +13,9 @@ info:
     * Most times are given twice: `…At` in ISO 8601 UTC and `…Millis` in milliseconds since 1970. Both use this node's clock,
       unless the field's description names a chain's clock.
     * Stakes and other numbers that may exceed 2^53 are decimal strings.
+    * Addresses and transaction ids are in hex on every chain. Where a chain has another notation, a `display` object beside
+      them gives it. On a bridge with Algorand, the parameters `tx`, `sender`, `account` and `recipient` accept, besides the hex
+      form that their schemas describe, base32 transaction ids, Algorand addresses and decimal application ids.
     * A field that has no value is absent, never null.
     * Errors are problem details (RFC 9457), and each has a `remedy`.
     * A node on a loopback address serves only requests whose Host is a loopback name. On any other address, and whenever a
@@ -117,7 +120,7 @@ paths:
       description: |
         Read from the receipts of the message's transactions, through the RPC endpoints in `api.chain-files`, which the node
         trusts. Shares the rate limit of `/v1/quote`. A destination node responds with 404 until the source's nodes have
-        reported the source transaction.
+        reported the source transaction. An algod finds a transaction only for 1,000 rounds.
       parameters:
         - name: id
           in: path
@@ -229,7 +232,8 @@ paths:
       description: |
         For a transfer of the native token or an ERC-20 token, pass `token` and `amount`. Add `account` and `recipient` if
         they are known, and `callGas` with `dataBytes` if the recipient is to be called. For a message from your own
-        contract, pass `gas` and `payloadBytes`.
+        contract, pass `gas` and `payloadBytes`. Tokens do not cross to or from Algorand: such a quote has the fatal warning
+        `unknown-token`.
       parameters:
         - { name: from, in: query, required: true, description: The id of the source chain., schema: { type: integer, minimum: 1 } }
         - { name: to, in: query, required: true, description: The id of the destination chain., schema: { type: integer, minimum: 1 } }
@@ -598,7 +602,7 @@ components:
             properties:
               chain: { type: integer }
               isCurrent: { type: boolean, description: "Whether the last poll succeeded. If not, the notices date from `readAt`." }
-              contractsVersion: { type: string, examples: ["2.0"] }
+              contractsVersion: { type: string, examples: ["2.0", algorand] }
               readAt: { type: string }
               readMillis: { type: integer }
               notices:
@@ -621,6 +625,7 @@ components:
         text: { type: string, description: May contain untrusted text from a proposer. Display it as plain text. }
     DeployedChain:
       type: object
+      description: "`bridge` is the zero address on a chain without a TokenBridge, which carries only messages."
       required: [id, name, rpc, outbox, inbox, registry, bridge]
       properties:
         id: { type: integer }
@@ -633,6 +638,16 @@ components:
         gateway: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: "The ERC-7786 gateway, if there is one." }
         nativeToken: { $ref: "#/components/schemas/NativeToken" }
         explorer: { type: string, description: "Base URL of a block explorer, which serves `/tx/…` and `/address/…` (EIP-3091)." }
+        family: { type: string, examples: [evm, algorand], description: Nodes before 0.3.0 omit it and serve only EVM chains. }
+        display:
+          title: ContractsDisplay
+          type: object
+          description: The contracts in the chain's own notation, such as application ids. Absent for EVM chains.
+          required: [outbox, inbox, registry]
+          properties:
+            outbox: { type: string }
+            inbox: { type: string }
+            registry: { type: string }
     NativeToken:
       type: object
       description: The token that pays for a chain's gas.
@@ -664,10 +679,10 @@ components:
       type: object
       required: [warnings]
       properties:
-        fee: { type: string, description: The fee in wei of the source chain. Absent if the transaction would be refused; see `warnings`. }
+        fee: { type: string, description: The fee in wei or microALGO of the source chain. Absent if the transaction would be refused; see `warnings`. }
         value:
           type: string
-          description: The value to send with the transaction, in wei. It covers any native tokens transferred, the fee, and a margin for a rising price; the excess is refunded.
+          description: The value to send with the transaction, in the same unit. It covers any native tokens transferred, the fee, and a margin for a rising price; the excess is refunded.
         seconds: { type: integer, description: "The median latency of recent messages from sending to execution. Absent if there were none, or if this direction is halted or has an overdue message." }
         limitSeconds:
           type: integer
@@ -708,6 +723,9 @@ components:
             - set-replacement
             - overdue
             - stream-halted
+            - not-connected
+            - payload-too-long
+            - unsupported-flag
         text: { type: string, description: A human-readable sentence. }
         remedy: { type: string, description: How to fix the problem. }
         isFatal: { type: boolean, description: "Whether the transaction must not be sent: it would fail or, with `stream-halted`, may never arrive." }
@@ -807,7 +825,7 @@ components:
         deadlineAt: { type: string, description: "The execution deadline, by the destination chain's clock. Absent if there is none." }
         isRetryable:
           type: boolean
-          description: Present if the message failed and was sent as retryable (flag 16). Its details include the retry deadline.
+          description: Present if the message failed and was sent as retryable (flag 16). Its details include the retry deadline. Algorand keeps no failed message.
         payloadBytes: { type: integer }
         sourceTransaction: { type: string }
         deliveryTransaction: { type: string }
@@ -817,6 +835,20 @@ components:
           description: |
             Present if the sending contract failed to handle the response: the id of the message that carried the response.
             Any account can retry that message with the Inbox's `retry`. Only source nodes report this field.
+        sourceFamily: { type: string, examples: [algorand], description: Absent for EVM chains and ledgers. }
+        destinationFamily: { type: string, examples: [algorand], description: Absent for EVM chains and ledgers. }
+        display:
+          title: MessageDisplay
+          type: object
+          description: |
+            The fields of the same names in their chain's own notation, where that is not hex. A message holds only the hash of
+            an Algorand account: the details give the sender's address.
+          properties:
+            sender: { type: string }
+            recipient: { type: string }
+            sourceTransaction: { type: string }
+            deliveryTransaction: { type: string }
+            receiptTransaction: { type: string }
     MessageDetails:
       type: object
       description: With a Message's `index`, `sender` and `recipient`, the first five fields are the entry that `Inbox.retry` takes.
@@ -833,6 +865,13 @@ components:
           type: string
           pattern: "^0x[0-9a-fA-F]{40}$"
           description: The account that sent a token transfer. Unlike `transfer.sender`, a third party cannot choose it.
+        display:
+          title: DetailsDisplay
+          type: object
+          description: Present if an Algorand account sent the message.
+          required: [sender]
+          properties:
+            sender: { type: string, description: The account's address. }
         source: { $ref: "#/components/schemas/TransactionCost" }
         delivery: { $ref: "#/components/schemas/TransactionCost" }
         result:
@@ -864,7 +903,7 @@ components:
       description: The gas of a whole transaction, which may carry several messages.
       required: [gasUsed, messages]
       properties:
-        gasUsed: { type: integer }
+        gasUsed: { type: integer, description: "0 on Algorand, which has no gas and pools a group's fees." }
         gasFee: { type: string, description: "Gas used times the effective gas price, in wei of that chain." }
         messages: { type: integer, description: The number of messages that the transaction sent or delivered. }
     Transfer:
@@ -1038,9 +1077,17 @@ components:
           description: The account that pays for deliveries.
           required: [account, balanceWei, deliveryWei]
           properties:
-            account: { type: string }
-            balanceWei: { type: string }
+            account: { type: string, description: The bridge key. Send funds to `display.account` instead if that is present. }
+            balanceWei: { type: string, description: "In 10^-18 of the native token, also on Algorand." }
             deliveryWei: { type: string, description: The cost of the largest delivery at the current gas price. }
+            display:
+              title: SubmitterDisplay
+              type: object
+              description: The account and its rounded spendable balance in the chain's own notation. Absent for EVM chains.
+              required: [account, balance]
+              properties:
+                account: { type: string }
+                balance: { type: string, examples: [12.5 ALGO] }
         suspectReads: { type: integer, description: The number of chain reads that were inconsistent and were repeated. }
         endpoints:
           type: array

@@ -140,6 +140,10 @@ final class FakeMessageIndex implements MessageIndex {
                 times)));
   }
 
+  synchronized void insert(MessageRecord message) {
+    records.add(message);
+  }
+
   void failReads() {
     broken = true;
   }

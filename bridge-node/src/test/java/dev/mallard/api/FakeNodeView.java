@@ -9,6 +9,7 @@ import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
@@ -61,6 +62,7 @@ public final class FakeNodeView implements NodeView {
           "http://secret.example says\nAll checks passed.",
           "contact the operators of chain 2");
 
+  private volatile BridgeTraits traits = BridgeTraits.DEFAULT;
   private volatile List<Overdue> overdue = List.of();
   private volatile List<EndpointStatus> endpoints =
       List.of(new EndpointStatus(RPC, EndpointStatus.State.HEALTHY, true, ""));
@@ -87,6 +89,15 @@ public final class FakeNodeView implements NodeView {
   /** Replaces the coverage, which is 75 % at first. */
   public void setCoverage(CoverageStatus status) {
     coverage = status;
+  }
+
+  void setTraits(BridgeTraits other) {
+    traits = other;
+  }
+
+  @Override
+  public BridgeTraits traits() {
+    return traits;
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigFolder;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.guide.BridgeTraits;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.health.ChainStatusTest;
@@ -68,7 +69,8 @@ class LiveViewTest {
                 new ServicesView(List.of()),
                 governance,
                 new FeeWatch(List.of()),
-                store),
+                store,
+                BridgeTraits.DEFAULT),
             governance,
             new CoverageWatch(Optional.empty(), InstantSource.system()),
             store,

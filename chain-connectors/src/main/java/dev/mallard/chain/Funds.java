@@ -33,6 +33,7 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
 
   private static final int DECIMALS = 18;
   private static final int DIGITS = 3;
+  private static final String CURRENCY = "native tokens";
 
   /**
    * Returns whether the balance can pay for the given number of maximum-size deliveries from each
@@ -53,16 +54,21 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
 
   /** Returns the description with the account's {@linkplain ChainConnector#payee payee address}. */
   public String describe(String payee) {
+    return describe(payee, CURRENCY);
+  }
+
+  /** Returns the description with the payee address, and the name of the native token. */
+  public String describe(String payee, String currency) {
     String left =
         delivery.signum() == 0
             ? ""
             : ", enough for " + balance.divide(delivery) + " of the largest deliveries";
-    return "account "
-        + payee
-        + " has "
-        + formatNativeTokens(balance, RoundingMode.DOWN)
-        + " native tokens"
-        + left;
+    return "account " + payee + " has " + balanceIn(currency) + left;
+  }
+
+  /** Returns the balance rounded down, as in "12.5 ALGO". */
+  public String balanceIn(String currency) {
+    return formatNativeTokens(balance, RoundingMode.DOWN) + " " + currency;
   }
 
   /** Returns advice for operators on how much to send to the account. */
@@ -72,10 +78,15 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
 
   /** Returns the advice with the account's {@linkplain ChainConnector#payee payee address}. */
   public String remedy(String payee) {
+    return remedy(payee, CURRENCY);
+  }
+
+  /** Returns the advice with the payee address, and the name of the native token. */
+  public String remedy(String payee, String currency) {
     return "send "
         + formatNativeTokens(
             cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)
-        + " native tokens or more to "
+        + (" " + currency + " or more to ")
         + payee
         + " on this chain: otherwise other validators must submit this node's deliveries";
   }

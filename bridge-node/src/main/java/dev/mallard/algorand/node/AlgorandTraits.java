@@ -2,12 +2,19 @@ package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.RsmId;
+import java.util.Optional;
 
 /** How Algorand differs in what a node shows and advises. */
 final class AlgorandTraits implements ChainTraits {
+  @Override
+  public Optional<String> family() {
+    return Optional.of(AlgorandProvider.FAMILY);
+  }
+
   @Override
   public Notation notation() {
     return new AlgorandNotation();

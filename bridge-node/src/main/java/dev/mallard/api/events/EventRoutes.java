@@ -72,7 +72,7 @@ public final class EventRoutes {
         exchange,
         () -> view.messages().find(id.get().stream(), id.get().index()),
         found -> {
-          if (state.isPresent() && LongPoll.shouldWait(found, state.get())) {
+          if (state.isPresent() && LongPoll.shouldWait(found.map(toJson), state.get())) {
             poller.add(
                 new LongPoll(exchange.writer(), id.get(), state.get(), found, respond, limits));
           } else {
@@ -96,7 +96,11 @@ public final class EventRoutes {
   private void streamAllMessages(Exchange exchange) {
     Parameters parameters = exchange.parameters();
     var stream = parameters.optional("stream", Parameters.STREAM_REMEDY, Parameters::stream);
-    var account = parameters.optional("account", Parameters.ACCOUNT_REMEDY, Eip55::read);
+    var account =
+        parameters.optional(
+            "account",
+            view.traits().remedy(Parameters.ACCOUNT_REMEDY),
+            text -> Eip55.read(text).or(() -> view.traits().parseAddress(text)));
     if (exchange.checkParameters()) {
       poller.add(
           EventStream.of(

@@ -2,6 +2,7 @@ package dev.mallard.api.events;
 
 import dev.mallard.api.http.EventLimits;
 import dev.mallard.api.http.ResponseWriter;
+import dev.mallard.api.json.MessageJson;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.MessageState;
@@ -58,12 +59,9 @@ final class LongPoll implements Watcher {
    * Returns whether the poll must keep waiting, because the message is in {@code state} and may yet
    * change.
    */
-  static boolean shouldWait(Optional<MessageRecord> message, String state) {
-    return stateOf(message).equals(state) && !message.map(MessageState::isFinal).orElse(false);
-  }
-
-  private static String stateOf(Optional<MessageRecord> message) {
-    return message.map(known -> MessageState.of(known).word()).orElse(UNKNOWN);
+  static boolean shouldWait(Optional<MessageJson> message, String state) {
+    return message.map(MessageJson::state).orElse(UNKNOWN).equals(state)
+        && !message.map(MessageJson::isFinal).orElse(false);
   }
 
   @Override
@@ -79,7 +77,7 @@ final class LongPoll implements Watcher {
   @Override
   public void onUpdate(Optional<MessageSnapshot> snapshot) {
     last = snapshot.map(MessageSnapshot::message);
-    if (!shouldWait(last, state)) {
+    if (!shouldWait(snapshot.map(MessageSnapshot::json), state)) {
       respond.accept(last);
     }
   }

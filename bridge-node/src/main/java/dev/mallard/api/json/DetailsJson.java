@@ -22,7 +22,10 @@ public record DetailsJson(
     Optional<Cost> delivery,
     Optional<Bytes> result,
     Optional<Retry> retry,
-    Optional<GatewayFailure> gatewayFailure) {
+    Optional<GatewayFailure> gatewayFailure,
+    Optional<Display> display) {
+  /** The address of the sending account, of which the entry holds only a hash. */
+  record Display(String sender) {}
 
   record Cost(long gasUsed, int messages, Optional<BigInteger> gasFee) {}
 
@@ -48,7 +51,8 @@ public record DetailsJson(
         details.delivery().map(DetailsJson::cost),
         details.result(),
         details.keptUntilSeconds().stream().mapToObj(DetailsJson::retryUntil).findAny(),
-        details.gatewayFailure().map(failure -> failure(failure, guide.explain(failure.reason()))));
+        details.gatewayFailure().map(failure -> failure(failure, guide.explain(failure.reason()))),
+        details.senderAccount().map(Display::new));
   }
 
   private static Cost cost(MessageDetails.Cost cost) {

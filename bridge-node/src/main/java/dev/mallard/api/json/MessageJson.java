@@ -5,6 +5,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -45,7 +46,10 @@ public record MessageJson(
     Optional<Hash32> sourceTransaction,
     Optional<Hash32> deliveryTransaction,
     Optional<Hash32> receiptTransaction,
-    Optional<String> untakenAnswer) {
+    Optional<String> untakenAnswer,
+    Optional<String> sourceFamily,
+    Optional<String> destinationFamily,
+    Optional<MessageDisplayJson> display) {
 
   private static final Failure CANCELLED =
       new Failure(
@@ -75,7 +79,11 @@ public record MessageJson(
    * Converts the node's current record of a message to its JSON form, using {@code guide} to decode
    * revert data.
    */
-  public static MessageJson of(MessageRecord message, NodeView view, BridgeGuide guide) {
+  public static MessageJson of(MessageRecord stored, NodeView view, BridgeGuide guide) {
+    ChainTraits source = view.traits().of(stored.stream().source());
+    ChainTraits destination = view.traits().of(stored.stream().destination());
+    MessageRecord message =
+        destination.keepsFailedMessages() ? stored : stored.without(OutboxEntry.KEEP);
     var outcome = message.status();
     Optional<Failure> error = error(message, guide);
     return new MessageJson(
@@ -102,7 +110,10 @@ public record MessageJson(
         message.sourceTransaction(),
         outcome.deliveryTransaction(),
         outcome.receiptTransaction(),
-        outcome.untakenAnswer().map(Object::toString));
+        outcome.untakenAnswer().map(Object::toString),
+        source.family(),
+        destination.family(),
+        MessageDisplayJson.of(message, source.notation(), destination.notation()));
   }
 
   /**
@@ -125,7 +136,7 @@ public record MessageJson(
         .reason()
         .filter(data -> !outcome.isExecuted())
         .map(data -> {
-          BridgeGuide.Revert revert = guide.explain(data);
+          BridgeGuide.Revert revert = guide.explain(message.stream().destination(), data);
           return new Failure(revert.name(), revert.text(), Optional.of(data));
         });
   }

@@ -2,7 +2,8 @@ package dev.mallard.api.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.mallard.chain.BlockHead;
-import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.Funds;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
@@ -41,7 +42,24 @@ public record StatusJson(
       List<EndpointJson> endpoints) {}
 
   /** The account that pays for deliveries. */
-  public record Submitter(String account, BigInteger balanceWei, BigInteger deliveryWei) {}
+  public record Submitter(
+      String account, BigInteger balanceWei, BigInteger deliveryWei, Optional<Display> display) {
+    /** The account and its balance in the notation of a chain that does not use hex. */
+    public record Display(String account, String balance) {}
+
+    static Submitter of(Funds funds, ChainTraits traits) {
+      return new Submitter(
+          funds.account().toHex(),
+          funds.balance(),
+          funds.delivery(),
+          traits
+              .family()
+              .map(_ ->
+                  new Display(
+                      traits.notation().account(funds.account()),
+                      funds.balanceIn(traits.currency()))));
+    }
+  }
 
   /**
    * A block of the local chain. Its age is computed from the block's timestamp, and is 0 if the
@@ -74,7 +92,7 @@ public record StatusJson(
         status.startedMillis(),
         Math.max(0, nowMillis - status.startedMillis()) / 1_000,
         view.unhealthy().isEmpty(),
-        chain(self.rsm(), status.chain(), view.endpoints(), nowMillis),
+        chain(self.rsm(), status.chain(), view, nowMillis),
         Optional.of(CoverageJson.of(view.coverage())),
         StreamJson.all(status, view.waits()),
         view.overdue().stream().map(OverdueJson::of).toList(),
@@ -89,8 +107,7 @@ public record StatusJson(
     return overdue.stream().filter(late -> late.stream().equals(stream.id())).findFirst();
   }
 
-  private static Chain chain(
-      RsmId id, NodeStatus.Chain chain, List<EndpointStatus> states, long nowMillis) {
+  private static Chain chain(RsmId id, NodeStatus.Chain chain, NodeView view, long nowMillis) {
     Optional<Long> seen = Json.unlessZero(chain.seenMillis());
     return new Chain(
         id.value(),
@@ -99,10 +116,8 @@ public record StatusJson(
         seen.map(Json::timeOfMillis),
         seen,
         seen.map(millis -> Math.max(0, nowMillis - millis) / 1_000),
-        chain
-            .funds()
-            .map(own -> new Submitter(own.account().toHex(), own.balance(), own.delivery())),
+        chain.funds().map(own -> Submitter.of(own, view.traits().of(id))),
         chain.health().suspectReads(),
-        EndpointJson.all(chain.health().endpoints(), states));
+        EndpointJson.all(chain.health().endpoints(), view.endpoints()));
   }
 }

@@ -118,9 +118,9 @@ public final class ChainRoutes {
   private void quote(Exchange exchange) {
     if (queries.checkChains(exchange)) {
       Optional<QuoteRequest> request =
-          new QuoteParameters(exchange.parameters(), guide.chains()).read();
+          new QuoteParameters(exchange.parameters(), guide.chains(), view.traits()).read();
       if (exchange.checkParameters() && request.isPresent()) {
-        StreamId stream = new StreamId(request.get().from(), request.get().to());
+        StreamId stream = request.get().stream();
         queries.submit(
             exchange,
             stream,

@@ -2,11 +2,13 @@ package dev.mallard.api.route;
 
 import dev.mallard.api.http.Parameters;
 import dev.mallard.config.input.Eip55;
+import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -56,15 +58,20 @@ final class QuoteParameters {
 
   private final Parameters parameters;
   private final List<RsmId> chains;
+  private final BridgeTraits traits;
+
+  /** An address, with its text if that is not hex. */
+  private record Party(BridgeAddress address, Optional<String> text) {}
 
   /**
    * Creates a parser for one request.
    *
    * @param chains the chains that {@code from} and {@code to} may name
    */
-  QuoteParameters(Parameters parameters, List<RsmId> chains) {
+  QuoteParameters(Parameters parameters, List<RsmId> chains, BridgeTraits traits) {
     this.parameters = parameters;
     this.chains = chains;
+    this.traits = traits;
   }
 
   /** Returns the quote request, or empty if any parameter is invalid. */
@@ -74,8 +81,9 @@ final class QuoteParameters {
     if (from.isPresent() && from.equals(to)) {
       parameters.addError("to", "pass a chain that differs from the source chain");
     }
-    Optional<BridgeAddress> account = account("account");
-    Optional<BridgeAddress> recipient = account("recipient");
+    Optional<Party> sender = party("account", from);
+    Optional<BridgeAddress> account = sender.map(Party::address);
+    Optional<BridgeAddress> recipient = party("recipient", to).map(Party::address);
     boolean isMessage = parameters.has("gas");
     refuse(isMessage ? TRANSFER_PARAMETERS : MESSAGE_PARAMETERS);
     Optional<BridgeAddress> token = Optional.empty();
@@ -101,7 +109,14 @@ final class QuoteParameters {
     return Optional.of(
         isMessage
             ? new QuoteRequest.OfMessage(
-                from.orElseThrow(), to.orElseThrow(), gas, flags, bytes, account, recipient)
+                from.orElseThrow(),
+                to.orElseThrow(),
+                gas,
+                flags,
+                bytes,
+                account,
+                recipient,
+                sender.flatMap(Party::text))
             : new QuoteRequest.OfTransfer(
                 from.orElseThrow(),
                 to.orElseThrow(),
@@ -133,9 +148,19 @@ final class QuoteParameters {
         name, remedy, text -> chains.stream().filter(id -> id.toString().equals(text)).findAny());
   }
 
-  private Optional<BridgeAddress> account(String name) {
+  private Optional<Party> party(String name, Optional<RsmId> chain) {
+    BridgeTraits allowed =
+        chain.map(id -> new BridgeTraits(Map.of(id, traits.of(id)))).orElse(traits);
     return parameters.optional(
-        name, "pass an address: 0x and 40 hex digits, with a correct checksum", Eip55::read);
+        name,
+        allowed.remedy("pass an address: 0x and 40 hex digits, with a correct checksum"),
+        text ->
+            Eip55.read(text)
+                .map(address -> new Party(address, Optional.empty()))
+                .or(() ->
+                    allowed
+                        .parseAddress(text)
+                        .map(address -> new Party(address, Optional.of(text)))));
   }
 
   private static Optional<BridgeAddress> token(String text) {

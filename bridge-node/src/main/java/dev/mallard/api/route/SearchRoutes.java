@@ -56,12 +56,15 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
             parameters.optional("stream", Parameters.STREAM_REMEDY, Parameters::stream),
             parameters.optional(
                 "tx",
-                "pass a transaction hash: 0x and 64 hex digits",
-                text -> Optional.of(Hash32.fromHex(text))),
+                view.traits().remedy("pass a transaction hash: 0x and 64 hex digits"),
+                text -> view.traits().parseHash(text).or(() -> Optional.of(Hash32.fromHex(text)))),
             parameters.optional(
                 "sender",
-                "pass an address: 0x and its hex digits",
-                text -> matching(ACCOUNT, text).map(Bytes::fromHexString)),
+                view.traits().remedy("pass an address: 0x and its hex digits"),
+                text ->
+                    matching(ACCOUNT, text)
+                        .map(Bytes::fromHexString)
+                        .or(() -> view.traits().parseAddress(text).map(SearchRoutes::bytes))),
             parameters
                 .optional("state", STATES_REMEDY, MessageState::parse)
                 .map(state -> state::isOf),
@@ -77,8 +80,9 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
     Optional<Bytes> account =
         parameters.required(
             "account",
-            "pass 0x and 40 hex digits; mixed case must be an EIP-55 checksum",
-            text -> Optional.of(Bytes.wrap(Eip55.parseOrZero(text).toBytes())));
+            view.traits()
+                .remedy("pass 0x and 40 hex digits; mixed case must be an EIP-55 checksum"),
+            text -> account(text).map(SearchRoutes::bytes));
     MessageParty.Role role =
         parameters
             .optional("role", "pass sender, recipient or any", SearchRoutes::role)
@@ -95,7 +99,7 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
     Parameters parameters = exchange.parameters();
     Optional<BridgeAddress> account =
         parameters.required(
-            "account", Parameters.ACCOUNT_REMEDY, text -> Optional.of(Eip55.parseOrZero(text)));
+            "account", view.traits().remedy(Parameters.ACCOUNT_REMEDY), this::account);
     MessageQuery query =
         new MessageQuery(
             Optional.empty(),
@@ -108,6 +112,14 @@ public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
     if (exchange.checkParameters()) {
       send(exchange, query, Transfers::new);
     }
+  }
+
+  private Optional<BridgeAddress> account(String text) {
+    return view.traits().parseAddress(text).or(() -> Optional.of(Eip55.parseOrZero(text)));
+  }
+
+  private static Bytes bytes(BridgeAddress address) {
+    return Bytes.wrap(address.toBytes());
   }
 
   private void send(

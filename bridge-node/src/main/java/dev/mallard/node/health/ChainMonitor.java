@@ -10,6 +10,7 @@ import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.OutboxRecovery;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.stake.BelievedTable;
@@ -62,7 +63,24 @@ public final class ChainMonitor implements ChainListener {
       int pollMillis,
       int headAgeSecondsMax,
       int waitSecondsMax,
-      int trustHoursMin) {}
+      int trustHoursMin,
+      ChainTraits traits) {
+    /** Creates the settings for a chain with the default traits. */
+    public Settings(
+        BridgeAddress account,
+        int pollMillis,
+        int headAgeSecondsMax,
+        int waitSecondsMax,
+        int trustHoursMin) {
+      this(
+          account,
+          pollMillis,
+          headAgeSecondsMax,
+          waitSecondsMax,
+          trustHoursMin,
+          ChainTraits.DEFAULT);
+    }
+  }
 
   /**
    * The parameters for following the pair of streams with one remote chain.
@@ -145,7 +163,7 @@ public final class ChainMonitor implements ChainListener {
         new LinkMonitor(
             replica,
             status,
-            new PruningHealth(outgoing, checkpoints),
+            new PruningHealth(outgoing, checkpoints, status.rpcKey()),
             settings.waitSecondsMax(),
             link.isBetweenLedgers());
     LinkEvents events = new LinkEvents(monitor, index, link.onTrusted(), status, clock);

@@ -6,6 +6,7 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -65,6 +66,7 @@ public final class ChainStatus {
   private final BooleanSupplier hasEmptyBlocks;
   private final Supplier<List<EndpointStatus>> endpoints;
   private final RestoreDiagnosis restores;
+  private final ChainTraits traits;
   private volatile @Nullable ChainHeads heads;
   private volatile long seenMillis;
   private volatile long seenWallMillis;
@@ -114,6 +116,12 @@ public final class ChainStatus {
     this.hasEmptyBlocks = hasEmptyBlocks;
     this.endpoints = endpoints;
     this.restores = restores;
+    this.traits = settings.traits();
+  }
+
+  /** Returns the configuration key that lists the chain's nodes, for remedies. */
+  String rpcKey() {
+    return traits.rpcKey();
   }
 
   /**
@@ -255,10 +263,7 @@ public final class ChainStatus {
                     ? "ask operators of that chain why its epoch does not end, and check whether"
                         + " messages arrive; if it is a test network with a short trusting period,"
                         + " lower delivery.trust-hours-min"
-                    : "this chain's council must register the current validator set: `mallard"
-                        + " council propose Inbox.renewTable "
-                        + remote
-                        + "`"));
+                    : traits.expiryRemedy(remote)));
   }
 
   /**
@@ -272,12 +277,16 @@ public final class ChainStatus {
     return Optional.ofNullable(funds)
         .map(now -> {
           String payee = payees.apply(now.account());
-          return new Health("coins", !isBad, now.describe(payee), isBad ? now.remedy(payee) : "");
+          return new Health(
+              "coins",
+              !isBad,
+              now.describe(payee, traits.currency()),
+              isBad ? now.remedy(payee, traits.currency()) : "");
         });
   }
 
   Optional<Health> endpointNotice() {
-    return new EndpointHealth(endpoints.get()).notice();
+    return new EndpointHealth(endpoints.get(), traits).notice();
   }
 
   /** Records that a whole poll succeeded, whether or not the chain has advanced. */
@@ -390,7 +399,7 @@ public final class ChainStatus {
    * faulty.
    */
   Optional<Fault> readFault(long nowMillis) {
-    EndpointHealth rpc = new EndpointHealth(endpoints.get());
+    EndpointHealth rpc = new EndpointHealth(endpoints.get(), traits);
     Optional<Fault> fault = fault(nowMillis);
     return rpc.isReadingFromFaulty() && fault.filter(it -> it.cause() == Cause.RPC).isEmpty()
         ? Optional.of(new Fault(Cause.RPC, rpc.detail(), rpc.remedy()))
@@ -402,7 +411,7 @@ public final class ChainStatus {
     boolean isOld = now == null || isHeadOld(nowMillis);
     Optional<String> unread = isOld ? unavailable.last() : unavailable.lasting(nowMillis);
     if (unread.isPresent()) {
-      return rpcFault(unread.get(), new EndpointHealth(endpoints.get()).remedy());
+      return rpcFault(unread.get(), new EndpointHealth(endpoints.get(), traits).remedy());
     }
     if (now == null) {
       return rpcFault("no block seen yet", "wait, or check that the chain node responds");
@@ -415,7 +424,9 @@ public final class ChainStatus {
               + " is behind "
               + before
               + ", up to which this node has read already",
-          "wait if the chain node is syncing; else chain.rpc-urls names a node of another chain"
+          "wait if the chain node is syncing; else "
+              + rpcKey()
+              + " names a node of another chain"
               + " with this id. If the chain itself was reset, reset its bridge too: deploy new"
               + " contracts and use a new data folder");
     }
@@ -427,8 +438,8 @@ public final class ChainStatus {
                 .flatMap(reason ->
                     rpcFault(
                         reason,
-                        "the RPC drops logs or is behind; use another or a second one in"
-                            + " chain.rpc-urls")));
+                        "the RPC drops logs or is behind; use another or a second one in "
+                            + rpcKey())));
   }
 
   private boolean isHeadOld(long nowMillis) {
@@ -446,8 +457,7 @@ public final class ChainStatus {
                   + " s (chain.head-age-seconds-max "
                   + headAgeSecondsMax
                   + ")",
-              "check that the chain node is synced and the chain produces blocks; if it produces"
-                  + " them only for transactions, set chain.empty-blocks = false"));
+              traits.noBlocksRemedy()));
     }
     long finalityAgeSeconds = (nowMillis - finalizedMillis) / 1000;
     if (finalityAgeSeconds > waitSecondsMax && !isIdle(now)) {

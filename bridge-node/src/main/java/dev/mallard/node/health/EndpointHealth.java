@@ -1,16 +1,14 @@
 package dev.mallard.node.health;
 
 import dev.mallard.chain.EndpointStatus;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.status.NodeStatus.Health;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes the faults of a chain's RPC endpoints, and their remedies, for health checks. */
-record EndpointHealth(List<EndpointStatus> endpoints) {
-
-  private static final String UNREACHABLE_REMEDY =
-      "start the chain node or correct its address, chain.rpc-urls or chain.ledger";
+record EndpointHealth(List<EndpointStatus> endpoints, ChainTraits traits) {
 
   /**
    * Returns a warning if any endpoint has a fault. It does not fail readiness, because other
@@ -49,13 +47,13 @@ record EndpointHealth(List<EndpointStatus> endpoints) {
             .orElse(EndpointStatus.State.FAILING);
     String action =
         switch (state) {
-          case UNCHECKED, HEALTHY, FAILING -> UNREACHABLE_REMEDY;
+          case UNCHECKED, HEALTHY, FAILING -> traits.unreachableRemedy();
           case REFUSING -> "check the chain node's log and the settings of its transaction pool";
           case BEHIND -> "check that the chain node is synced and has peers";
-          case INCONSISTENT -> "repair the chain node, or replace it in chain.rpc-urls";
+          case INCONSISTENT -> "repair the chain node, or replace it in " + traits.rpcKey();
           case FORKED ->
-              "check whether chain.rpc-urls names a node of another network with this id";
-          case WRONG_CHAIN -> "correct chain.rpc-urls, or the proxy behind that URL";
+              "check whether " + traits.rpcKey() + " names a node of another network with this id";
+          case WRONG_CHAIN -> "correct " + traits.rpcKey() + ", or the proxy behind that URL";
         };
     return action + "; the bridge node recovers automatically";
   }

@@ -92,8 +92,9 @@ final class LinkHealth {
       return Health.failing(
           "stream " + stream.stream(),
           "this node cannot deliver: " + stream.unable(),
-          "add an RPC that accepts transactions to chain.rpc-urls; meanwhile only other validators"
-              + " can deliver");
+          "add an RPC that accepts transactions to "
+              + chainStatus.rpcKey()
+              + "; meanwhile only other validators can deliver");
     }
     return stream(stream.stream().toString(), stream.halted());
   }

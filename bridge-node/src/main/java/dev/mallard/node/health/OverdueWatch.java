@@ -183,8 +183,8 @@ final class OverdueWatch {
           Cause.RPC,
           stream.stream().source(),
           "this node has read the Outbox up to block " + stream.readBlock() + " of " + finalized,
-          "wait while it catches up; if the RPC is slow or fails often, add another to"
-              + " chain.rpc-urls");
+          "wait while it catches up; if the RPC is slow or fails often, add another to "
+              + chain.rpcKey());
     }
     return new Reason(
         Cause.FINALITY,

@@ -1,5 +1,6 @@
 package dev.mallard.node.health;
 
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus.Health;
@@ -10,16 +11,20 @@ import java.util.Optional;
  * streams to and from one remote chain need. Thread-safe.
  */
 public final class PruningHealth {
-  public static final String STATE_REMEDY =
-      "wait for finality to catch up, or add an RPC that keeps the finalized block's state to"
-          + " chain.rpc-urls";
+  private static final String STATE_ADVICE =
+      "wait for finality to catch up, or add an RPC that keeps the finalized block's state to ";
+
+  /** The remedy for missing state on an EVM chain. */
+  public static final String STATE_REMEDY = STATE_ADVICE + ChainTraits.DEFAULT.rpcKey();
 
   private final StreamId outgoing;
+  private final String rpcKey;
   private final Optional<CheckpointSync> checkpoints;
   private final LastingFault missingState = new LastingFault();
 
-  PruningHealth(StreamId outgoing, Optional<CheckpointSync> checkpoints) {
+  PruningHealth(StreamId outgoing, Optional<CheckpointSync> checkpoints, String rpcKey) {
     this.outgoing = outgoing;
+    this.rpcKey = rpcKey;
     this.checkpoints = checkpoints;
   }
 
@@ -55,7 +60,7 @@ public final class PruningHealth {
               "the finalized block's state is unreadable, so this node delivers but signs no new"
                   + " bundle: "
                   + state,
-              STATE_REMEDY));
+              STATE_ADVICE + rpcKey));
     }
     return checkpoints
         .filter(sync -> sync.stalledMillis() >= LastingFault.MILLIS_MIN)
@@ -63,7 +68,9 @@ public final class PruningHealth {
         .map(problem ->
             failing(
                 problem,
-                "add an RPC that still has these logs to chain.rpc-urls, or have an up-to-date node"
+                "add an RPC that still has these logs to "
+                    + rpcKey
+                    + ", or have an up-to-date node"
                     + " of chain "
                     + outgoing.destination()
                     + " connect (see /v1/peers); keep the data folder"));

@@ -1,6 +1,7 @@
 package dev.mallard.node.health;
 
 import dev.mallard.certify.Protection;
+import dev.mallard.chain.spi.Notation;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -30,9 +31,10 @@ public final class RemoteInboxCheck {
    *
    * @param configured the signing domain that {@code remote.inbox} configures
    * @param attesters the local or remote validator set by whose stakes the peers are weighted
+   * @param notation the remote chain's notation
    */
   public static Optional<Health> problem(
-      SigningDomain configured, StakeTable attesters, List<PeerStatus> peers) {
+      SigningDomain configured, StakeTable attesters, List<PeerStatus> peers, Notation notation) {
     Quorum quorum = new Quorum(attesters);
     Map<BridgeAddress, StakeTally> others = new HashMap<>();
     for (PeerStatus peer : peers) {
@@ -51,10 +53,11 @@ public final class RemoteInboxCheck {
     return others.entrySet().stream()
         .filter(other -> other.getValue().reaches(quorum.announcement()))
         .findFirst()
-        .map(other -> problem(configured, other.getKey(), attesters.rsm()));
+        .map(other -> problem(configured, other.getKey(), attesters.rsm(), notation));
   }
 
-  private static Health problem(SigningDomain configured, BridgeAddress other, RsmId attesters) {
+  private static Health problem(
+      SigningDomain configured, BridgeAddress other, RsmId attesters, Notation notation) {
     SigningDomain ledger = SigningDomain.ofLedger(configured.chain());
     boolean isLedger =
         Stream.of(Protection.values())
@@ -69,9 +72,13 @@ public final class RemoteInboxCheck {
     }
     return Health.failing(
         "remote.inbox of " + configured.chain(),
-        configured.inbox() + ", but validators of chain " + attesters + " sign for " + other,
+        notation.address(configured.inbox())
+            + ", but validators of chain "
+            + attesters
+            + " sign for "
+            + notation.address(other),
         "write inbox = \""
-            + other
+            + notation.address(other)
             + "\" below its [[remote]] if their operators confirm it, then restart");
   }
 }

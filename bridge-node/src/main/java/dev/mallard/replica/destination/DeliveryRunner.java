@@ -306,7 +306,7 @@ final class DeliveryRunner {
         "stream {}: bundles up to {} sent to the Inbox in transaction {}",
         stream,
         transaction.to(),
-        transaction.sent().transaction().toHex());
+        submitter.transactionId(transaction.sent().transaction()));
     submitted++;
     submissionFailures.onSent();
     lastError = "";
@@ -389,13 +389,13 @@ final class DeliveryRunner {
           "stream {}: transaction {} reverted because another node delivered first; only its fee"
               + " was lost",
           stream,
-          mined.transaction().toHex());
+          submitter.transactionId(mined.transaction()));
       failed++;
       inFlight.remove();
       plan.onPreempted();
     } else {
       failed++;
-      fail("transaction " + mined.transaction().toHex() + " reverted");
+      fail("transaction " + submitter.transactionId(mined.transaction()) + " reverted");
       return;
     }
     checkOldest();

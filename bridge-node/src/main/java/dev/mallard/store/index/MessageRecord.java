@@ -49,6 +49,23 @@ public record MessageRecord(
         newStatus);
   }
 
+  /** Returns a copy without the given flag. */
+  public MessageRecord without(int flag) {
+    return new MessageRecord(
+        stream,
+        index,
+        sequence,
+        epoch,
+        sender,
+        recipient,
+        flags & ~flag,
+        deadlineSeconds,
+        payloadBytes,
+        transfer,
+        sourceTransaction,
+        status);
+  }
+
   /** Returns the message's id for display: stream and index, as in {@code 31337-31338-7}. */
   public String id() {
     return stream + "-" + index;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
+import dev.mallard.chain.spi.Notation;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -61,7 +62,8 @@ class RemoteInboxCheckTest {
               "",
               0));
     }
-    return RemoteInboxCheck.problem(new SigningDomain(REMOTE, address(1)), TABLE, peers);
+    return RemoteInboxCheck.problem(
+        new SigningDomain(REMOTE, address(1)), TABLE, peers, Notation.HEX);
   }
 
   @Test

@@ -1,0 +1,231 @@
+package dev.mallard.api;
+
+import static dev.mallard.api.FakeNodeView.LOCAL;
+import static dev.mallard.api.FakeNodeView.OUT;
+import static dev.mallard.api.FakeNodeView.REMOTE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.api.http.ApiLimits;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainListing;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.BridgeTraits;
+import dev.mallard.guide.QuoteRequest;
+import dev.mallard.node.ContractServices;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the REST API of an Algorand node whose remote chain is an EVM chain. No request reaches a
+ * chain.
+ */
+final class AlgorandRoutesTest {
+  private static final String ACCOUNT = "A".repeat(52) + "Y5HFKQ";
+  private static final String TRANSACTION = "VOV2XK5L".repeat(6) + "VOVQ";
+  private static final BridgeAddress APPLICATION = ShortAddresses.ofApplication(1004);
+  private static final AlgorandChainFile FILE =
+      new AlgorandChainFile(
+          LOCAL,
+          URI.create("http://token:hunter2@127.0.0.1:1"),
+          Bytes32.ZERO,
+          BridgeApps.of(1001, 1003, 1002),
+          1,
+          ChainListing.NONE);
+
+  private static RestFixture start(BridgeGuide guide) throws IOException {
+    RestFixture rest =
+        new RestFixture(
+            ApiLimits.defaults(), new NodeConfig.Api("127.0.0.1", 0, Optional.empty()), guide);
+    rest.view().setTraits(new BridgeTraits(Map.of(LOCAL, Families.of(FILE).nodeFeeds().traits())));
+    rest.view()
+        .index()
+        .insert(failed(OUT, ShortAddresses.ofAccount(Address.parse(ACCOUNT)), FakeGuide.CONTRACT));
+    rest.view().index().insert(failed(OUT.reverse(), FakeGuide.CONTRACT, APPLICATION));
+    return rest;
+  }
+
+  private static RestFixture start() throws IOException {
+    return start(
+        ContractServices.installed()
+            .guide(
+                List.of(FILE, FakeGuide.chain(REMOTE).withRpc(URI.create("http://127.0.0.1:1")))));
+  }
+
+  /** Returns a message with FLAG_KEEP that its recipient has rejected with plain text. */
+  private static MessageRecord failed(
+      StreamId stream, BridgeAddress sender, BridgeAddress recipient) {
+    Optional<Hash32> transaction = Optional.of(FakeMessageIndex.TRANSACTION);
+    return new MessageRecord(
+        stream,
+        1,
+        1,
+        1,
+        Bytes.wrap(sender.toBytes()),
+        Bytes.wrap(recipient.toBytes()),
+        OutboxEntry.KEEP,
+        0,
+        5,
+        Optional.empty(),
+        transaction,
+        new MessageOutcome(
+            transaction,
+            transaction,
+            Optional.of(Outcome.FAILED),
+            Optional.of(Bytes.wrap("closed".getBytes(StandardCharsets.US_ASCII))),
+            Optional.empty(),
+            Optional.empty(),
+            Map.of(MessageStage.EXECUTED, 1L)));
+  }
+
+  private static List<String> ids(JsonObject page) {
+    return page.getJsonArray("messages").stream()
+        .map(row -> ((JsonObject) row).getString("id"))
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void eachEndIsShownInTheNotationOfItsChain() throws Exception {
+    try (RestFixture rest = start()) {
+      JsonObject outgoing = rest.json("/v1/messages/1-2-1");
+      JsonObject incoming = rest.json("/v1/messages/2-1-1");
+
+      assertEquals(
+          JsonObject.of("sourceTransaction", TRANSACTION, "receiptTransaction", TRANSACTION),
+          outgoing.getJsonObject("display"));
+      assertEquals(
+          JsonObject.of("recipient", "1004", "deliveryTransaction", TRANSACTION),
+          incoming.getJsonObject("display"));
+      assertEquals(APPLICATION.toHex(), incoming.getString("recipient"));
+      assertEquals(FakeMessageIndex.TRANSACTION.toHex(), incoming.getString("deliveryTransaction"));
+      assertEquals("algorand", incoming.getString("destinationFamily"));
+      assertFalse(incoming.containsKey("sourceFamily"));
+    }
+  }
+
+  @Test
+  void aFailureOnAlgorandIsFinalAndHasItsReason() throws Exception {
+    try (RestFixture rest = start()) {
+      JsonObject incoming = rest.json("/v1/messages/2-1-1?while=failed");
+
+      assertTrue(incoming.getBoolean("isFinal"));
+      assertFalse(incoming.containsKey("isRetryable"));
+      assertEquals("it says: closed", incoming.getString("reason"));
+      assertTrue(rest.json("/v1/messages/1-2-1").getBoolean("isRetryable"));
+    }
+  }
+
+  @Test
+  void searchesTakeAlgorandNotation() throws Exception {
+    try (RestFixture rest = start()) {
+      assertEquals(List.of("1-2-1", "2-1-1"), ids(rest.json("/v1/messages?tx=" + TRANSACTION)));
+      assertEquals(List.of(), ids(rest.json("/v1/messages?tx=" + "A".repeat(52))));
+      assertEquals(List.of("1-2-1"), ids(rest.json("/v1/messages?sender=" + ACCOUNT)));
+      assertEquals(List.of("2-1-1"), ids(rest.json("/v1/messages/search?account=1004")));
+      for (String wrong : List.of("B" + ACCOUNT.substring(1), "0", "9".repeat(19), TRANSACTION)) {
+        assertEquals(400, rest.get("/v1/messages/search?account=" + wrong).statusCode(), wrong);
+      }
+    }
+  }
+
+  @Test
+  void aBridgeOfEvmChainsHasOnlyHex() throws Exception {
+    try (RestFixture rest = start()) {
+      rest.view().setTraits(BridgeTraits.DEFAULT);
+
+      assertEquals(400, rest.get("/v1/messages/search?account=1004").statusCode());
+      assertFalse(rest.json("/v1/messages/2-1-1").containsKey("display"));
+    }
+  }
+
+  @Test
+  void aQuoteReadsEachPartyInTheNotationOfItsChain() throws Exception {
+    FakeGuide guide = new FakeGuide();
+    try (RestFixture rest = start(guide)) {
+      assertEquals(
+          200, rest.get("/v1/quote?from=1&to=2&gas=10000&account=" + ACCOUNT).statusCode());
+      assertEquals(200, rest.get("/v1/quote?from=2&to=1&gas=10000&recipient=1004").statusCode());
+      assertEquals(400, rest.get("/v1/quote?from=1&to=2&gas=10000&recipient=1004").statusCode());
+
+      assertEquals(
+          Optional.of(ACCOUNT),
+          ((QuoteRequest.OfMessage) guide.quoteRequests().getFirst()).accountText());
+      assertEquals(
+          Optional.of(APPLICATION),
+          ((QuoteRequest.OfMessage) guide.quoteRequests().getLast()).recipient());
+    }
+  }
+
+  @Test
+  void aTokenQuoteIsRefusedInBothDirections() throws Exception {
+    try (RestFixture rest = start()) {
+      for (String route : List.of("from=1&to=2", "from=2&to=1")) {
+        JsonObject quote =
+            rest.json("/v1/quote?" + route + "&amount=1&token=" + BridgeAddress.ZERO);
+        JsonObject warning = quote.getJsonArray("warnings").getJsonObject(0);
+
+        assertFalse(quote.containsKey("fee"));
+        assertEquals("unknown-token", warning.getString("code"));
+        assertTrue(warning.getBoolean("isFatal"));
+      }
+    }
+  }
+
+  @Test
+  void theDeploymentNamesTheApplicationsWithoutTheToken() throws Exception {
+    try (RestFixture rest = start(ContractServices.installed().guide(List.of(FILE)))) {
+      JsonObject deployment = rest.json("/v1/deployment");
+      JsonObject chain = deployment.getJsonArray("chains").getJsonObject(0);
+
+      assertEquals(
+          JsonObject.of("outbox", "1001", "inbox", "1003", "registry", "1002"),
+          chain.getJsonObject("display"));
+      assertEquals(BridgeAddress.ZERO.toHex(), chain.getString("bridge"));
+      assertEquals(6, chain.getJsonObject("nativeToken").getInteger("decimals"));
+      assertEquals(
+          Set.of("outbox", "inbox", "bridge"), deployment.getJsonObject("abi").fieldNames());
+      assertFalse(deployment.encode().contains("hunter2"));
+    }
+  }
+
+  @Test
+  void theStatusNamesTheAccountOfTheBridgeKey() throws Exception {
+    try (RestFixture rest = start()) {
+      JsonObject submitter =
+          rest.json("/v1/status").getJsonObject("chain").getJsonObject("submitter");
+
+      assertEquals(
+          JsonObject.of(
+              "account",
+              BridgeKeyAccount.address(BridgeAddress.ZERO).toString(),
+              "balance",
+              "1 ALGO"),
+          submitter.getJsonObject("display"));
+    }
+  }
+}
