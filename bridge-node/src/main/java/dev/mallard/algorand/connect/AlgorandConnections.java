@@ -1,6 +1,23 @@
 package dev.mallard.algorand.connect;
 
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.Connections;
+import dev.mallard.keys.BridgeKey;
+import java.io.IOException;
 
 /** Algorand's operations for connecting a chain to another. */
-public final class AlgorandConnections implements Connections {}
+public final class AlgorandConnections implements Connections {
+  @Override
+  public AlgorandView view(ChainDescriptor chain) throws IOException {
+    return new AlgorandView(AlgorandChain.connect((AlgorandChainFile) chain));
+  }
+
+  @Override
+  public ConnectionSide open(ChainDescriptor chain, BridgeKey key) throws IOException {
+    AlgorandView view = view(chain);
+    return new AlgorandConnectionSide(view, view.chain().wallet(key));
+  }
+}

@@ -21,8 +21,10 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.family.connect.TrustedSet;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -110,7 +112,7 @@ public final class AdminCalls {
   }
 
   private List<String> openArguments(DeployedChain remote) throws IOException {
-    BridgeAddress outbox = ChainConnection.remoteOutboxForOpening(local, remote);
+    BridgeAddress outbox = ChainConnection.remoteOutboxForOpening(local, new EvmChainView(remote));
     return List.of(remote.id().toString(), outbox.toHex(), remote.file().inbox().toHex());
   }
 
@@ -184,7 +186,7 @@ public final class AdminCalls {
       }
       requireSame(invocation, List.of(remote.id().toString(), file.bridge().toHex()), subject);
       ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
-      if (!RemoteSet.areBothValid(local, remote)) {
+      if (!TrustedSet.areBothValid(new EvmChainView(local), new EvmChainView(remote))) {
         throw new IOException(
             subject
                 + " would allow deposits before both Inboxes trust the other chain's validator"
@@ -329,8 +331,10 @@ public final class AdminCalls {
    */
   private void checkBundleLimits(DeployedChain remote) throws IOException {
     var _ =
-        ChainCapacity.chooseLimits(remote, local.chain()); // Receipts travel from the remote chain.
-    Optional<ChainCapacity.Choice> choice = ChainCapacity.chooseLimits(local, remote.chain());
+        ChainCapacity.chooseLimits(
+            remote, new EvmChainView(local)); // Receipts travel from the remote chain.
+    Optional<ChainCapacity.Choice> choice =
+        ChainCapacity.chooseLimits(local, new EvmChainView(remote));
     if (choice.isPresent() && !choice.get().fitsAsRecorded()) {
       BundleLimits limits = choice.get().fitting();
       throw new IOException(

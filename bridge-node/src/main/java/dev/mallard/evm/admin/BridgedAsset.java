@@ -3,7 +3,9 @@ package dev.mallard.evm.admin;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.connect.TokenLink;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,8 @@ import java.util.Optional;
  * @param address the token's address; zero for the native token
  * @param metadata the metadata, in which the decimals are always present
  */
-public record BridgedAsset(WritableChain origin, BridgeAddress address, TokenMetadata metadata) {
+public record BridgedAsset(WritableChain origin, BridgeAddress address, TokenMetadata metadata)
+    implements TokenLink.Token {
   /**
    * Returns the tokens of {@code origin} that {@code mallard connect} registers: the native token
    * and those in the chain file. The result omits a token whose name, symbol or decimals can be
@@ -40,6 +43,17 @@ public record BridgedAsset(WritableChain origin, BridgeAddress address, TokenMet
     return assets;
   }
 
+  @Override
+  public RsmId originId() {
+    return origin.id();
+  }
+
+  @Override
+  public String symbol() {
+    return metadata.symbol();
+  }
+
+  @Override
   public int decimals() {
     return metadata.decimals().orElseThrow();
   }

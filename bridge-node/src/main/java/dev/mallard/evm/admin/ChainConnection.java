@@ -5,13 +5,12 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.config.input.Amounts;
+import dev.mallard.chain.spi.Notation;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
-import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.client.TransactionPlan;
@@ -19,44 +18,26 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.price.MessageGas;
+import dev.mallard.evm.price.Price;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.MessagePrice;
+import dev.mallard.family.connect.Stages;
+import dev.mallard.family.connect.TrustedSet;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Plans the transactions by which a chain's administrator registers a remote chain. There are three
- * stages. None can be undone, so each waits until the remote chain's state confirms that it is
- * safe:
- *
- * <ol>
- *   <li>open the stream, which fixes its first epoch;
- *   <li>once the remote stream is open in a finalized block, register the validator set of its
- *       first epoch;
- *   <li>once both Inboxes trust the correct set, set the message price, and register the remote
- *       TokenBridge and the tokens.
- * </ol>
- *
- * <p>Version 1 contracts have no separate first stage: registering the remote validator set also
- * opens the stream. If both chains run version 1, the chain that goes first registers the remote
- * chain's current set, and must replace it if that epoch ends before the remote stream opens.
- */
+/** Plans the transactions of the {@link Stages} by which an EVM chain registers a remote chain. */
 public final class ChainConnection {
-  /** The gas limit of an example message, whose fee is shown to the user when the price is set. */
-  private static final long EXAMPLE_GAS = 100_000;
-
-  /** The number of bits in which the Outbox stores the price of a unit of gas. */
-  private static final int PRICE_BITS = 56;
-
-  private static final MathContext FEE_DIGITS = new MathContext(2);
-
   private final WritableChain local;
   private final BigInteger remoteId;
   private final List<AdminChange> rateLimits;
@@ -109,13 +90,16 @@ public final class ChainConnection {
    */
   public TransactionPlan plan(WritableChain remote, BigInteger weiPerGas) throws IOException {
     TransactionPlan next = planOpening(remote);
-    if (next.steps().isEmpty()) {
-      next = local.plan(planRegistration(remote));
+    if (!next.steps().isEmpty()) {
+      return next;
     }
-    if (next.steps().isEmpty() && RemoteSet.areBothValid(local, remote)) {
-      next = planBinding(remote, weiPerGas);
+    ChainView here = new EvmChainView(local);
+    ChainView there = new EvmChainView(remote);
+    Optional<Stages.FirstSet> set = Stages.setToRegister(here, there);
+    if (set.isPresent()) {
+      return planRegistration(there, set.get());
     }
-    return next;
+    return TrustedSet.areBothValid(here, there) ? planBinding(remote, weiPerGas) : next;
   }
 
   /**
@@ -124,14 +108,24 @@ public final class ChainConnection {
    */
   public TransactionPlan planOpening(WritableChain remote) throws IOException {
     ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
+    return planOpening(new EvmChainView(remote));
+  }
+
+  /**
+   * Plans the opening of the stream to a chain of any family. The caller has compared the chains.
+   */
+  public TransactionPlan planOpening(ChainView remote) throws IOException {
     List<Step> steps = new ArrayList<>();
-    Optional<ChainCapacity.Choice> limits = ChainCapacity.chooseLimits(local, remote.chain());
+    Optional<ChainCapacity.Choice> limits = ChainCapacity.chooseLimits(local, remote);
     limits
         .filter(choice -> !choice.fitsAsRecorded())
         .ifPresent(choice -> steps.add(planBundleLimits(choice.fitting())));
     steps.addAll(
         planOpening(
-            remoteOutboxForOpening(local, remote), remote.file().inbox(), describeLimits(limits)));
+            remoteOutboxForOpening(local, remote),
+            remote.descriptor().inbox(),
+            remote.notation(),
+            describeLimits(limits)));
     return local.plan(steps).remaining();
   }
 
@@ -150,25 +144,26 @@ public final class ChainConnection {
    * therefore zero if the remote contracts are version 1, or have already opened their stream with
    * the version 1 format.
    */
-  static BridgeAddress remoteOutboxForOpening(DeployedChain local, DeployedChain remote)
+  static BridgeAddress remoteOutboxForOpening(DeployedChain local, ChainView remote)
       throws IOException {
-    BigInteger own = local.number();
+
     boolean usesVersion2 =
-        remote.firstEpoch(own).signum() == 0
-            ? remote.version().has(OPENING)
-            : !remote.outboxAt(own).equals(BridgeAddress.ZERO);
-    return usesVersion2 ? remote.file().outbox() : BridgeAddress.ZERO;
+        remote.opening(local.id()).map(ChainView.Opening::namesOutbox).orElse(remote.hasOpening());
+    return usesVersion2 ? remote.descriptor().outbox() : BridgeAddress.ZERO;
   }
 
-  private List<Step> planOpening(BridgeAddress outbox, BridgeAddress inbox, String limitsNote)
+  private List<Step> planOpening(
+      BridgeAddress outbox, BridgeAddress inbox, Notation notation, String limitsNote)
       throws IOException {
     if (!local.version().has(OPENING)) {
       return List.of();
     }
     return List.of(
         new Step(
-            ("open the stream to chain " + remoteId + " with its Inbox " + inbox.toHex())
-                + (outbox.equals(BridgeAddress.ZERO) ? "" : " and its Outbox " + outbox.toHex())
+            ("open the stream to chain " + remoteId + " with its Inbox " + notation.address(inbox))
+                + (outbox.equals(BridgeAddress.ZERO)
+                    ? ""
+                    : " and its Outbox " + notation.address(outbox))
                 + limitsNote,
             220_000,
             () -> local.firstEpoch(remoteId).signum() > 0,
@@ -176,70 +171,31 @@ public final class ChainConnection {
                 local.outbox(), local.outbox().open(remoteId, outbox.toHex(), inbox.toHex()))));
   }
 
-  /**
-   * Returns whether the remote validator set cannot be registered yet because the block in which
-   * the remote chain opened its stream is not finalized.
-   */
-  public boolean waitsForFinality(WritableChain remote) throws IOException {
-    RemoteSet set = RemoteSet.read(remote, local);
-    return set.needsRegistration()
-        && set.firstEpoch().signum() > 0
-        && !remote.isOpenInFinalBlock(local.number());
-  }
-
-  private List<Step> planRegistration(WritableChain remote) throws IOException {
-    RemoteSet set = RemoteSet.read(remote, local);
-    if (!set.needsRegistration()) {
-      return List.of();
-    }
-    boolean isVersion1 = !local.version().has(OPENING);
-    BigInteger epoch = set.firstEpoch();
-    if (epoch.signum() == 0 && isVersion1 && !remote.version().has(OPENING)) {
-      epoch = remote.finalEpoch();
-    } else if (!remote.isOpenInFinalBlock(local.number())) {
-      return List.of();
-    }
-    NamedTable validators =
-        RemoteSet.of(remote, epoch)
-            .orElseThrow(() ->
-                new IOException(
-                    "the registry of chain " + remoteId + " has no valid validator set"));
+  /** Returns the step that registers the remote chain's first validator set. */
+  public TransactionPlan planRegistration(ChainView remote, Stages.FirstSet set)
+      throws IOException {
     String note =
-        set.state() == RemoteSet.State.STALE
-            ? ", replacing the validator set of epoch "
-                + set.epoch()
-                + ": the stream begins in epoch "
-                + epoch
-            : isVersion1 ? describeLimits(ChainCapacity.chooseLimits(local, remote.chain())) : "";
-    BigInteger before = set.epoch();
-    return List.of(
-        planRegistration(
-            validators,
-            note,
-            () -> !callView(local.inbox().stream(remoteId)).component3().equals(before)));
+        local.version().has(OPENING)
+            ? ""
+            : describeLimits(ChainCapacity.chooseLimits(local, remote));
+    return local.plan(List.of(planRegistration(set, note)));
   }
 
-  private Step planRegistration(NamedTable validators, String note, Step.Check isDone) {
-    int size = validators.table().size();
+  private Step planRegistration(Stages.FirstSet set, String note) {
+    NamedTable validators = set.validators();
     return new Step(
-        "register " + describeValidators(size) + " of chain " + remoteId + note,
-        200_000 + 9_000L * size,
-        isDone,
+        set.describe() + note,
+        200_000 + 9_000L * validators.table().size(),
+        () -> !callView(local.inbox().stream(remoteId)).component3().equals(set.replacedEpoch()),
         local.transaction(
             local.inbox(), local.inbox().addSource(remoteId, validators.toUpdate().toArray())));
   }
 
   /**
-   * Describes, for a preview, the remaining steps that follow the registration of the validator
-   * sets: setting the message price, and registering the remote TokenBridge, the tokens and their
-   * rate limits. Both chains' first epochs must be finalized.
+   * Returns the remaining steps of the last stage: the message price, the remote TokenBridge, the
+   * tokens and their rate limits. Both chains' first epochs must be finalized.
    */
-  public List<String> describeFinalSteps(WritableChain remote, BigInteger weiPerGas)
-      throws IOException {
-    return planBinding(remote, weiPerGas).steps().stream().map(Step::description).toList();
-  }
-
-  private TransactionPlan planBinding(WritableChain remote, BigInteger weiPerGas)
+  public TransactionPlan planBinding(WritableChain remote, BigInteger weiPerGas)
       throws IOException {
     List<Step> steps = new ArrayList<>();
     steps.add(planPrice(remote.finalRegistry().table(), weiPerGas));
@@ -280,8 +236,9 @@ public final class ChainConnection {
     }
     List<Step> steps =
         new ArrayList<>(
-            planOpening(BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), ""));
-    steps.add(planRegistration(remote, "", this::isRegistered));
+            planOpening(
+                BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), Notation.HEX, ""));
+    steps.add(planRegistration(new Stages.FirstSet(remote, BigInteger.ZERO), ""));
     steps.add(planPrice(remote.table(), weiPerGas));
     return local.plan(steps);
   }
@@ -316,29 +273,17 @@ public final class ChainConnection {
                     BigInteger.valueOf(limits.payloadBytesMax()))));
   }
 
-  static String describeValidators(int count) {
-    return count == 1 ? "the only validator" : "the " + count + " validators";
-  }
-
   /**
    * Returns the step that sets the message price. Its description shows an example fee so that the
    * user can spot a wrong price, which the Outbox later allows to be changed only gradually.
    */
-  private Step planPrice(StakeTable remote, BigInteger weiPerGas) throws IOException {
+  public Step planPrice(StakeTable remote, BigInteger weiPerGas) throws IOException {
     long signers =
         MessageGas.signersMax(local.finalRegistry().table()) + MessageGas.signersMax(remote);
     BigInteger messageGas = callView(local.outbox().messageGasFor(BigInteger.valueOf(signers)));
-    String fee =
-        Amounts.ofWei(
-            messageGas.add(BigInteger.valueOf(EXAMPLE_GAS)).multiply(weiPerGas), FEE_DIGITS);
-    if (weiPerGas.bitLength() > PRICE_BITS) {
-      throw new IOException(
-          "a message to chain "
-              + remoteId
-              + " would cost "
-              + fee
-              + " native tokens, more than the Outbox can charge: check --coin-value and"
-              + " --wei-per-gas");
+    String fee = MessagePrice.exampleFee(weiPerGas, messageGas.longValueExact());
+    if (weiPerGas.compareTo(Price.WEI_PER_GAS_MAX) > 0) {
+      throw MessagePrice.tooHigh(remote.rsm(), weiPerGas, Currency.EVM);
     }
     return new Step(
         "set the price of messages to chain "
@@ -346,7 +291,7 @@ public final class ChainConnection {
             + ": "
             + (fee + " " + ChainText.nativeUnit(local.file()))
             + (" per message with a gas limit of "
-                + EXAMPLE_GAS
+                + MessagePrice.EXAMPLE_GAS
                 + " ("
                 + weiPerGas
                 + " wei per gas, and ")

@@ -2,14 +2,15 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.callView;
-import static dev.mallard.evm.client.ContractViews.isNonZero;
 
-import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.connect.Candidates.Candidate;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -29,21 +30,12 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 public final class FirstEpoch {
   private final WritableChain deployment;
   private final StakeRegistry registry;
-  private final List<Candidate> candidates;
-
-  /**
-   * A validator that has registered for the first epoch.
-   *
-   * @param stake the bonded stake, in wei
-   * @param endpoint the node's address; empty if the registered text is not a valid endpoint
-   */
-  public record Candidate(
-      BridgeAddress key, BigInteger stake, Optional<Endpoint> endpoint, boolean isExcluded) {}
+  private final Candidates candidates;
 
   private FirstEpoch(WritableChain deployment, List<Candidate> candidates) {
     this.deployment = deployment;
     this.registry = deployment.registry();
-    this.candidates = List.copyOf(candidates);
+    this.candidates = new Candidates(deployment.id(), Currency.EVM, candidates);
   }
 
   /**
@@ -54,85 +46,28 @@ public final class FirstEpoch {
   public static FirstEpoch read(WritableChain deployment, Set<BridgeAddress> excluded)
       throws IOException {
     List<Candidate> candidates = new ArrayList<>();
-    if (!deployment.hasEpoch()) {
+    boolean hasEpoch = deployment.hasEpoch();
+    if (!hasEpoch) {
       for (Object waiting : callView(deployment.registry().candidates())) {
         var registered = (StakeRegistry.Validator) waiting;
         BridgeAddress key = BridgeAddress.fromHex(registered.bridgeKey);
         Optional<Endpoint> endpoint = Endpoint.parse(registered.endpoint);
         candidates.add(new Candidate(key, registered.stake, endpoint, excluded.contains(key)));
       }
-      if (candidates.stream().allMatch(Candidate::isExcluded)) {
-        throw new IOException(
-            "chain " + deployment.id() + " has no validators yet: they must register first");
-      }
     }
     FirstEpoch epoch = new FirstEpoch(deployment, candidates);
-    if (!candidates.isEmpty() && deployment.version().has(STAKE_LIMITS)) {
-      epoch.requireStakeFloor();
+    if (!hasEpoch) {
+      epoch.candidates.requireStake(
+          deployment.version().has(STAKE_LIMITS)
+              ? callView(deployment.registry().stakeFloor())
+              : BigInteger.ZERO);
     }
     return epoch;
   }
 
-  private void requireStakeFloor() throws IOException {
-    BigInteger floor = callView(registry.stakeFloor());
-    if (totalStake().compareTo(floor) < 0) {
-      throw new IOException(
-          ("the validators of chain " + chain() + " have a stake of " + Amounts.ofWei(totalStake()))
-              + (", below its stake floor of " + Amounts.ofWei(floor))
-              + ": they must bond more, or repeat `mallard deploy` with a lower --stake-floor");
-    }
-  }
-
-  /**
-   * Checks the bridge keys that the administrator wants to exclude from the first epoch. A mistyped
-   * key would exclude no validator, so the unwanted one would join.
-   *
-   * @throws IOException if a key is already an active validator, or is registered on none of the
-   *     chains although a first epoch is still to begin
-   */
-  public static void checkExcluded(List<WritableChain> deployments, Set<BridgeAddress> excluded)
-      throws IOException {
-    for (BridgeAddress key : excluded) {
-      boolean isNeeded = false;
-      boolean isKnown = false;
-      for (WritableChain deployment : deployments) {
-        if (callView(deployment.registry().isActive(key.toHex()))) {
-          throw new IOException(
-              "chain "
-                  + deployment.id()
-                  + " has begun its first epoch with "
-                  + key.toHex()
-                  + ": it can no longer be excluded");
-        }
-        isNeeded |= !deployment.hasEpoch();
-        isKnown |= isNonZero(callView(deployment.registry().ownerOf(key.toHex())));
-      }
-      if (isNeeded && !isKnown) {
-        throw new IOException(
-            "no validator has registered "
-                + key.toHex()
-                + ", which is to be excluded: check the list of candidates");
-      }
-    }
-  }
-
-  /** Returns the chain's id. */
-  public long chain() {
-    return deployment.id().value();
-  }
-
   /** Returns the registered validators; none if the first epoch has already begun. */
-  public List<Candidate> candidates() {
+  public Candidates candidates() {
     return candidates;
-  }
-
-  /** Returns the total stake of the candidates that are not excluded, in wei. */
-  public BigInteger totalStake() {
-    return included().stream().map(Candidate::stake).reduce(BigInteger.ZERO, BigInteger::add);
-  }
-
-  private List<Candidate> included() {
-    return candidates.stream().filter(candidate -> !candidate.isExcluded()).toList();
   }
 
   /**
@@ -149,28 +84,28 @@ public final class FirstEpoch {
             60_000,
             () -> !callView(registry.canClose()),
             deployment.transaction(registry, registry.closeRegistration())));
-    for (Candidate candidate : candidates) {
+    for (Candidate candidate : candidates.all()) {
       if (candidate.isExcluded()) {
         steps.add(planExclusion(candidate.key().toHex()));
       }
     }
     Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
-    if (module.isPresent() && !candidates.isEmpty()) {
+    if (module.isPresent() && !candidates.all().isEmpty()) {
       List<Step> refresh = module.get().planRefresh(deployment.wallet());
       steps.addAll(refresh);
       int batchSize = callView(registry.QUESTIONS_MAX()).intValueExact();
-      for (int offset = 0; offset < candidates.size(); offset += batchSize) {
+      for (int offset = 0; offset < candidates.all().size(); offset += batchSize) {
         steps.add(planNoteLosses(BigInteger.valueOf(offset), refresh));
       }
     }
-    int count = included().size();
+    int count = candidates.included().size();
     steps.add(
         new Step(
-            "begin the first epoch with " + ChainConnection.describeValidators(count),
+            "begin the first epoch with " + Candidates.describe(count),
             300_000 + 14_000L * count,
             deployment::hasEpoch,
             deployment.transaction(
-                registry, registry.activate(BigInteger.valueOf(count), totalStake()))));
+                registry, registry.activate(BigInteger.valueOf(count), candidates.totalStake()))));
     return deployment.plan(steps);
   }
 

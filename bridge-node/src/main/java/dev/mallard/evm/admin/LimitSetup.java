@@ -8,6 +8,7 @@ import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.connect.LimitChoice;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -139,7 +140,7 @@ public final class LimitSetup {
                   ? "set NO rate limit on "
                       + direction.label()
                       + ": a forged transfer would be paid out immediately"
-                  : limit + choice.describe(direction.asset().metadata(), capacity) + basis,
+                  : limit + choice.describe(direction.asset().metadata()::format, capacity) + basis,
               TokenSetup.CALL_GAS,
               () ->
                   RateLimit.read(to, token, from).isPresent()

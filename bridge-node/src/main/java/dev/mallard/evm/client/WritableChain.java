@@ -3,12 +3,10 @@ package dev.mallard.evm.client;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -67,43 +65,6 @@ public final class WritableChain extends DeployedChain {
   /** Returns whether the first epoch has begun. */
   public boolean hasEpoch() throws IOException {
     return callView(registry().epoch()).signum() > 0;
-  }
-
-  /**
-   * Waits until the start of the first epoch is finalized, so that other chains can register its
-   * validator set.
-   *
-   * @throws IOException on timeout, with the last error
-   */
-  public void awaitFinalEpoch(TimedWait wait) throws IOException {
-    while (true) {
-      try {
-        Registry _ = finalRegistry();
-        return;
-      } catch (IOException notYet) {
-        if (!wait.pause("waiting until the first epoch of chain " + id() + " is final")) {
-          throw new IOException(
-              "the first epoch is still not final ("
-                  + notYet.getMessage()
-                  + "): check that the chain finalizes blocks, then repeat this command",
-              notYet);
-        }
-      }
-    }
-  }
-
-  /**
-   * Returns whether the start of the first epoch is finalized, so that other chains can register
-   * its validator set.
-   */
-  public boolean hasFinalEpoch() throws IOException {
-    try {
-      finalRegistry();
-      return true;
-    } catch (IOException notYet) {
-      chain().latestBlock(); // This throws if the chain is unreachable.
-      return false;
-    }
   }
 
   /**

@@ -1,6 +1,34 @@
 package dev.mallard.evm.connect;
 
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.Connections;
+import dev.mallard.keys.BridgeKey;
+import java.io.IOException;
 
 /** The EVM operations for connecting a chain to another. */
-public final class EvmConnections implements Connections {}
+public final class EvmConnections implements Connections {
+  @Override
+  public ChainView view(ChainDescriptor chain) throws IOException {
+    return new EvmChainView(DeployedChain.connect((ChainFile) chain));
+  }
+
+  @Override
+  public ConnectionSide open(ChainDescriptor chain, BridgeKey key) throws IOException {
+    ChainFile file = (ChainFile) chain;
+    ChainClient client = ChainClient.connect(file);
+    try {
+      return new EvmSide(new WritableChain(file, client, Wallet.open(client, key)));
+    } catch (IOException unreadable) {
+      client.close();
+      throw unreadable;
+    }
+  }
+}

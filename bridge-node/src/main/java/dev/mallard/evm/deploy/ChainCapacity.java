@@ -8,6 +8,8 @@ import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -66,20 +68,6 @@ public final class ChainCapacity {
   }
 
   /**
-   * Checks the streams in both directions. Each source must be able to set bundle limits under
-   * which every bundle fits into a transaction on its destination. A stream that is already
-   * connected passes, because its limits can no longer change.
-   *
-   * @throws IOException with a remedy, if there are no such limits; an oversized bundle would block
-   *     the stream
-   */
-  public static void requireConnectable(WritableChain left, WritableChain right)
-      throws IOException {
-    var _ = chooseLimits(left, right.chain());
-    var _ = chooseLimits(right, left.chain());
-  }
-
-  /**
    * Checks that every possible bundle from a ledger fits into a transaction on the given chain,
    * unless the stream is already connected. A ledger uses the fixed bundle limits of version 1
    * contracts. Its validator set, and with it the size of its certificates, may grow later. The
@@ -102,34 +90,34 @@ public final class ChainCapacity {
    *
    * @throws IOException if the source cannot record any limits that fit
    */
-  public static Optional<Choice> chooseLimits(DeployedChain source, ChainClient destination)
+  public static Optional<Choice> chooseLimits(DeployedChain source, ChainView destination)
       throws IOException {
-    BigInteger remote = BigInteger.valueOf(destination.chainId());
-    if (isConnected(source, remote)) {
+    if (isConnected(source, BigInteger.valueOf(destination.id().value()))) {
       return Optional.empty();
     }
-    DeliveryBudget budget =
-        new DeliveryBudget(callView(source.registry().validatorsMax()).intValueExact());
-    if (hasVersion1Limits(source)) {
+    SourceLimits limits = new EvmChainView(source).limitsTo(destination.id());
+    return Optional.of(new Choice(limits.bundles(), destination.fit(limits)));
+  }
+
+  /** Implements {@link ChainView#fit} for an EVM destination. */
+  static BundleLimits fit(SourceLimits source, ChainClient destination) throws IOException {
+    DeliveryBudget budget = new DeliveryBudget(source.validatorsMax());
+    if (!source.canLowerBundles()) {
       requireVersion1(
           destination,
           budget,
           "the largest bundle of chain "
-              + source.id()
+              + source.chain()
               + ", whose version 1 Outbox cannot lower its bundle limits,");
-      return Optional.of(new Choice(BundleLimits.V1, BundleLimits.V1));
+      return source.bundles();
     }
-    requireGas(
-        destination, budget.transactionGasMin(), "the largest entry of chain " + source.id());
-    BundleLimits recorded = recordedLimits(source, remote);
+    String entry = "the largest entry of chain " + source.chain();
+    requireGas(destination, budget.transactionGasMin(), entry);
     long bytesMax = destination.profile().transactionBytesMax();
-    BundleLimits fitting =
-        budget
-            .fit(recorded, destination.profile().transactionGasMax())
-            .flatMap(limits -> budget.fitBytes(limits, bytesMax))
-            .orElseThrow(
-                () -> tooLong(destination, bytesMax, "the largest entry of chain " + source.id()));
-    return Optional.of(new Choice(recorded, fitting));
+    return budget
+        .fit(source.bundles(), destination.profile().transactionGasMax())
+        .flatMap(limits -> budget.fitBytes(limits, bytesMax))
+        .orElseThrow(() -> tooLong(destination, bytesMax, entry));
   }
 
   /**

@@ -6,8 +6,9 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
-import dev.mallard.evm.deploy.ConnectionComparison.Finding;
-import dev.mallard.evm.deploy.ConnectionComparison.Severity;
+import dev.mallard.family.connect.Comparison;
+import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Severity;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -135,7 +136,7 @@ public final class GatewayLink {
                 + " has not connected chain "
                 + remote
                 + ": "
-                + ConnectionComparison.CONNECT);
+                + Comparison.CONNECT);
       }
     }
     return steps.isEmpty()

@@ -1,4 +1,14 @@
 package dev.mallard.family.connect;
 
-/** A family's operations for connecting a chain to another. */
-public interface Connections {}
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.keys.BridgeKey;
+import java.io.IOException;
+
+/** A family's operations for connecting a chain to another. The caller closes what they open. */
+public interface Connections {
+  /** Opens a deployment of this family for reading. */
+  ChainView view(ChainDescriptor chain) throws IOException;
+
+  /** Opens a deployment of this family with a key, which need not be its administrator's. */
+  ConnectionSide open(ChainDescriptor chain, BridgeKey key) throws IOException;
+}

@@ -3,6 +3,7 @@ package dev.mallard.evm.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.family.connect.LimitChoice;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -64,6 +65,7 @@ final class DefaultLimitTest {
     assertEquals(units(perSecond), choice.perSecond(units(capacity)));
     assertEquals(
         capacity + " T at once, refilled in " + time,
-        choice.describe(new TokenMetadata("Token", "T", OptionalInt.of(0)), units(capacity)));
+        choice.describe(
+            new TokenMetadata("Token", "T", OptionalInt.of(0))::format, units(capacity)));
   }
 }

@@ -80,7 +80,12 @@ public enum ContractsFeature {
    * chain. A cancellation above that rate is stored, and sent when any account calls {@code
    * Outbox.sendCancellation}. In earlier versions every cancellation is sent immediately.
    */
-  DEFERRED_CANCELLATIONS(2, 1);
+  DEFERRED_CANCELLATIONS(2, 1),
+  /**
+   * The Outbox bounds its backlog by gas ([OUT-6]). Earlier versions bound it by fees, and so not
+   * at all at a price of zero.
+   */
+  BACKLOG_IN_GAS(2, 1);
 
   private final int sinceMajor;
   private final int sinceMinor;

@@ -8,16 +8,21 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.FirstEpoch;
-import dev.mallard.evm.admin.MessagePrice;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.connect.EvmSide;
 import dev.mallard.evm.deploy.ContractDeployment;
+import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.connect.FirstEpochs;
+import dev.mallard.family.connect.MessagePrice;
+import dev.mallard.family.connect.Stages;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -73,7 +78,7 @@ final class ChainConnectionTest {
       FirstEpoch epoch = FirstEpoch.read(end, Set.of(excluded));
       assertEquals(
           List.of(false, true),
-          epoch.candidates().stream().map(FirstEpoch.Candidate::isExcluded).toList());
+          epoch.candidates().all().stream().map(Candidates.Candidate::isExcluded).toList());
       execute(epoch.plan());
       chain.makeFinal();
       assertEquals(
@@ -81,11 +86,12 @@ final class ChainConnectionTest {
           new RegistryReader(chain.id(), end.file().registry(), List.of(chain.rpcUrl()))
               .read().table().validators().stream().map(validator -> validator.key()).toList());
       execute(FirstEpoch.read(end, Set.of(excluded)).plan()); // A second run has no effect.
-      FirstEpoch.checkExcluded(List.of(end), Set.of(excluded));
+      FirstEpochs.checkExcluded(List.of(new EvmSide(end)), Set.of(excluded));
       BridgeAddress member = keys.get(0).bridge().address();
       IOException late =
           assertThrows(
-              IOException.class, () -> FirstEpoch.checkExcluded(List.of(end), Set.of(member)));
+              IOException.class,
+              () -> FirstEpochs.checkExcluded(List.of(new EvmSide(end)), Set.of(member)));
       assertTrue(late.getMessage().contains("no longer be excluded"), late.getMessage());
     }
   }
@@ -107,7 +113,7 @@ final class ChainConnectionTest {
       IOException unknownKey =
           assertThrows(
               IOException.class,
-              () -> FirstEpoch.checkExcluded(List.of(end), Set.of(unregistered)));
+              () -> FirstEpochs.checkExcluded(List.of(new EvmSide(end)), Set.of(unregistered)));
       assertTrue(unknownKey.getMessage().contains(unregistered.toHex()), unknownKey.getMessage());
     }
   }
@@ -133,7 +139,7 @@ final class ChainConnectionTest {
       ChainConnection connection = new ChainConnection(local, b.id());
       execute(connection.planOpening(remote));
       execute(new ChainConnection(remote, a.id()).planOpening(local));
-      assertTrue(connection.waitsForFinality(remote));
+      assertTrue(Stages.waitsForFinality(new EvmChainView(local), new EvmChainView(remote)));
       assertEquals(List.of(), connection.plan(remote, BigInteger.ONE).steps());
 
       b.makeFinal();
@@ -156,13 +162,13 @@ final class ChainConnectionTest {
       BigInteger high = expensiveClient.feePerGas();
       BigInteger low = cheapClient.feePerGas();
       assertTrue(high.compareTo(low) > 0);
-      MessagePrice atParity = MessagePrice.now(expensiveClient, cheapClient, BigDecimal.ONE);
+      MessagePrice atParity = MessagePrice.covering(high, low, BigDecimal.ONE);
       assertEquals(high, atParity.onFirst());
       assertEquals(high, atParity.onSecond());
       // If the second chain's native token is worth 1,000 times more, that chain's gas is the more
       // expensive one, although its price in wei is lower.
       BigDecimal thousandth = new BigDecimal("0.001");
-      MessagePrice inverted = MessagePrice.now(expensiveClient, cheapClient, thousandth);
+      MessagePrice inverted = MessagePrice.covering(high, low, thousandth);
       assertEquals(low.multiply(BigInteger.valueOf(1000)), inverted.onFirst());
       assertEquals(low, inverted.onSecond());
     }

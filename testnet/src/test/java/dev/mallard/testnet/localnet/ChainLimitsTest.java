@@ -15,6 +15,8 @@ import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.family.connect.Stages;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -95,11 +97,16 @@ final class ChainLimitsTest {
       a.useVersion1();
 
       assertRefused(
-          "version 1 Outbox", () -> ChainCapacity.requireConnectable(small.writable, a.writable));
+          "version 1 Outbox",
+          () ->
+              Stages.requireConnectable(
+                  new EvmChainView(small.writable), new EvmChainView(a.writable)));
       assertRefused("version 1 Outbox", () -> a.connection(small));
       assertRefused(
           "largest entry of chain 63",
-          () -> ChainCapacity.requireConnectable(large.writable, small.writable));
+          () ->
+              Stages.requireConnectable(
+                  new EvmChainView(large.writable), new EvmChainView(small.writable)));
       assertRefused(
           "ledger 9", () -> ChainCapacity.requireConnectable(small.writable, new RsmId(9), 3));
       ChainCapacity.requireConnectable(a.writable, new RsmId(9), 3);

@@ -13,6 +13,7 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.connect.GatewayLinking;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.gateway.GatewayContract;
@@ -159,12 +160,13 @@ public final class GatewayCommand extends CommandGroup {
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
     try (WritableChains chains = new WritableChains(options.open())) {
       List<WritableChain> ends = chains.open(files);
-      GatewayLinking linking = new GatewayLinking(ends.getFirst(), ends.getLast(), options);
+      GatewayLinking linking =
+          new GatewayLinking(ends.getFirst(), ends.getLast(), new CommandDialog(options));
       GatewayLink link = linking.check();
       if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
         throw new IOException(link.detail());
       }
-      TransactionOptions.Result result = linking.link(link);
+      TransactionOptions.Result result = options.execute(link.planLinks(ends));
       if (result == TransactionOptions.Result.ONLY_SHOWN && isSealed) {
         println("Once both are linked, --seal gives up this account's administrator role.");
       }

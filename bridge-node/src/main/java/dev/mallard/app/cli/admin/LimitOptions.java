@@ -3,8 +3,8 @@ package dev.mallard.app.cli.admin;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.admin.BridgedAsset;
-import dev.mallard.evm.admin.LimitChoice;
+import dev.mallard.family.connect.LimitChoice;
+import dev.mallard.family.connect.TokenLink;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
  * The options with which {@code connect} and {@code token add} choose a token's initial rate
  * limits.
  */
-final class LimitOptions extends CommandSupport {
+final class LimitOptions extends CommandSupport implements TokenLink.Limits {
   static final List<String> NAMES = List.of("--limit", "--limit-refill-hours", "--no-limit");
 
   private static final String NONE = "none";
@@ -54,17 +54,17 @@ final class LimitOptions extends CommandSupport {
    * Returns a phrase that says whether token rate limits will be set. It gives no amounts, because
    * a dry run prints it before they can be computed.
    */
-  String describe() {
-    return isUnlimited
-        ? "set no rate limits"
-        : "set a rate limit for each token in both directions (see --limit)";
+  @Override
+  public String describe() {
+    return isUnlimited ? "set no rate limits" : DEFAULT.describe();
   }
 
   /**
    * Returns the rate limit that the command-line options choose for each token, in the order of
    * {@code assets}. An invalid option is a usage error.
    */
-  Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> assets) {
+  @Override
+  public <T extends TokenLink.Token> Map<T, LimitChoice> choose(List<T> assets) {
     require(
         !isUnlimited || (limits.isEmpty() && !isGiven("--limit-refill-hours")),
         "--no-limit cannot be combined with --limit or --limit-refill-hours; for one token, write"
@@ -75,10 +75,10 @@ final class LimitOptions extends CommandSupport {
     List<String> general = limits.stream().filter(text -> !text.contains("=")).toList();
     require(general.size() <= 1, "only one --limit may omit TOKEN=");
     List<String> unused = new ArrayList<>(limits.stream().filter(t -> t.contains("=")).toList());
-    Map<BridgedAsset, LimitChoice> choices = new LinkedHashMap<>();
-    for (BridgedAsset asset : assets) {
+    Map<T, LimitChoice> choices = new LinkedHashMap<>();
+    for (T asset : assets) {
       List<String> specific = limits.stream().filter(text -> refersTo(text, asset)).toList();
-      require(specific.size() <= 1, "more than one --limit names " + asset.metadata().symbol());
+      require(specific.size() <= 1, "more than one --limit names " + asset.symbol());
       unused.removeAll(specific);
       Optional<BigInteger> capacity =
           isUnlimited
@@ -90,34 +90,30 @@ final class LimitOptions extends CommandSupport {
     if (!unused.isEmpty()) {
       throw usageError(
           ("--limit '" + unused.getFirst() + "' names none of this command's tokens: ")
-              + assets.stream()
-                  .map(asset -> asset.metadata().symbol())
-                  .collect(Collectors.joining(", ")));
+              + assets.stream().map(TokenLink.Token::symbol).collect(Collectors.joining(", ")));
     }
     return choices;
   }
 
-  private static boolean refersTo(String option, BridgedAsset asset) {
+  private static boolean refersTo(String option, TokenLink.Token asset) {
     int split = option.lastIndexOf('=');
     if (split < 0) {
       return false;
     }
     String name = option.substring(0, split).strip().toLowerCase(Locale.ROOT);
     boolean isNative =
-        name.equals(TokenChoice.NATIVE)
-            || name.equals(TokenChoice.NATIVE + ":" + asset.origin().id());
+        name.equals(TokenChoice.NATIVE) || name.equals(TokenChoice.NATIVE + ":" + asset.originId());
     return isNative
         ? asset.address().equals(BridgeAddress.ZERO)
-        : name.equalsIgnoreCase(asset.address().toHex())
-            || name.equalsIgnoreCase(asset.metadata().symbol());
+        : name.equalsIgnoreCase(asset.address().toHex()) || name.equalsIgnoreCase(asset.symbol());
   }
 
-  private BigInteger capacity(String option, BridgedAsset asset) {
+  private BigInteger capacity(String option, TokenLink.Token asset) {
     String amount = option.substring(option.lastIndexOf('=') + 1);
     if (NONE.equalsIgnoreCase(amount.strip())) {
       return BigInteger.ZERO;
     }
-    String subject = "--limit '" + option + "' for " + asset.metadata().symbol();
+    String subject = "--limit '" + option + "' for " + asset.symbol();
     try {
       BigInteger units = Amounts.units(Amounts.parse(amount), asset.decimals());
       require(units.signum() > 0, subject + " must be greater than 0; write none for no limit");

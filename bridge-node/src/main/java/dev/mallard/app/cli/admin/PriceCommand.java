@@ -9,7 +9,6 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.WritableChains;
-import dev.mallard.evm.admin.MessagePrice;
 import dev.mallard.evm.admin.PriceChange;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
@@ -18,6 +17,7 @@ import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.price.Price;
 import dev.mallard.evm.price.StreamPrice;
+import dev.mallard.family.connect.MessagePrice;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -207,7 +207,8 @@ public final class PriceCommand extends BaseCommand {
     } else if (rate.isPresent()) {
       var destination = stream.destination().chain();
       wei =
-          MessagePrice.now(stream.source().chain(), destination, rate.get())
+          MessagePrice.covering(
+                  stream.source().chain().feePerGas(), destination.feePerGas(), rate.get())
               .onFirst()
               .max(stream.breakEvenWei(gas, rate.get(), destination.feePerGas()));
     }

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.validator;
 
-import dev.mallard.app.cli.CandidateTable;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.EpochOutlook.Member;
 import dev.mallard.family.validator.Membership;
@@ -106,7 +106,7 @@ final class ValidatorText {
           List.of(
               member.key().toHex(),
               member.isActive() ? amount(member.stake()) : "-",
-              member.isActive() ? CandidateTable.share(member.stake(), outlook.total()) : "-",
+              member.isActive() ? Candidates.share(member.stake(), outlook.total()) : "-",
               heartbeatState(member),
               nextEpochState(member)));
     }

@@ -1,9 +1,9 @@
-package dev.mallard.evm.admin;
+package dev.mallard.family.connect;
 
-import dev.mallard.evm.client.TokenMetadata;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The rate limit that a user has chosen for a token.
@@ -20,7 +20,7 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
   private static final long HOUR_SECONDS = 3_600;
 
   /** Returns whether the user has chosen no limit. */
-  boolean isNone() {
+  public boolean isNone() {
     return capacity.filter(units -> units.signum() == 0).isPresent();
   }
 
@@ -28,7 +28,7 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
    * Returns the refill rate per second for a capacity. It is rounded down, but is at least 1 for a
    * non-zero capacity, because the contract rejects a limit that never refills.
    */
-  BigInteger perSecond(BigInteger units) {
+  public BigInteger perSecond(BigInteger units) {
     return units.signum() == 0
         ? units
         : units.divide(BigInteger.valueOf(refill.toSeconds())).max(BigInteger.ONE);
@@ -39,9 +39,9 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
    * The time shown can differ from the chosen refill time, because {@link #perSecond} rounds the
    * rate.
    */
-  String describe(TokenMetadata token, BigInteger units) {
+  public String describe(Function<BigInteger, String> format, BigInteger units) {
     long seconds = units.divide(perSecond(units)).longValueExact();
-    return token.format(units) + " at once, refilled in " + time(seconds);
+    return format.apply(units) + " at once, refilled in " + time(seconds);
   }
 
   private static String time(long seconds) {

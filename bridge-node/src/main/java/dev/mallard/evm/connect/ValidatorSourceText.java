@@ -1,4 +1,4 @@
-package dev.mallard.app.cli.admin;
+package dev.mallard.evm.connect;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 

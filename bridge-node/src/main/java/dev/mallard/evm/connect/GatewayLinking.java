@@ -1,8 +1,8 @@
-package dev.mallard.app.cli.admin;
+package dev.mallard.evm.connect;
 
-import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.gateway.GatewayLink;
+import dev.mallard.family.connect.Dialog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.List;
  * Links two chains' ERC-7786 gateways by registering each in the other. It sends transactions only
  * to the gateways that the signing account administers.
  */
-record GatewayLinking(WritableChain one, WritableChain other, TransactionOptions options) {
+public record GatewayLinking(WritableChain one, WritableChain other, Dialog dialog) {
   /**
    * Registers the two chains' ERC-7786 gateways with each other, as part of {@code mallard
    * connect}. A missing or invalid gateway is reported, but does not fail that command.
@@ -19,11 +19,11 @@ record GatewayLinking(WritableChain one, WritableChain other, TransactionOptions
    * @return false if the user declined to send the transactions
    */
   boolean afterConnect() throws IOException {
-    TransactionOptions.Result end = link(check());
+    Dialog.Result end = dialog.execute(check().planLinks(List.of(one, other)));
     if (end.isDone()) {
       printState(check());
     }
-    return end != TransactionOptions.Result.REFUSED;
+    return end != Dialog.Result.REFUSED;
   }
 
   /**
@@ -43,21 +43,17 @@ record GatewayLinking(WritableChain one, WritableChain other, TransactionOptions
       }
     }
     if (!lines.isEmpty()) {
-      options.println("Later, once the chains are connected:");
-      lines.forEach(options::println);
+      dialog.println("Later, once the chains are connected:");
+      lines.forEach(dialog::println);
     }
   }
 
-  GatewayLink check() throws IOException {
+  public GatewayLink check() throws IOException {
     return GatewayLink.check(one, other);
   }
 
-  TransactionOptions.Result link(GatewayLink link) throws IOException {
-    return options.execute(link.planLinks(List.of(one, other)));
-  }
-
-  void printState(GatewayLink link) {
-    options.println(
+  public void printState(GatewayLink link) {
+    dialog.println(
         switch (link.state()) {
           case LINKED -> "The ERC-7786 gateways are linked and verified.";
           case INCOMPLETE -> "For ERC-7786 applications: " + link.detail() + ".";

@@ -1,0 +1,146 @@
+package dev.mallard.algorand.connect;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.chain.algorand.internal.algod.BoxNames;
+import dev.mallard.chain.algorand.internal.app.Bond;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.RegistryClient;
+import dev.mallard.chain.algorand.internal.app.RegistryRules;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.connect.Candidates;
+import dev.mallard.family.connect.Candidates.Candidate;
+import dev.mallard.family.connect.ConnectionSide;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Plans an Algorand network's first epoch. Only keys that the administrator admits take part, so a
+ * key that registers after the review cannot join.
+ */
+record Admission(AlgorandConnectionSide side) {
+  private static final int BONDS_MAX = 10_000;
+  private static final int PAGE_NAMES = 1_000;
+
+  /** How many keys one group admits. The rest of the group is left for references and budget. */
+  private static final int GROUP_KEYS = 8;
+
+  ConnectionSide.Activation plan(Set<BridgeAddress> excluded) throws IOException {
+    if (hasEpoch()) {
+      return new ConnectionSide.Activation(
+          new Candidates(side.id(), AlgorandChain.ALGO, List.of()), side.plan(List.of()));
+    }
+    RegistryRules rules = side.view().settings().rules();
+    Map<BridgeAddress, Bond> bonds = bonds();
+    Candidates candidates =
+        new Candidates(
+            side.id(), AlgorandChain.ALGO, select(bonds, excluded, rules.validatorsMax()));
+    candidates.requireStake(BigInteger.valueOf(rules.stakeFloor()));
+    return new ConnectionSide.Activation(candidates, side.plan(steps(candidates, bonds)));
+  }
+
+  /** Gives the places to the largest bonds that are not excluded, as later epochs do. */
+  static List<Candidate> select(
+      Map<BridgeAddress, Bond> bonds, Set<BridgeAddress> excluded, long places) {
+    List<Map.Entry<BridgeAddress, Bond>> ranked = new ArrayList<>(bonds.entrySet());
+    ranked.sort(Map.Entry.comparingByValue(Comparator.comparingLong(Bond::stake).reversed()));
+    List<Candidate> candidates = new ArrayList<>();
+    long taken = 0;
+    for (var entry : ranked) {
+      Bond bond = entry.getValue();
+      boolean isExcluded = excluded.contains(entry.getKey()) || taken == places;
+      taken += isExcluded ? 0 : 1;
+      candidates.add(
+          new Candidate(
+              entry.getKey(),
+              BigInteger.valueOf(bond.stake()),
+              Endpoint.parse(bond.endpoint()),
+              isExcluded));
+    }
+    return candidates;
+  }
+
+  private List<AlgorandPlan.Step> steps(Candidates candidates, Map<BridgeAddress, Bond> bonds) {
+    RegistryClient registry = side.view().chain().apps().registry();
+    Signer admin = side.wallet().signer();
+    List<AlgorandPlan.Step> steps = new ArrayList<>();
+    List<Transaction> admissions = new ArrayList<>();
+    for (Candidate candidate : candidates.all()) {
+      BridgeAddress key = candidate.key();
+      // An interrupted run may have admitted the key.
+      boolean isAdmitted = Objects.requireNonNull(bonds.get(key)).isListed();
+      if (candidate.isExcluded() && isAdmitted) {
+        steps.add(
+            side.step(
+                "exclude " + key.toHex(),
+                0,
+                this::hasEpoch,
+                List.of(registry.leaveOut(admin, key))));
+      } else if (!candidate.isExcluded() && !isAdmitted) {
+        admissions.add(registry.admit(admin, key));
+      }
+    }
+    for (int from = 0; from < admissions.size(); from += GROUP_KEYS) {
+      List<Transaction> group =
+          admissions.subList(from, Math.min(from + GROUP_KEYS, admissions.size()));
+      steps.add(
+          side.step("admit " + group.size() + " of the candidates", 0, this::hasEpoch, group));
+    }
+    int count = candidates.included().size();
+    steps.add(
+        side.step(
+            "begin the first epoch with " + Candidates.describe(count),
+            Deposits.table(count),
+            this::hasEpoch,
+            registry.activate(admin, count, candidates.totalStake().longValueExact())));
+    return steps;
+  }
+
+  private Map<BridgeAddress, Bond> bonds() throws IOException {
+    AlgorandChain chain = side.view().chain();
+    Map<BridgeAddress, Bond> bonds = new LinkedHashMap<>();
+    Bytes after = Bytes.EMPTY;
+    int read = 0;
+    while (read < BONDS_MAX) {
+      BoxNames page =
+          chain
+              .algod()
+              .boxNames(
+                  chain.apps().registry().id(),
+                  Bytes.of('b'),
+                  after,
+                  PAGE_NAMES,
+                  OptionalLong.empty());
+      for (Bytes name : page.names()) {
+        if (name.size() == 1 + BridgeAddress.ADDRESS_BYTES) {
+          BridgeAddress key = BridgeAddress.of(name.toArray(), 1);
+          chain.reader().bond(key).ifPresent(bond -> bonds.put(key, bond.value()));
+        }
+      }
+      if (!page.hasMore()) {
+        return bonds;
+      }
+      after = page.names().getLast();
+      read += page.names().size();
+    }
+    throw new IOException(
+        ("more than " + BONDS_MAX + " keys have registered on chain " + chain.id())
+            + ", too many to review: deploy again with a higher minimum bond");
+  }
+
+  private boolean hasEpoch() throws IOException {
+    return side.view().epoch().signum() > 0;
+  }
+}

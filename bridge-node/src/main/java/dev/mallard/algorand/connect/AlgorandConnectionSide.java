@@ -1,0 +1,188 @@
+package dev.mallard.algorand.connect;
+
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.ConnectionSide;
+import dev.mallard.family.connect.Dialog;
+import dev.mallard.family.connect.MessagePrice;
+import dev.mallard.family.connect.SourceLimits;
+import dev.mallard.family.connect.Stages;
+import dev.mallard.family.connect.TokenLink;
+import dev.mallard.guide.StakeCoverage;
+import dev.mallard.guide.StakeSource;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** An Algorand network's side of a connection. */
+record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implements ConnectionSide {
+  /** An estimate of a group's fees in microALGO, with the opcode budget for the largest set. */
+  private static final long GROUP_FEES = 50_000;
+
+  @Override
+  public String account() {
+    return wallet.address().toString();
+  }
+
+  @Override
+  public boolean isAdmin() throws IOException {
+    return view.chain().reader().globals().admin().equals(wallet.address());
+  }
+
+  @Override
+  public void preflight(Consumer<String> warnings) throws IOException {
+    if (view.chain().algod().status().isCatchingUp()) {
+      throw new IOException(
+          "chain "
+              + id()
+              + ": its algod is catching up; wait until it is in sync. Nothing was sent");
+    }
+  }
+
+  @Override
+  public List<String> describeStake(Set<BridgeAddress> excluded) {
+    return List.of(
+        "Chain "
+            + id()
+            + ": "
+            + new StakeCoverage(StakeSource.BONDS, Optional.empty()).describe()
+            + ".");
+  }
+
+  @Override
+  public boolean isRegistered(BridgeAddress key) throws IOException {
+    return view.chain().reader().bond(key).isPresent();
+  }
+
+  @Override
+  public boolean isActive(BridgeAddress key) throws IOException {
+    return view.validatorSet(view.epoch())
+        .filter(set -> set.table().indexOf(key).isPresent())
+        .isPresent();
+  }
+
+  @Override
+  public Activation planFirstEpoch(Set<BridgeAddress> excluded) throws IOException {
+    return new Admission(this).plan(excluded);
+  }
+
+  @Override
+  public BigInteger weiPerGasMax() {
+    return AlgorandPrices.WEI_PER_GAS_MAX;
+  }
+
+  @Override
+  public Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException {
+    AlgorandPlan.Check isOpen = () -> view.opening(remote.id()).isPresent();
+    if (isOpen.holds()) {
+      return plan(List.of());
+    }
+    if (weiPerGas.compareTo(weiPerGasMax()) > 0) {
+      throw MessagePrice.tooHigh(remote.id(), weiPerGas, view.currency());
+    }
+    SourceLimits own = view.limitsTo(remote.id());
+    OutboxClient.Route route =
+        new OutboxClient.Route(
+            remote.id(),
+            remote.descriptor().outbox(),
+            remote.descriptor().inbox(),
+            remote.fit(own),
+            AlgorandPrices.messageGas(
+                own.validatorsMax(), remote.limitsTo(id()).validatorsMax(), remote.gasCosts()),
+            AlgorandPrices.price(weiPerGas));
+    String description =
+        ("open the stream to chain " + remote.id())
+            + (" with its Inbox " + remote.notation().address(route.remoteInbox()))
+            + (" and its Outbox " + remote.notation().address(route.remoteOutbox()))
+            + (", permanently limit bundles to " + route.limits().gasMax() + " gas,")
+            + (" and set the price: " + MessagePrice.exampleFee(weiPerGas, route.messageGas()))
+            + (" ALGO per message with a gas limit of " + MessagePrice.EXAMPLE_GAS)
+            + (" (" + route.price() + " microALGO per million gas, and ")
+            + (route.messageGas() + " gas of overhead per message)");
+    return plan(
+        List.of(
+            step(
+                description,
+                Deposits.STREAM,
+                isOpen,
+                view.chain().apps().outbox().open(wallet.signer(), route))));
+  }
+
+  @Override
+  public Plan planRegistration(ChainView remote, Stages.FirstSet set) throws IOException {
+    long pages = SourceRules.pages(remote.limitsTo(id()), view.settings());
+    List<Transaction> calls =
+        view.chain()
+            .apps()
+            .inbox()
+            .addSource(wallet.signer(), remote.id(), pages, set.validators().toUpdate());
+    return plan(
+        List.of(
+            step(
+                set.describe() + ", and permanently pay for " + pages + " pages of pending entries",
+                Deposits.source(pages),
+                () -> view.heldSet(remote.id()).isPresent(),
+                calls)));
+  }
+
+  @Override
+  public Plan planPrice(ChainView remote, BigInteger weiPerGas) {
+    return plan(List.of());
+  }
+
+  @Override
+  public Optional<TokenLink> tokensWith(
+      ConnectionSide other, TokenLink.Limits limits, Dialog dialog) {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean hasCouncil() {
+    return false;
+  }
+
+  @Override
+  public Plan planHandOver() throws IOException {
+    throw new IOException("chain " + id() + " has no council");
+  }
+
+  @Override
+  public void requireLedger(NamedTable ledger) throws IOException {
+    throw refusal(ledger);
+  }
+
+  @Override
+  public Plan planLedger(NamedTable ledger, BigInteger weiPerGas) throws IOException {
+    throw refusal(ledger);
+  }
+
+  private static IOException refusal(NamedTable ledger) {
+    return new IOException(
+        ("ledger " + ledger.table().rsm() + " cannot be connected to Algorand,")
+            + " which accepts only attestations that name an Outbox. A ledger also pays no fees, and may have more validators than Algorand can verify");
+  }
+
+  /** Returns a step that sends the calls as one group, with a deposit in microALGO. */
+  AlgorandPlan.Step step(
+      String description, long deposit, AlgorandPlan.Check isDone, List<Transaction> calls) {
+    return new AlgorandPlan.Step(
+        description,
+        deposit + GROUP_FEES,
+        isDone,
+        () -> wallet.execute(view.chain().apps(), calls));
+  }
+
+  AlgorandPlan plan(List<AlgorandPlan.Step> steps) {
+    return new AlgorandPlan(id().toString(), wallet, steps);
+  }
+}

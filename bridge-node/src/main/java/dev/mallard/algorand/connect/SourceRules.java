@@ -1,0 +1,128 @@
+package dev.mallard.algorand.connect;
+
+import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.StoredTable;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.Severity;
+import dev.mallard.family.connect.SourceLimits;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What Algorand's Inbox requires of a source, so that nothing it sends can block the stream. */
+final class SourceRules {
+  private static final int PAGE_ENTRIES = 64;
+  private static final int PAGES_MAX = 63;
+
+  /** The fewest pages that a new stream gets. Pages bound its throughput, and cannot be added. */
+  private static final int PAGES_USUAL = 16;
+
+  /** A window grows by one round for each 16 pending entries ([AVM-4]). */
+  private static final int WINDOW_ROUNDS_PER_PAGE = PAGE_ENTRIES / 16;
+
+  private static final int ROUND_SECONDS = 3;
+
+  private final String stream;
+  private final List<Finding> findings = new ArrayList<>();
+
+  private SourceRules(String stream) {
+    this.stream = stream;
+  }
+
+  /** Returns what makes the source unsafe for the Algorand chain {@code destination}. */
+  static List<Finding> check(ChainView source, ChainView destination) throws IOException {
+    SourceRules rules = new SourceRules("stream " + source.id() + "-" + destination.id());
+    if (source.hasOpening()) {
+      rules.checkLimits(source, destination.id());
+      rules.checkOpening(source, destination);
+    } else {
+      rules.refuse(
+          "chain " + source.id() + " has version 1 contracts, and Algorand needs 2.0 or later",
+          "deploy the current version there, and see `mallard migrate`");
+    }
+    return List.copyOf(rules.findings);
+  }
+
+  private void checkLimits(ChainView source, RsmId destination) throws IOException {
+    SourceLimits limits = source.limitsTo(destination);
+    if (limits.validatorsMax() > StoredTable.VALIDATORS_MAX) {
+      refuse(
+          ("the registry of chain " + source.id() + " allows " + limits.validatorsMax())
+              + (" validators, and a set of more than " + StoredTable.VALIDATORS_MAX)
+              + " would block the stream",
+          "deploy again there, with fewer places");
+    }
+    if (!source.isFree(destination)) {
+      return;
+    }
+    String remedy = "the administrator of chain " + source.id() + " must set a price above 0";
+    if (limits.backlog().isCountedInFees()) {
+      refuse(
+          "contracts 2.0 at a price of 0 do not bound their backlog, so senders can delay a validator set update until the set expires",
+          remedy);
+    } else {
+      findings.add(
+          new Finding(
+              Severity.WARNING,
+              stream,
+              "messages are free, so senders can drain the ALGO of the validators that deliver them",
+              remedy));
+    }
+  }
+
+  private void checkOpening(ChainView source, ChainView destination) throws IOException {
+    Optional<ChainView.Opening> opening = source.opening(destination.id());
+    String deployAgain = "deploy again on Algorand, with another --chain-id";
+    if (opening.isPresent() && !opening.get().namesOutbox()) {
+      refuse(
+          "it was opened without Algorand's Outbox, so no certificate can be accepted",
+          deployAgain);
+    }
+    if (destination.heldSet(source.id()).isPresent()) {
+      return;
+    }
+    BigInteger epoch = opening.isPresent() ? opening.get().firstEpoch() : source.epoch();
+    Optional<NamedTable> first = source.validatorSet(epoch);
+    if (first.isPresent() && first.get().endSeconds() <= destination.now().longValueExact()) {
+      refuse(
+          "its first validator set, of epoch " + epoch + ", has expired",
+          opening.isPresent()
+              ? deployAgain
+              : "run the nodes of chain " + source.id() + " until they begin a new epoch");
+    }
+  }
+
+  private void refuse(String detail, String remedy) {
+    findings.add(new Finding(Severity.ERROR, stream, detail, remedy));
+  }
+
+  /**
+   * Returns enough pages for a validator set update to arrive in time behind the source's longest
+   * backlog, even if a sender occupies each page for two windows ([AVM-3]).
+   *
+   * @throws IOException if the most pages are too few
+   */
+  static long pages(SourceLimits source, Deployer.Settings local) throws IOException {
+    long seconds = 0;
+    for (long pages = Math.max(local.pagesMin(), PAGES_USUAL); pages <= PAGES_MAX; pages++) {
+      // A delivery can touch two pages, so one page may stay unused.
+      long passes = Math.ceilDiv(source.backlog().messagesMax(), (pages - 1) * PAGE_ENTRIES);
+      seconds =
+          passes * (2 * local.windowRounds() + pages * WINDOW_ROUNDS_PER_PAGE) * ROUND_SECONDS;
+      if (seconds <= source.backlog().secondsToArrive()) {
+        return pages;
+      }
+    }
+    throw new IOException(
+        ("failing messages could delay a validator set update of chain " + source.chain())
+            + (" by " + seconds + " s, but a set there may expire ")
+            + (source.backlog().secondsToArrive()
+                + " s after its epoch: deploy again, with a longer")
+            + (" trusting period there, or fewer --window-rounds on chain " + local.chain()));
+  }
+}

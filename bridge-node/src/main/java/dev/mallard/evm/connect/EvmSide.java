@@ -1,0 +1,120 @@
+package dev.mallard.evm.connect;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.evm.admin.ChainConnection;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.evm.deploy.ChainPreflight;
+import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.price.Price;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.ConnectionSide;
+import dev.mallard.family.connect.Dialog;
+import dev.mallard.family.connect.Stages;
+import dev.mallard.family.connect.TokenLink;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** An EVM chain's side of a connection. */
+public record EvmSide(WritableChain chain) implements ConnectionSide {
+  @Override
+  public ChainView view() {
+    return new EvmChainView(chain);
+  }
+
+  @Override
+  public String account() {
+    return chain.wallet().address();
+  }
+
+  @Override
+  public boolean isAdmin() throws IOException {
+    return chain.isAdmin();
+  }
+
+  @Override
+  public void preflight(Consumer<String> warnings) throws IOException {
+    ChainPreflight.require(chain.chain(), warnings);
+  }
+
+  @Override
+  public List<String> describeStake(Set<BridgeAddress> excluded) throws IOException {
+    return ValidatorSourceText.lines(chain, excluded);
+  }
+
+  @Override
+  public boolean isRegistered(BridgeAddress key) throws IOException {
+    return ContractViews.isNonZero(callView(chain.registry().ownerOf(key.toHex())));
+  }
+
+  @Override
+  public boolean isActive(BridgeAddress key) throws IOException {
+    return callView(chain.registry().isActive(key.toHex()));
+  }
+
+  @Override
+  public Activation planFirstEpoch(Set<BridgeAddress> excluded) throws IOException {
+    FirstEpoch epoch = FirstEpoch.read(chain, excluded);
+    return new Activation(epoch.candidates(), epoch.plan());
+  }
+
+  @Override
+  public BigInteger weiPerGasMax() {
+    return Price.WEI_PER_GAS_MAX;
+  }
+
+  @Override
+  public Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException {
+    return new ChainConnection(chain, remote.id()).planOpening(remote);
+  }
+
+  @Override
+  public Plan planRegistration(ChainView remote, Stages.FirstSet set) throws IOException {
+    return new ChainConnection(chain, remote.id()).planRegistration(remote, set);
+  }
+
+  @Override
+  public Plan planPrice(ChainView remote, BigInteger weiPerGas) throws IOException {
+    return chain.plan(
+        List.of(new ChainConnection(chain, remote.id()).planPrice(remote.finalSet(), weiPerGas)));
+  }
+
+  @Override
+  public Optional<TokenLink> tokensWith(
+      ConnectionSide other, TokenLink.Limits limits, Dialog dialog) throws IOException {
+    return other instanceof EvmSide(WritableChain remote)
+        ? Optional.of(new EvmTokenLink(chain, remote, limits, dialog))
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean hasCouncil() {
+    return true;
+  }
+
+  @Override
+  public Plan planHandOver() throws IOException {
+    return CouncilClient.handOver(chain);
+  }
+
+  @Override
+  public void requireLedger(NamedTable ledger) throws IOException {
+    ChainCapacity.requireConnectable(chain, ledger.table().rsm(), ledger.table().size());
+  }
+
+  @Override
+  public Plan planLedger(NamedTable ledger, BigInteger weiPerGas) throws IOException {
+    return new ChainConnection(chain, ledger.table().rsm()).plan(ledger, weiPerGas);
+  }
+}

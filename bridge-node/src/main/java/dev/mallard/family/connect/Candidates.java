@@ -1,0 +1,82 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.text.TextTable;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The validators that have registered for a chain's first epoch. Registration is permissionless, so
+ * the administrator must review them.
+ *
+ * @param all empty once the first epoch has begun
+ */
+public record Candidates(RsmId chain, Currency currency, List<Candidate> all) {
+  /**
+   * A registered validator.
+   *
+   * @param stake the bonded stake, in the currency's smallest unit
+   * @param endpoint the node's address; empty if the registered text is not a valid endpoint
+   */
+  public record Candidate(
+      BridgeAddress key, BigInteger stake, Optional<Endpoint> endpoint, boolean isExcluded) {}
+
+  public Candidates {
+    all = List.copyOf(all);
+  }
+
+  /** Returns a phrase such as "the 4 validators". */
+  public static String describe(int count) {
+    return count == 1 ? "the only validator" : "the " + count + " validators";
+  }
+
+  /** Returns the candidates that are not excluded. */
+  public List<Candidate> included() {
+    return all.stream().filter(candidate -> !candidate.isExcluded()).toList();
+  }
+
+  /** Returns the total stake of the included candidates. */
+  public BigInteger totalStake() {
+    return included().stream().map(Candidate::stake).reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  /** Fails unless a candidate is included, and the included stake reaches the floor. */
+  public void requireStake(BigInteger floor) throws IOException {
+    if (included().isEmpty()) {
+      throw new IOException("chain " + chain + " has no validators yet: they must register first");
+    }
+    if (totalStake().compareTo(floor) < 0) {
+      throw new IOException(
+          ("the validators of chain " + chain + " have a stake of ")
+              + Amounts.format(totalStake(), currency.decimals())
+              + (", below its stake floor of " + Amounts.format(floor, currency.decimals()))
+              + ": they must bond more, or repeat `mallard deploy` with a lower --stake-floor");
+    }
+  }
+
+  /** Formats a table. An endpoint is untrusted text, so it is shown only if it is well-formed. */
+  List<String> lines() {
+    TextTable table = new TextTable(List.of("bridge key", "stake", "share", "endpoint"));
+    BigInteger total = totalStake();
+    for (Candidate candidate : all) {
+      table.row(
+          List.of(
+              candidate.key().toHex(),
+              currency.rounded(candidate.stake()),
+              candidate.isExcluded() ? "excluded" : share(candidate.stake(), total),
+              candidate.endpoint().map(Endpoint::toString).orElse("malformed")));
+    }
+    return table.lines();
+  }
+
+  /** Formats a stake's share of the total in whole percent. */
+  public static String share(BigInteger stake, BigInteger total) {
+    return stake.multiply(BigInteger.valueOf(100)).divide(total) + " %";
+  }
+}

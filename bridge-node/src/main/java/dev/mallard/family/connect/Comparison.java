@@ -1,0 +1,259 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Verifies the connection between two chains. It compares each chain's record of the other
+ * (contract addresses, validator set and accumulator) with the other chain's own state. It sends no
+ * transaction, and trusts both RPC nodes.
+ */
+public final class Comparison {
+  /** The remedy for every finding that only means that the connection is not finished yet. */
+  public static final String CONNECT = "the administrators run `mallard connect` in turn";
+
+  private static final String WRONG_ADDRESS =
+      "check both chain files; if they are right, this connection cannot work: deploy again";
+  private static final String FORGED =
+      "check that both RPC nodes are in sync; if they are, see the runbook in docs/SECURITY.md";
+
+  private final ChainView source;
+  private final ChainView destination;
+  private final List<Finding> findings;
+
+  private Comparison(ChainView source, ChainView destination, List<Finding> findings) {
+    this.source = source;
+    this.destination = destination;
+    this.findings = findings;
+  }
+
+  /**
+   * Checks each deployment and, unless that finds an error, compares the streams in both
+   * directions.
+   *
+   * @throws IOException if a chain is unreachable
+   */
+  public static List<Finding> compare(ChainView one, ChainView other) throws IOException {
+    return compare(one, other, true);
+  }
+
+  /**
+   * Checks both deployments, and compares each chain's record of the other's contract addresses and
+   * validator set with the real ones. Unlike {@link #compare}, it does not compare the
+   * accumulators.
+   */
+  public static List<Finding> compareBindings(ChainView one, ChainView other) throws IOException {
+    return compare(one, other, false);
+  }
+
+  private static List<Finding> compare(ChainView one, ChainView other, boolean withAccumulators)
+      throws IOException {
+    List<Finding> findings = new ArrayList<>(one.checkDeployment());
+    findings.addAll(other.checkDeployment());
+    if (one.id().equals(other.id())) {
+      findings.add(
+          new Finding(
+              Severity.ERROR,
+              "chain files",
+              "both describe chain " + one.id(),
+              "name the files of two different chains"));
+    }
+    if (findings.stream().noneMatch(finding -> finding.severity() == Severity.ERROR)) {
+      new Comparison(one, other, findings).compareStream(withAccumulators);
+      new Comparison(other, one, findings).compareStream(withAccumulators);
+    }
+    return List.copyOf(findings);
+  }
+
+  /**
+   * Throws an {@code IOException} that describes the first error among the findings, with its
+   * remedy, if there is one.
+   */
+  public static void requireNoError(List<Finding> findings) throws IOException {
+    for (Finding finding : findings) {
+      if (finding.severity() == Severity.ERROR) {
+        throw new IOException(finding.part() + ": " + finding.detail() + "; " + finding.remedy());
+      }
+    }
+  }
+
+  private void compareStream(boolean withAccumulator) throws IOException {
+    findings.addAll(destination.checkSource(source));
+    compareOutbox();
+    compareBridge();
+    compareSet();
+    compareTrustingPeriod();
+    if (withAccumulator) {
+      compareAccumulator();
+    }
+  }
+
+  private void compareOutbox() throws IOException {
+    Optional<ChainView.Opening> opening = source.opening(destination.id());
+    if (opening.isEmpty()) {
+      add(Severity.INCOMPLETE, "the Outbox has not opened it", CONNECT);
+      return;
+    }
+    BridgeAddress inbox = opening.get().remoteInbox();
+    BridgeAddress outbox = opening.get().remoteOutbox();
+    requireSame("Inbox", inbox, destination.descriptor().inbox());
+    requireSame("Outbox", outbox, destination.descriptor().outbox());
+    if (!outbox.equals(BridgeAddress.ZERO)) {
+      if (!destination.hasOpening()
+          || destination.opening(source.id()).filter(back -> !back.namesOutbox()).isPresent()) {
+        add(
+            Severity.ERROR,
+            "chain "
+                + source.id()
+                + " uses the version 2 digest, but the other chain uses version 1",
+            "no certificate can be accepted: deploy again");
+      }
+    } else if (source.hasOpening()
+        && (inbox.equals(BridgeAddress.ZERO) || destination.hasOpening())) {
+      add(
+          Severity.WARNING,
+          "it was connected without naming the remote contracts in Outbox.open, so attestations do"
+              + " not name their deployment"
+              + (inbox.equals(BridgeAddress.ZERO) ? ", and a forgery cannot be slashed yet" : ""),
+          "use its bridge keys for no other deployment");
+    }
+  }
+
+  private void compareBridge() throws IOException {
+    BridgeAddress peer = source.boundBridge(destination.id());
+    Optional<BridgeAddress> actual = destination.tokenBridge();
+    if (actual.isEmpty() || source.tokenBridge().isEmpty()) {
+      compareWithoutTokens(peer);
+      return;
+    }
+    if (peer.equals(BridgeAddress.ZERO)) {
+      add(
+          Severity.WARNING,
+          "chain "
+              + source.id()
+              + " has not bound the remote TokenBridge, so no token can be bridged",
+          CONNECT);
+    }
+    requireSame("TokenBridge", peer, actual.get());
+  }
+
+  /** Checks the last stage of a connection that carries only messages. */
+  private void compareWithoutTokens(BridgeAddress peer) throws IOException {
+    if (!peer.equals(BridgeAddress.ZERO)) {
+      add(
+          Severity.ERROR,
+          ("chain " + source.id() + " has bound " + destination.notation().address(peer))
+              + (" as the TokenBridge of chain " + destination.id() + ", which has none"),
+          "that address can take deposits and create wrapped tokens: deploy again");
+    }
+    if (source.opening(destination.id()).isPresent() && !source.hasPrice(destination.id())) {
+      add(Severity.INCOMPLETE, "the Outbox has no price for messages", CONNECT);
+    }
+  }
+
+  /**
+   * Adds an error if the address that the source has registered for one of the destination's
+   * contracts ({@code bound}) differs from {@code actual}. A zero address means that none is
+   * registered yet, which is not an error.
+   */
+  private void requireSame(String contract, BridgeAddress bound, BridgeAddress actual) {
+    if (!bound.equals(BridgeAddress.ZERO) && !bound.equals(actual)) {
+      Notation notation = destination.notation();
+      add(
+          Severity.ERROR,
+          ("chain " + source.id() + " has bound " + notation.address(bound) + " as the " + contract)
+              + (" of chain "
+                  + destination.id()
+                  + ", whose file names "
+                  + notation.address(actual)),
+          WRONG_ADDRESS);
+    }
+  }
+
+  private void compareSet() throws IOException {
+    TrustedSet set = TrustedSet.read(source, destination);
+    String held = "the Inbox's validator set of epoch " + set.epoch();
+    String stale = held + " cannot certify the stream, which begins in epoch " + set.firstEpoch();
+    String replace = "the administrator of chain " + destination.id() + " must replace the set";
+    findings.add(
+        switch (set.state()) {
+          case MISSING -> finding(Severity.INCOMPLETE, "the Inbox has no validator set", CONNECT);
+          case PROVISIONAL ->
+              finding(Severity.INCOMPLETE, held + " may change before the stream opens", CONNECT);
+          case STALE ->
+              destination.hasOpening()
+                  ? finding(Severity.ERROR, stale, replace)
+                  : finding(Severity.INCOMPLETE, stale, CONNECT);
+          case FOREIGN ->
+              finding(
+                  Severity.ERROR,
+                  held + " is not in the source's registry with these keys, stakes and expiry",
+                  FORGED);
+          case EXPIRED -> finding(Severity.WARNING, held + " has expired", replace);
+          case RIGHT -> finding(Severity.OK, held + " matches the source chain", "");
+        });
+  }
+
+  /**
+   * Warns if the Inbox's cap on trusting periods is above its default. That happens if the first
+   * validator set was registered with a later expiry than the default allows, and the raised cap
+   * then applies to all later sets.
+   */
+  private void compareTrustingPeriod() throws IOException {
+    Optional<BigInteger> longest = destination.raisedCap(source.id());
+    if (longest.isPresent()) {
+      add(
+          Severity.WARNING,
+          "the Inbox would trust a forged validator set for "
+              + longest.get().divide(BigInteger.valueOf(Duration.ofDays(1).toSeconds()))
+              + " days, which was the remaining trusting period of its first set",
+          "do not bridge assets of value");
+    }
+  }
+
+  private void compareAccumulator() throws IOException {
+    ChainView.Position accepted = destination.accepted(source.id());
+    BigInteger count = accepted.count();
+    if (count.signum() == 0) {
+      return;
+    }
+    ChainView.Position sent = source.sent(destination.id());
+    String held = "the Inbox's accumulator after " + count + " entries";
+    if (count.compareTo(sent.count()) > 0) {
+      add(
+          Severity.ERROR,
+          "the Inbox accepted " + count + " entries, but the Outbox sent " + sent.count(),
+          FORGED);
+      return;
+    }
+    Optional<Hash32> genuine =
+        count.equals(sent.count())
+            ? Optional.of(sent.acc())
+            : source.accumulatorAt(destination.id(), count.longValue());
+    if (genuine.isEmpty()) {
+      add(
+          Severity.WARNING,
+          "could not compare " + held + ": the source's RPC node did not return that entry",
+          "use a node that keeps logs, or repeat when no message is in flight");
+    } else if (genuine.get().equals(accepted.acc())) {
+      add(Severity.OK, held + " matches the source chain", "");
+    } else {
+      add(Severity.ERROR, held + " does not match the source chain", FORGED);
+    }
+  }
+
+  private void add(Severity severity, String detail, String remedy) {
+    findings.add(finding(severity, detail, remedy));
+  }
+
+  private Finding finding(Severity severity, String detail, String remedy) {
+    return new Finding(severity, "stream " + source.id() + "-" + destination.id(), detail, remedy);
+  }
+}

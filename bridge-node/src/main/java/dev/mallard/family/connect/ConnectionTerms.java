@@ -1,0 +1,38 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The administrator's choices for a {@link Connection}.
+ *
+ * @param coinValue the value of the first chain's native token in native tokens of the second
+ * @param weiPerGas the price of gas on the first chain, or empty to use the chains' current costs
+ * @param excluded the bridge keys to leave out of a first epoch
+ * @param limits the rate limits, or empty if the user has chosen none
+ */
+public record ConnectionTerms(
+    Optional<BigDecimal> coinValue,
+    Optional<BigInteger> weiPerGas,
+    Set<BridgeAddress> excluded,
+    Optional<TokenLink.Limits> limits,
+    boolean isHandOverRequested) {
+  /** Returns the default terms at an exchange rate. */
+  public static ConnectionTerms atCoinValue(BigDecimal coinValue) {
+    return new ConnectionTerms(
+        Optional.of(coinValue), Optional.empty(), Set.of(), Optional.empty(), false);
+  }
+
+  /** Signals, before any transaction, that the terms do not suit this pair of chains. */
+  public static final class Unsuitable extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Unsuitable(String message) {
+      super(message);
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.family.chain.Plan;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Begins the first epochs of the chains that an account administers. */
+public final class FirstEpochs {
+  private FirstEpochs() {}
+
+  /** Shows each chain's candidates, and begins its first epoch if the administrator approves. */
+  static Dialog.Result begin(List<ConnectionSide> sides, Set<BridgeAddress> excluded, Dialog dialog)
+      throws IOException {
+    checkExcluded(sides, excluded);
+    List<Plan> plans = new ArrayList<>();
+    for (ConnectionSide side : sides) {
+      ConnectionSide.Activation activation = side.planFirstEpoch(excluded);
+      if (!activation.candidates().all().isEmpty()) {
+        dialog.println("Registered validators on chain " + side.id() + ":");
+        activation.candidates().lines().forEach(line -> dialog.println("  " + line));
+      }
+      plans.add(activation.plan());
+    }
+    return dialog.execute(plans);
+  }
+
+  /**
+   * Checks the bridge keys that the administrator wants to exclude from the first epoch. A mistyped
+   * key would exclude no validator, so the unwanted one would join.
+   *
+   * @throws IOException if a key is already an active validator, or is registered on none of the
+   *     chains although a first epoch is still to begin
+   */
+  public static void checkExcluded(List<ConnectionSide> sides, Set<BridgeAddress> excluded)
+      throws IOException {
+    for (BridgeAddress key : excluded) {
+      boolean isNeeded = false;
+      boolean isKnown = false;
+      for (ConnectionSide side : sides) {
+        if (side.isActive(key)) {
+          throw new IOException(
+              "chain "
+                  + side.id()
+                  + " has begun its first epoch with "
+                  + key.toHex()
+                  + ": it can no longer be excluded");
+        }
+        isNeeded |= side.view().epoch().signum() == 0;
+        isKnown |= side.isRegistered(key);
+      }
+      if (isNeeded && !isKnown) {
+        throw new IOException(
+            "no validator has registered "
+                + key.toHex()
+                + ", which is to be excluded: check the list of candidates");
+      }
+    }
+  }
+}

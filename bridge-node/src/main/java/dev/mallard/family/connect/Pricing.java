@@ -1,0 +1,89 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.config.input.Amounts;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/** Chooses the price of messages between two chains, and refuses one that cannot work. */
+record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms terms) {
+  /**
+   * Checks the price before any transaction, and returns the exchange rate for the user to review
+   * if the chains' native tokens are of different families.
+   */
+  Optional<String> check() throws IOException {
+    if (terms.weiPerGas().isPresent()
+        && first.view().currency().decimals() != Amounts.NATIVE_DECIMALS) {
+      throw new ConnectionTerms.Unsuitable(
+          ("--wei-per-gas is in wei of the first chain, but chain " + first.id())
+              + (" counts in " + first.view().currency().label())
+              + ": omit it, or list an EVM chain first");
+    }
+    boolean isFirstPriced = first.view().hasPrice(second.id());
+    boolean isSecondPriced = second.view().hasPrice(first.id());
+    if (isFirstPriced && isSecondPriced) {
+      return Optional.empty();
+    }
+    boolean areAlike = first.view().currency().equals(second.view().currency());
+    if (!areAlike && terms.coinValue().isEmpty()) {
+      throw new ConnectionTerms.Unsuitable(
+          "these chains have unlike native tokens, so give --coin-value N, where " + rate("N"));
+    }
+    MessagePrice price = now();
+    if (!isFirstPriced) {
+      requireStorable(first, second, price.onFirst());
+    }
+    if (!isSecondPriced) {
+      requireStorable(second, first, price.onSecond());
+    }
+    requireCovered(price);
+    return areAlike
+        ? Optional.empty()
+        : Optional.of("Prices assume that " + rate(coinValue().toPlainString()) + ".");
+  }
+
+  /** Returns the chosen price, or else the one that covers the chains' current costs. */
+  MessagePrice now() throws IOException {
+    return terms.weiPerGas().isPresent()
+        ? new MessagePrice(new BigDecimal(terms.weiPerGas().get()), coinValue())
+        : MessagePrice.covering(
+            first.view().gasCosts().weiPerGas(), second.view().gasCosts().weiPerGas(), coinValue());
+  }
+
+  /** Returns the price in the wei of the given side. */
+  BigInteger on(ConnectionSide side, MessagePrice price) {
+    return side.id().equals(first.id()) ? price.onFirst() : price.onSecond();
+  }
+
+  private void requireCovered(MessagePrice price) throws IOException {
+    BigInteger least =
+        MessagePrice.covering(
+                first.view().gasCosts().weiPerGasMin(),
+                second.view().gasCosts().weiPerGasMin(),
+                coinValue())
+            .onFirst();
+    if (price.onFirst().compareTo(least) < 0) {
+      throw new IOException(
+          ("a price of " + price.onFirst() + " wei per gas does not cover the minimum")
+              + " transaction fees, so senders could drain the validators' accounts and block the stream:"
+              + (" omit --wei-per-gas, or give at least " + least));
+    }
+  }
+
+  private static void requireStorable(
+      ConnectionSide source, ConnectionSide destination, BigInteger weiPerGas) throws IOException {
+    if (weiPerGas.compareTo(source.weiPerGasMax()) > 0) {
+      throw MessagePrice.tooHigh(destination.id(), weiPerGas, source.view().currency());
+    }
+  }
+
+  private BigDecimal coinValue() {
+    return terms.coinValue().orElse(BigDecimal.ONE);
+  }
+
+  private String rate(String value) {
+    return ("one native token of chain " + first.id() + " is worth " + value + " ")
+        + (second.view().currency().label() + " of chain " + second.id());
+  }
+}
