@@ -2,6 +2,7 @@ import { type Address, type Hex, isHex, stringToHex, zeroAddress } from 'viem';
 import type { Call, Entry } from './calls.js';
 import { entryIn, gatewayRetryCall, messageCall, releaseCall, retryCall, transferCall } from './calls.js';
 import { guardMethods, MallardError, rethrow } from './errors.js';
+import { isEvm, readParty } from './families.js';
 import {
   checkFields,
   isSame,
@@ -34,6 +35,7 @@ import type {
 import { type Wallet, WalletChain } from './wallet.js';
 
 export { MallardError, type ErrorKind } from './errors.js';
+export { applicationAddress } from './families.js';
 export { isSame } from './input.js';
 export { fromKey } from './key.js';
 export { type FollowOptions, SentMessage } from './message.js';
@@ -136,10 +138,11 @@ export class Mallard {
     return this.#node.get('/v1/quote', query, signal);
   }
 
-  async quoteMessage(request: MessageRequest, account?: Address): Promise<Quote> {
+  async quoteMessage(request: MessageRequest, account?: Address | string): Promise<Quote> {
     const { from, to, recipient, payload, gas, flags } = readMessage(request);
     const query = { from, to, recipient, gas, flags, payloadBytes: (payload.length - 2) / 2 };
-    return this.#node.get('/v1/quote', { ...query, account: readOptionalAddress('account', account) });
+    const sender = account === undefined || account === null ? undefined : readParty('account', account);
+    return this.#node.get('/v1/quote', { ...query, account: sender });
   }
 
   /**
@@ -222,12 +225,12 @@ export class Mallard {
 
   /** An account's messages and transfers, newest first: `limit` or more of them, unless there are no older ones. */
   async search(
-    account: Address,
+    account: Address | string,
     options: { role?: 'sender' | 'recipient' | 'any'; limit?: number; before?: string } = {},
     signal?: AbortSignal,
   ): Promise<{ messages: Message[]; next?: string }> {
     checkFields('second argument', options, ['role', 'limit', 'before']);
-    const query = { ...options, limit: options.limit ?? 50, account: readAddress('account', account) };
+    const query = { ...options, limit: options.limit ?? 50, account: readParty('account', account) };
     const found: Message[] = [];
     for (let { before } = options; ;) {
       type Page = { messages: Message[]; next?: string };
@@ -240,7 +243,7 @@ export class Mallard {
 
   /** A page of messages, newest first. */
   messages(
-    filter: { tx?: Hex; sender?: Hex; state?: string; stream?: string; limit?: number; before?: string },
+    filter: { tx?: Hex | string; sender?: Hex | string; state?: string; stream?: string; limit?: number; before?: string },
     signal?: AbortSignal,
   ): Promise<{ messages: Message[]; next?: string }> {
     return this.#node.get('/v1/messages', filter, signal);
@@ -338,6 +341,8 @@ export class Mallard {
     const chain = this.deployment.chains.find((one) => one.id === id);
     if (!chain)
       throw new MallardError('refused', `This bridge does not know chain ${id}.`, 'Choose one of `deployment.chains`.');
+    if (!isEvm(chain))
+      throw new MallardError('refused', `This client cannot sign on ${chain.name}.`, 'Use that chain’s own SDK.');
     if (typeof this.#wallet?.request !== 'function')
       throw new MallardError('no-wallet', 'There is no wallet.', 'Connect one first.');
     const abi = [...this.deployment.abi.bridge, ...this.deployment.abi.outbox, ...this.deployment.abi.inbox];

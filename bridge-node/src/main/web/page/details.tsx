@@ -51,12 +51,15 @@ export function Details({ message, details, error }: { message: Shown } & Detail
   const { deployment } = useCell(bridge);
   const [source, destination] = endsOf(message);
   const [here, there] = [nameOf(deployment, source), nameOf(deployment, destination)];
-  const { transfer } = message;
+  const { transfer, display, sourceFamily, destinationFamily } = message;
   const token = tokenOf(deployment, message);
   const coin = nativeTokenOf(deployment, source);
   const hex = (value: string | false | undefined, chain: number) => value && <Hex value={value} chain={chain} />;
   // Without a call, only the source chain says who has sent a transfer.
   const sender = transfer ? (transfer.hasCall ? transfer.sender : details?.transferSender) : message.sender;
+  const nativeSender = details?.display?.sender ?? display?.sender;
+  // Only EVM chains have gas.
+  const deliveryCost = !destinationFamily && details?.delivery;
   const isOfGateway = isSame(message.sender, chainOf(deployment, source)?.gateway ?? '');
   // A gateway's payload begins with the two applications.
   const application = (place: number) => isOfGateway && details && slice(details.payload, 20 * place, 20 * place + 20);
@@ -64,9 +67,9 @@ export function Details({ message, details, error }: { message: Shown } & Detail
   const rows: [string, ComponentChildren][] = [
     ['Message', message.id],
     ['Amount', transfer && token && `${amountOf(transfer.amount, token.decimals, true)} ${symbolOf(deployment, token)}`],
-    ['From', hex(sender, source)],
+    [sourceFamily && !nativeSender && !message.isSystem ? 'From (hashed)' : 'From', hex(nativeSender ?? sender, source)],
     ['Refund to', hex(transfer?.refundTo, source)],
-    ['To', hex(transfer?.recipient ?? message.recipient, destination)],
+    ['To', hex(transfer?.recipient ?? display?.recipient ?? message.recipient, destination)],
     ['Sending application', hex(application(0), source)],
     ['Receiving application', hex(application(1), destination)],
     ['Deadline', message.deadlineAt && clock(Date.parse(message.deadlineAt))],
@@ -75,11 +78,11 @@ export function Details({ message, details, error }: { message: Shown } & Detail
     [details?.result ? 'Return data' : 'Revert data', data && <Data value={data} />],
     ['Gas limit', details && !message.isSystem && details.gasLimit.toLocaleString('en')],
     ['Bridge fee before surcharge', details && !message.isSystem && coinsOf(details.fee, coin, true)],
-    [`Transaction on ${here}`, hex(message.sourceTransaction, source)],
-    [`Gas used on ${here}`, details && costOf(details.source, coin)],
-    [`Transaction on ${there}`, hex(message.deliveryTransaction, destination)],
-    [`Gas used on ${there}`, details?.delivery && costOf(details.delivery, nativeTokenOf(deployment, destination))],
-    ['Transaction of the answer', hex(message.receiptTransaction, source)],
+    [`Transaction on ${here}`, hex(display?.sourceTransaction ?? message.sourceTransaction, source)],
+    [`Gas used on ${here}`, !sourceFamily && details && costOf(details.source, coin)],
+    [`Transaction on ${there}`, hex(display?.deliveryTransaction ?? message.deliveryTransaction, destination)],
+    [`Gas used on ${there}`, deliveryCost && costOf(deliveryCost, nativeTokenOf(deployment, destination))],
+    ['Transaction of the answer', hex(display?.receiptTransaction ?? message.receiptTransaction, source)],
   ];
   return (
     <section aria-labelledby="details">

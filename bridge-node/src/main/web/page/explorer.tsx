@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type Address, type Hex, isHash } from 'viem';
+import { isHash } from 'viem';
+import { algorandKindOf, isEvm } from '../client/families.js';
 import type { MallardError, Message } from '../client/index.js';
 import { parseAddress, trim } from '../client/input.js';
 import { bridge, toError, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
+import { isMessagesOnly } from './format.js';
 import { MessageList, Notice, Trouble, Waiting } from './parts.js';
 import { route } from './route.js';
 
@@ -22,11 +24,17 @@ export function Explorer() {
     location.hash = /^\d+-\d+-\d+$/.test(wanted) ? `#/message/${wanted}` : `#/explorer/${encodeURIComponent(wanted)}`;
   };
   const role = (Object.keys(ROLES) as Role[]).find((one) => one === query.get('role')) ?? 'any';
-  const { address, problem } = parseAddress(name);
-  const transaction = trim(name).toLowerCase();
+  const { deployment } = useCell(bridge);
+  // A node without chain files does not list its chains, and then judges the text itself.
+  const mayBeAlgorand = deployment.chains.length === 0 || !deployment.chains.every(isEvm);
+  const kind = mayBeAlgorand ? algorandKindOf(trim(name)) : undefined;
+  const { address: hexAddress, problem } = parseAddress(name);
+  const address = kind && kind !== 'tx' ? trim(name) : hexAddress;
+  const transaction = kind ? trim(name) : trim(name).toLowerCase();
   return (
     <section class="explorer" aria-labelledby="title">
       <h1 id="title">Find a message</h1>
+      {isMessagesOnly(deployment) && <p class="lead">This bridge carries messages, but no tokens.</p>}
       <form role="search" class="joined" onSubmit={search}>
         <input
           type="search"
@@ -41,7 +49,7 @@ export function Explorer() {
       </form>
       {address ? (
         <>
-          <h2>Messages of this account</h2>
+          <h2>{`Messages of this ${kind === 'application' ? kind : 'account'}`}</h2>
           <nav class="roles" aria-label="Role of the account">
             {Object.entries(ROLES).map(([key, label]) => (
               <a key={key} href={`#/explorer/${name}?role=${key}`} aria-current={key === role ? 'true' : undefined}>
@@ -49,12 +57,12 @@ export function Explorer() {
               </a>
             ))}
           </nav>
-          {role !== 'recipient' && (
+          {role !== 'recipient' && !kind && !isMessagesOnly(deployment) && (
             <p class="soft">A transfer counts as sent by its refund address, which any third party can name.</p>
           )}
           <Results key={`${address} ${role}`} account={address} role={role} />
         </>
-      ) : isHash(transaction) ? (
+      ) : kind === 'tx' || isHash(transaction) ? (
         <>
           <h2>Messages of this transaction</h2>
           <Results key={transaction} transaction={transaction} />
@@ -62,6 +70,7 @@ export function Explorer() {
       ) : name ? (
         <Notice mood="waits" title="This is none of the three.">
           A message looks like 31337-31338-7, a transaction is 0x and 64 digits, an account is 0x and 40 digits.{' '}
+          {mayBeAlgorand && 'On Algorand, use a transaction ID, an address or an application ID. '}
           {transaction.startsWith('0x') && transaction.length < 50 && problem}
         </Notice>
       ) : (
@@ -79,7 +88,7 @@ interface Page {
   next?: string | undefined;
 }
 
-function Results({ account, role = 'any', transaction }: { account?: Address; role?: Role; transaction?: Hex }) {
+function Results({ account, role = 'any', transaction }: { account?: string; role?: Role; transaction?: string }) {
   const mallard = useCell(bridge);
   const [older, setOlder] = useState<Page>();
   const [olderError, setOlderError] = useState<MallardError>();

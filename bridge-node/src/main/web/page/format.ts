@@ -1,4 +1,5 @@
 import { type Address, formatUnits, isAddress, isHash, zeroAddress } from 'viem';
+import { algorandKindOf, isEvm } from '../client/families.js';
 import type { Chain, Deployment, Message, NativeToken, Token } from '../client/index.js';
 import { isSame, nativeTokenOf } from '../client/index.js';
 
@@ -66,6 +67,21 @@ export function chainOf({ chains }: Deployment, id: number): Chain | undefined {
   return chains.find((chain) => chain.id === id);
 }
 
+/** The chains that have a token bridge. */
+export function tokenChainsOf({ chains }: Deployment): Chain[] {
+  return chains.filter(({ bridge }) => bridge !== zeroAddress);
+}
+
+/** Whether the bridge is known to have no two chains between which tokens cross. */
+export function isMessagesOnly(deployment: Deployment): boolean {
+  return deployment.chains.length > 1 && tokenChainsOf(deployment).length < 2;
+}
+
+/** An address or a transaction in short. An application id stays whole, and says what it is. */
+export function briefOf(value: string): string {
+  return algorandKindOf(value) === 'application' ? `application ${value}` : shorten(value);
+}
+
 export function nameOf(deployment: Deployment, id: number): string {
   return chainOf(deployment, id)?.name ?? `Chain ${id}`;
 }
@@ -89,7 +105,8 @@ export function labelOf(deployment: Deployment, token: Token, from: number): str
 /** The page of an address or a transaction in a chain's block explorer (EIP-3091), if it has one. */
 export function explorerUrl(deployment: Deployment, chain: number, value: string): string | undefined {
   const base = chainOf(deployment, chain)?.explorer;
-  const kind = isAddress(value, { strict: false }) ? 'address' : isHash(value) && 'tx';
+  const hexKind = isAddress(value, { strict: false }) ? 'address' : isHash(value) && 'tx';
+  const kind = isEvm(chainOf(deployment, chain)) ? hexKind : algorandKindOf(value);
   if (!base || !kind || !/^https?:\/\//i.test(base)) return undefined;
   return base.replace(/\/*(?=[?#]|$)/, `/${kind}/${value}`);
 }

@@ -1,9 +1,11 @@
 import { render } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { isAway, readDeployment } from './bridge.js';
+import { isEvm } from '../client/families.js';
+import { bridge, isAway, readDeployment } from './bridge.js';
 import { useCell } from './cell.js';
 import { Escrow } from './escrow.js';
 import { Explorer } from './explorer.js';
+import { isMessagesOnly } from './format.js';
 import { GovernanceBanner } from './governance.js';
 import { MessageView } from './message.js';
 import { Network } from './network.js';
@@ -15,7 +17,11 @@ import { findWallets } from './wallets.js';
 const VIEWS = { transfer: 'Transfer', explorer: 'Explorer', escrow: 'Escrow', network: 'Network' };
 
 function Page() {
-  const { view, name } = useCell(route);
+  const { view: wanted, name } = useCell(route);
+  const { deployment } = useCell(bridge);
+  const hidden = isMessagesOnly(deployment) ? ['transfer', 'escrow'] : [];
+  const view = hidden.length && !['network', 'message'].includes(wanted) ? 'explorer' : wanted;
+  const links = Object.entries(VIEWS).filter(([key]) => !hidden.includes(key));
   const main = useRef<HTMLElement>(null);
   const isFirst = useRef(true);
   useEffect(() => {
@@ -32,13 +38,13 @@ function Page() {
           Mallard
         </a>
         <nav aria-label="Views">
-          {Object.entries(VIEWS).map(([key, label]) => (
+          {links.map(([key, label]) => (
             <a key={key} href={`#/${key}`} aria-current={view === key ? 'page' : undefined}>
               {label}
             </a>
           ))}
         </nav>
-        <WalletButton />
+        {(!hidden.length || deployment.chains.some(isEvm)) && <WalletButton />}
       </header>
       <div role="status" class="away">
         {useCell(isAway) && (

@@ -230,6 +230,8 @@ function Help({ message, now }: { message: Message; now: number }) {
     return <p class="soft help">{`It can be paid out in ${duration(left)}. You need not stay: it waits for you.`}</p>;
   if (waits)
     return <Ask key="release" label="Pay out now" done="Paid out" act={(mallard) => mallard.release(message)} />;
+  if (message.untakenAnswer && message.sourceFamily)
+    return <p class="soft help">Call the Inbox’s retry with that chain’s own tools: this page has no wallet for it.</p>;
   if (message.untakenAnswer)
     return <Ask key="retry" label="Bring it again" done="Brought" act={(mallard) => mallard.retry(message)} />;
   const destination = endsOf(message)[1];

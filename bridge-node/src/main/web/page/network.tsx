@@ -3,7 +3,7 @@ import { nativeTokenOf } from '../client/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
-import { Trouble, useNow, Waiting } from './parts.js';
+import { Hex, Trouble, useNow, Waiting } from './parts.js';
 import { describeState, findWarnings } from './warnings.js';
 
 const VALIDATORS_SHOWN = 12;
@@ -216,7 +216,8 @@ function NodePanel({ status, deployment }: { status: Status; deployment: Deploym
           <div>
             <dt>Pays deliveries from</dt>
             <dd>
-              {`${shorten(submitter.account)} with ${coinsOf(submitter.balanceWei, coin)}`}
+              {submitter.display ? <Hex value={submitter.display.account} chain={node.rsm} /> : shorten(submitter.account)}
+              {` with ${submitter.display?.balance ?? coinsOf(submitter.balanceWei, coin)}`}
               {deliveries !== undefined &&
                 `, enough for ${deliveries > 9_999n ? 'thousands' : deliveries.toLocaleString('en')}`}
             </dd>

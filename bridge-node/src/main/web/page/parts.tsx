@@ -1,10 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { getAddress, isAddress } from 'viem';
+import { algorandKindOf } from '../client/families.js';
 import type { Message, MallardError } from '../client/index.js';
 import { bridge, useToken } from './bridge.js';
 import { useCell } from './cell.js';
-import { clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf } from './format.js';
+import { briefOf, clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf } from './format.js';
 import { useGatewayOutcomes } from './gateway.js';
 import { type Step, storyOf } from './words.js';
 
@@ -86,8 +87,9 @@ export function Account({ value }: { value: string }) {
 /** An account, or a hash in short; copied with a click. With a chain, it links to that chain's block explorer. */
 export function Hex({ value: given, chain = 0 }: { value: string; chain?: number }) {
   const { deployment } = useCell(bridge);
-  const isAccount = isAddress(given, { strict: false });
-  const value = isAccount ? getAddress(given) : given;
+  const isHexAddress = isAddress(given, { strict: false });
+  const isAccount = isHexAddress || algorandKindOf(given) === 'address';
+  const value = isHexAddress ? getAddress(given) : given;
   const url = explorerUrl(deployment, chain, value);
   const [isCopied, setCopied] = useState(false);
   useEffect(() => {
@@ -99,7 +101,7 @@ export function Hex({ value: given, chain = 0 }: { value: string; chain?: number
   return (
     <>
       <button type="button" class="hex" title={value} onClick={copy}>
-        {isCopied ? 'Copied' : isAccount ? <Account value={value} /> : shorten(value)}
+        {isCopied ? 'Copied' : isAccount ? <Account value={value} /> : briefOf(value)}
         <span class="unseen">, copy</span>
       </button>
       {url && (
@@ -166,7 +168,7 @@ export function MessageList({ messages, label }: { messages: Message[]; label: s
               <span class="soft">
                 <span>
                   {source} <span aria-label="to">→</span> {destination}
-                  {!message.transfer && `, to ${shorten(message.recipient)}`}
+                  {!message.transfer && `, to ${briefOf(message.display?.recipient ?? message.recipient)}`}
                   {message.gateway === 'stored' && '. Open it to retry'}
                 </span>
                 {sent && <Ago millis={sent} />}

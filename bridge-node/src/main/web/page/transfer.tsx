@@ -6,7 +6,7 @@ import { parseAddress, trim } from '../client/input.js';
 import { bridge, deploymentError, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
 import { crosses, type Fields, readAmount, readFields } from './fields.js';
-import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, shorten } from './format.js';
+import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, shorten, tokenChainsOf } from './format.js';
 import { isOwn, noteSent } from './own.js';
 import { Account, MessageList, Notice, Trouble, Waiting } from './parts.js';
 import { noteQuery, replaceRoute, route } from './route.js';
@@ -31,7 +31,7 @@ export function Transfer() {
       <section aria-labelledby="title">
         <h1 id="title">Move tokens</h1>
         {deployment.chains.length > 1 ? (
-          <Form deployment={deployment} />
+          <Form deployment={{ ...deployment, chains: tokenChainsOf(deployment) }} />
         ) : error && error.kind !== 'node-away' ? (
           <Trouble error={error} what="Transfer" />
         ) : (

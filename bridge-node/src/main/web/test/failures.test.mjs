@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { zeroHash } from 'viem';
 import { importClient, openPage, startBrowser } from './browser.mjs';
+import { ACCOUNT, showAlgorand, TRANSACTION } from './fake-algorand.mjs';
 import { startFakeNode } from './fake-node.mjs';
 
 const KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80';
@@ -226,4 +227,38 @@ test('a transfer to another account is listed once the wallet is on its chain', 
   await switchTo(31337);
   await page.locator(`a[href="#/message/${id}"]`).waitFor(PATIENCE);
   await close(page);
+});
+
+test('a bridge with Algorand opens on the explorer, and uses Algorand’s notation', async () => {
+  const page = await openPage(browser, node.url);
+  await showAlgorand(page, node.url);
+  await page.getByText('This bridge carries messages, but no tokens.').waitFor(PATIENCE);
+  assert.deepEqual(await page.locator('header nav a').allInnerTexts(), ['Explorer', 'Network']);
+  for (const [text, kind, row] of [
+    ['1004', 'application', 'to application 1004'],
+    [ACCOUNT, 'account', 'to 0xc1c1'],
+    [TRANSACTION, 'transaction', 'to 0xc1c1'],
+  ]) {
+    await page.goto(`${node.url}/#/explorer/${text}`);
+    await page.getByRole('heading', { name: `Messages of this ${kind}` }).waitFor(PATIENCE);
+    await page.getByText(row).waitFor(PATIENCE);
+  }
+  await page.getByText('to 0xc1c1').click();
+  await page.getByText('0.13004 ALGO').waitFor(PATIENCE);
+  for (const path of [`address/${ACCOUNT}`, `tx/${TRANSACTION}`])
+    assert.equal(await page.locator(`a[href="https://northchain.example/${path}"]`).count(), 1);
+  assert.deepEqual(await page.getByText('Gas used on').allInnerTexts(), ['Gas used on Southchain']);
+  await page.goto(`${node.url}/#/network`);
+  await page.getByText('with 12.5 ALGO').getByTitle(ACCOUNT).waitFor(PATIENCE);
+  await close(page);
+});
+
+test('the client addresses applications on Algorand, but does not sign there', async () => {
+  const recipient = client.applicationAddress(1004);
+  assert.equal(recipient, `0x${'3ec'.padStart(40, '0')}`);
+  for (const wrong of [0, -1, 1.5, 2 ** 53, 2n ** 63n, ACCOUNT])
+    assert.throws(() => client.applicationAddress(wrong), { kind: 'refused' });
+  const mallard = await client.connect(node.url, { wallet: client.fromKey(KEY) });
+  mallard.deployment.chains[0].family = 'algorand';
+  await assert.rejects(mallard.send({ from: 31337, to: 31338, recipient, payload: '0x', gas: 50_000 }), /cannot sign/);
 });
