@@ -7,7 +7,7 @@ import dev.mallard.evm.account.EvmAccounts;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.EvmChecks;
 import dev.mallard.evm.connect.EvmConnections;
-import dev.mallard.evm.deploy.EvmDeployments;
+import dev.mallard.evm.install.EvmDeployments;
 import dev.mallard.evm.message.EvmMessages;
 import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.replace.EvmReplacements;

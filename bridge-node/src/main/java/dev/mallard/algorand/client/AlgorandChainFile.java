@@ -160,7 +160,7 @@ public record AlgorandChainFile(
             outbox-app = %d
             inbox-app = %d
             registry-app = %d
-            # A round that is not later than the Outbox's creation.
+            # A round before the Outbox's first entry.
             deployment-block = %d
             """,
             family(),

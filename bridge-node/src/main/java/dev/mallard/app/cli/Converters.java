@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.family.AccountAddress;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.config.input.PrivateKeys;
@@ -45,6 +46,14 @@ public final class Converters {
     @Override
     public BridgeAddress convert(String text) {
       return read(text, Eip55::parse, "'" + text + "' is not a valid address: ");
+    }
+  }
+
+  /** Parses the address of an account, in the notation of any chain family. */
+  public static final class Account implements ITypeConverter<AccountAddress> {
+    @Override
+    public AccountAddress convert(String text) {
+      return read(text, AccountAddress::parse, "'" + text + "' is not a valid address: ");
     }
   }
 

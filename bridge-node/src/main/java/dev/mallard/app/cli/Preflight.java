@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.deploy.ChainCapacity;
@@ -18,22 +19,11 @@ public final class Preflight {
    * @throws IOException if the chain cannot be tested or cannot run a bridge
    */
   public static void require(ChainClient chain, PrintWriter out) throws IOException {
-    ProbeReport report = chain.probe();
-    report
-        .warnings()
-        .forEach(
-            warning -> out.println("Warning, chain " + chain.chainId() + ": " + warning + "."));
-    List<String> problems = problems(report);
-    if (!problems.isEmpty()) {
-      throw new IOException(
-          "chain " + chain.chainId() + ": " + String.join("; ", problems) + ". Nothing was sent");
-    }
+ChainPreflight.require(chain, out::println);
   }
 
   /** Returns the reasons why a bridge cannot run on the chain, each with its remedy. */
   public static List<String> problems(ProbeReport report) {
-    List<String> problems = new ArrayList<>(report.problems());
-    ChainCapacity.problem(report.profile().transactionGasMax()).ifPresent(problems::add);
-    return problems;
+return ChainPreflight.problems(report);
   }
 }

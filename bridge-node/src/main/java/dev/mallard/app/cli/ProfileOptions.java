@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import java.util.LinkedHashMap;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
 import java.util.HashMap;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options that override settings in a {@link ChainProfile}, the automatically detected
+ * The options that override the automatically detected
  * properties of an EVM chain such as its finality rule.
  */
 public final class ProfileOptions extends CommandSupport {
@@ -29,29 +30,13 @@ public final class ProfileOptions extends CommandSupport {
       description = "Override a setting that `mallard probe` shows; may be repeated.")
   private Map<String, String> settings = new HashMap<>();
 
-  /**
-   * Returns {@code base} with the command-line overrides applied. An invalid override is a usage
-   * error.
-   */
-  public ChainProfile applyTo(ChainProfile base) {
-    Map<ProfileKey, String> values = new HashMap<>(base.settings());
-    settings.forEach((name, value) -> values.put(key(name), value));
-    if (finality != null) {
-      require(
-          !settings.containsKey(ProfileKey.FINALITY.toString()),
-          "give --finality or --profile finality=..., not both");
-      values.put(ProfileKey.FINALITY, finality);
-    }
-    return ChainProfile.read(
-        key -> Optional.ofNullable(values.get(key)),
-        (key, remedy) -> {
-          throw usageError(key + " '" + values.get(key) + "': " + remedy);
-        });
+/** Returns the overrides by name. */
+public Map<String, String> settings() {
+  Map<String, String> values = new LinkedHashMap<>(settings);
+  if (finality != null) {
+    require(!values.containsKey("finality"), "give --finality or --profile finality=..., not both");
+    values.put("finality", finality);
   }
-
-  private ProfileKey key(String name) {
-    return ProfileKey.find(name)
-        .orElseThrow(() ->
-            usageError("--profile '" + name + "' is not one of " + List.of(ProfileKey.values())));
-  }
+  return values;
+}
 }

@@ -20,17 +20,7 @@ public final class WritableChains implements AutoCloseable {
 
   /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
   public static ChainClient connect(ChainFile file) throws IOException {
-    ChainClient chain = ChainClient.connect(file);
-    if (chain.chainId() != file.id().value()) {
-      chain.close();
-      throw new IOException(
-          "the RPC in the file of chain "
-              + file.id()
-              + " serves chain "
-              + chain.chainId()
-              + ": correct it");
-    }
-    return chain;
+return ChainClient.connectChecked(file);
   }
 
   public WritableChain open(ChainFile file) throws IOException {

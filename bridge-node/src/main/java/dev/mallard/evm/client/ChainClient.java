@@ -95,6 +95,21 @@ public final class ChainClient implements AutoCloseable {
     this.transactions = node.transactions(new RsmId(chainId));
   }
 
+  /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
+ public static ChainClient connectChecked(ChainFile file) throws IOException {
+    ChainClient chain = connect(file);
+    if (chain.chainId() != file.id().value()) {
+      chain.close();
+      throw new IOException(
+          "the RPC in the file of chain "
+              + file.id()
+              + " serves chain "
+              + chain.chainId()
+              + ": correct it");
+    }
+    return chain;
+}
+
   /** Connects to the chain of a chain file, with the file's profile overrides. */
   public static ChainClient connect(ChainFile file) throws IOException {
     return connect(file.rpc(), file.profile(), file.outbox());

@@ -1,5 +1,6 @@
 package dev.mallard.evm.deploy;
 
+import dev.mallard.family.deploy.RuleText;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
@@ -115,14 +116,7 @@ public record ContractDeployment(
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
     if (!deployment.isDeployed(deployment.bridge())) {
-      lines.add(
-          "the administrator is "
-              + Keys.toChecksumAddress(deployment.wallet().address())
-              + " until it hands over");
-      lines.add(
-          "the guardian is "
-              + Keys.toChecksumAddress(guardian)
-              + " until the administrator names another");
+lines.addAll(RuleText.roles(Keys.toChecksumAddress(deployment.wallet().address()), Keys.toChecksumAddress(guardian)));
     }
     if (!deployment.isDeployed(deployment.registry())) {
       lines.addAll(rules.describe());

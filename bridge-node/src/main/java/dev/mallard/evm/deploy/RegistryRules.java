@@ -1,5 +1,7 @@
 package dev.mallard.evm.deploy;
 
+import dev.mallard.family.deploy.RuleText;
+import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.config.input.Amounts;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -40,11 +42,7 @@ public record RegistryRules(
   public static final Duration TEST_UNBONDING_MIN = Duration.ofDays(1);
 
   /** The longest trusting period that the StakeRegistry accepts. */
-  static final Duration TRUSTING_PERIOD_MAX = Duration.ofDays(30);
-
-  private static final Duration EVIDENCE_MAX = Duration.ofDays(7);
-  private static final int VALIDATORS_MAX = 100;
-  private static final Duration EPOCH_MIN = Duration.ofHours(6);
+  static final Duration TRUSTING_PERIOD_MAX = DefaultRules.TRUSTING_PERIOD;
 
   /** The largest total stake of a validator set, which the StakeRegistry stores in 96 bits. */
   private static final BigInteger TOTAL_MAX = BigInteger.ONE.shiftLeft(96).subtract(BigInteger.ONE);
@@ -62,11 +60,11 @@ public record RegistryRules(
     return new RegistryRules(
         StakeLocation.REGISTRY,
         bondMin,
-        VALIDATORS_MAX,
-        EPOCH_MIN,
-        Duration.ofDays(7),
+        DefaultRules.VALIDATORS_MAX,
+        DefaultRules.EPOCH_MIN,
+        DefaultRules.EPOCH_MAX,
         TRUSTING_PERIOD_MAX,
-        EVIDENCE_MAX);
+        DefaultRules.EVIDENCE_PERIOD);
   }
 
   /**
@@ -81,7 +79,7 @@ public record RegistryRules(
     if (unbonding.compareTo(UNBONDING_MIN) < 0) {
       throw new IllegalArgumentException(
           "an unbonding time of "
-              + Safeguards.formatDuration(unbonding)
+              + RuleText.duration(unbonding)
               + " is too short for a usable trusting period; "
               + UNBONDING_MIN.toDays()
               + " days are needed. Use bonds in the StakeRegistry, or --test-network if nothing of"
@@ -104,7 +102,7 @@ public record RegistryRules(
     if (unbonding.compareTo(TEST_UNBONDING_MIN) < 0) {
       throw new IllegalArgumentException(
           "an unbonding time of "
-              + Safeguards.formatDuration(unbonding)
+              + RuleText.duration(unbonding)
               + " is too short even for a test network, which needs 1 day");
     }
     Duration trustingPeriod =
@@ -112,11 +110,11 @@ public record RegistryRules(
     return new RegistryRules(
         StakeLocation.STAKING_MODULE,
         bondMin,
-        VALIDATORS_MAX,
-        Collections.min(List.of(EPOCH_MIN, trustingPeriod.dividedBy(7))),
+        DefaultRules.VALIDATORS_MAX,
+        Collections.min(List.of(DefaultRules.EPOCH_MIN, trustingPeriod.dividedBy(7))),
         trustingPeriod.dividedBy(7),
         trustingPeriod,
-        Collections.min(List.of(unbonding.dividedBy(4), EVIDENCE_MAX)));
+        Collections.min(List.of(unbonding.dividedBy(4), DefaultRules.EVIDENCE_PERIOD)));
   }
 
   /** Returns these rules with another minimum epoch length. */
@@ -132,26 +130,8 @@ public record RegistryRules(
 
   /** Returns the rules as lines of text for the operator. */
   List<String> describe() {
-    return List.of(
-        (stakeLocation == StakeLocation.REGISTRY
-                ? "validators bond in the StakeRegistry"
-                : "validators have their weight in the chain's consensus")
-            + ", at least "
-            + Amounts.ofWei(bondMin)
-            + " each, with at most "
-            + validatorsMax
-            + " validators in a set",
-        "an epoch lasts "
-            + Safeguards.formatDuration(epochMin)
-            + " to "
-            + Safeguards.formatDuration(epochMax),
-        "the trusting period is "
-            + Safeguards.formatDuration(trustingPeriod)
-            + (stakeLocation == StakeLocation.REGISTRY
-                ? ", and a validator stays slashable for "
-                : ", and a validator can be tombstoned for ")
-            + Safeguards.formatDuration(evidencePeriod)
-            + " more");
+ boolean usesBonds = stakeLocation == StakeLocation.REGISTRY;
+ return List.of(RuleText.validators(usesBonds, Amounts.ofWei(bondMin), validatorsMax), RuleText.epochs(epochMin, epochMax), RuleText.trust(usesBonds, trustingPeriod, evidencePeriod));
   }
 
   /**
@@ -162,17 +142,17 @@ public record RegistryRules(
   static List<String> describeShortenedDelays(
       StakeLocation location, Duration epochMin, Duration evidence) {
     List<String> lines = new ArrayList<>();
-    if (epochMin.compareTo(EPOCH_MIN) < 0) {
+    if (epochMin.compareTo(DefaultRules.EPOCH_MIN) < 0) {
       lines.add(
           "new stake and council decisions wait only "
-              + Safeguards.formatDuration(epochMin)
+              + RuleText.duration(epochMin)
               + Safeguards.NEEDS_TEST_FLAG);
     }
-    if (location == StakeLocation.REGISTRY && evidence.compareTo(EVIDENCE_MAX) < 0) {
+    if (location == StakeLocation.REGISTRY && evidence.compareTo(DefaultRules.EVIDENCE_PERIOD) < 0) {
       lines.add(
           "a departed validator stays slashable for only "
-              + Safeguards.formatDuration(evidence)
-              + Safeguards.TESTS_ONLY);
+              + RuleText.duration(evidence)
+              + RuleText.TESTS_ONLY);
     }
     return List.copyOf(lines);
   }

@@ -1,5 +1,8 @@
 package dev.mallard.evm.deploy;
 
+import java.util.Optional;
+import dev.mallard.family.deploy.RuleText;
+import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.config.input.Amounts;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -20,13 +23,13 @@ public record Safeguards(
     Duration notice, BigInteger stakeFloor, Duration growth, boolean needsAdmission) {
   /** The values that the contracts have unless the deployer sets others. */
   public static final Safeguards DEFAULT =
-      new Safeguards(Duration.ofDays(30), BigInteger.ZERO, Duration.ofDays(7), false);
+      new Safeguards(DefaultRules.NOTICE, BigInteger.ZERO, DefaultRules.GROWTH, false);
 
-  static final String TESTS_ONLY = " (for test networks only)";
+
 
   /** Ends the warning of a setting that {@code mallard deploy} accepts only with that flag. */
   static final String NEEDS_TEST_FLAG =
-      TESTS_ONLY + "; `deploy` allows this only with --test-network";
+      RuleText.TESTS_ONLY + "; `deploy` allows this only with --test-network";
 
   /**
    * Returns safeguards for tests, with no cap on new stake and an initial stake floor of 1 wei. The
@@ -41,9 +44,7 @@ public record Safeguards(
   }
 
   String describeNotice() {
-    return "a remote validator set is replaced only after a notice of "
-        + formatDuration(notice)
-        + (isNoticeShort() ? TESTS_ONLY : "");
+    return RuleText.notice(notice);
   }
 
   String describeStakeRules(RegistryRules.StakeLocation location) {
@@ -52,19 +53,8 @@ public record Safeguards(
         usesBonds
             ? "a stake of " + Amounts.ofWei(stakeFloor) + " native tokens"
             : "a total weight of " + Amounts.ofWei(stakeFloor);
-    return (usesBonds ? describeGrowth() + "; " : "")
-        + "an epoch needs "
-        + (stakeFloor.signum() == 0 ? "half of the first epoch's stake" : floor)
-        + (needsAdmission
-            ? "; only admitted owners may join later"
-            : "; any account may join later");
-  }
-
-  private String describeGrowth() {
-    return (growth.isZero()
-            ? "new stake has no cap"
-            : "new bonds may increase the stake by 10 % in " + formatDuration(growth))
-        + (isGrowthFast() ? TESTS_ONLY : "");
+    return (usesBonds ? RuleText.growth(growth) + "; " : "")
+        + RuleText.membership(stakeFloor.signum() == 0 ? Optional.empty() : Optional.of(floor), needsAdmission);
   }
 
   /**
@@ -77,7 +67,7 @@ public record Safeguards(
       lines.add(describeNotice());
     }
     if (location == RegistryRules.StakeLocation.REGISTRY && isGrowthFast()) {
-      lines.add(describeGrowth());
+      lines.add(RuleText.growth(growth));
     }
     return lines;
   }
@@ -90,12 +80,4 @@ public record Safeguards(
     return growth.compareTo(DEFAULT.growth) < 0;
   }
 
-  static String formatDuration(Duration time) {
-    long days = time.toDays();
-    if (days == 0 || !time.equals(Duration.ofDays(days))) {
-      boolean isWholeHours = time.toHours() > 1 && time.equals(Duration.ofHours(time.toHours()));
-      return isWholeHours ? time.toHours() + " hours" : time.toSeconds() + " s";
-    }
-    return days == 1 ? "1 day" : days + " days";
-  }
 }

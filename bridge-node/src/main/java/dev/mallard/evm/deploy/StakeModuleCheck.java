@@ -1,5 +1,6 @@
 package dev.mallard.evm.deploy;
 
+import dev.mallard.family.deploy.RuleText;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 
@@ -54,7 +55,7 @@ final class StakeModuleCheck {
       warnings.add(
           new Warning(
               "the trusting period is only "
-                  + Safeguards.formatDuration(trusting)
+                  + RuleText.duration(trusting)
                   + ", as for an unbonding period under "
                   + RegistryRules.UNBONDING_MIN.toDays()
                   + " days"
@@ -137,11 +138,11 @@ final class StakeModuleCheck {
     return Optional.of(
         new Warning(
             "the chain's unbonding period is only "
-                + Safeguards.formatDuration(period)
+                + RuleText.duration(period)
                 + (endsEarly
                     ? ", no longer than the trusting and evidence periods, so a trusted validator"
                         + " may have withdrawn its stake"
-                    : Safeguards.TESTS_ONLY),
+                    : RuleText.TESTS_ONLY),
             AVOID));
   }
 }

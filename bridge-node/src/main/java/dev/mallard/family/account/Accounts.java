@@ -1,4 +1,30 @@
 package dev.mallard.family.account;
 
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.net.URI;
+import dev.mallard.family.chain.ChainDescriptor;
 /** A family's operations for balances and payments in the native token. */
-public interface Accounts {}
+public interface Accounts {
+  /** Returns the word that introduces this family's address in the list of a key's addresses. */
+  String label();
+
+  /** Returns the address of the account that a key controls, with its checksum. */
+  String addressOf(BridgeAddress key);
+
+  /** Returns whether the text looks like an address of this family, even if it is mistyped. */
+  boolean resemblesAddress(String text);
+
+  /**
+   * Returns the canonical spelling of an address.
+   *
+   * @throws IllegalArgumentException if the address is invalid or zero
+   */
+  String parseAddress(String text);
+
+  /** Connects to the chain of a file, and fails if the node serves another chain. */
+  AccountClient connect(ChainDescriptor file) throws IOException;
+
+  /** Connects to a chain that has no file. Throws {@code UnrecognizedNodeException} if the node may belong to another family. */
+  AccountClient connect(URI rpc) throws IOException;
+}

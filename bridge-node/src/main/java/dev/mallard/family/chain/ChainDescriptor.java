@@ -42,7 +42,7 @@ public interface ChainDescriptor {
   /** Returns the StakeRegistry's address. */
   BridgeAddress registry();
 
-  /** Returns a block that is not later than the Outbox's creation. */
+  /** Returns a block that is not later than the Outbox's first entry. */
   long deploymentBlock();
 
   /** Returns the details with which the chain is presented to users. */

@@ -1,5 +1,16 @@
 package dev.mallard.app.cli.admin;
 
+import dev.mallard.family.deploy.Feedback;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.Families;
+import dev.mallard.family.deploy.DefaultRules;
+import dev.mallard.stake.RsmId;
+import dev.mallard.family.deploy.DeployTarget;
+import dev.mallard.family.deploy.DeployRequest;
+import dev.mallard.app.cli.RpcTokenOption;
+import dev.mallard.family.AccountAddress;
+import dev.mallard.family.FamilyDetection;
+import dev.mallard.family.Family;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.app.cli.BaseCommand;
@@ -49,8 +60,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "deploy",
     description =
-        "Deploy Mallard's contracts and an ERC-7786 gateway on a chain, and record their"
-            + " addresses.",
+        "Deploy Mallard's contracts, on EVM chains with an ERC-7786 gateway, and record their addresses.",
     footer = {
       "",
       "The paying account becomes the administrator: it registers the other chain and sets prices.",
@@ -66,15 +76,19 @@ public final class DeployCommand extends BaseCommand {
    */
   private static final BigDecimal STAKE_MAX = BigDecimal.valueOf(79_000_000_000L);
 
+  /** The largest integer that JavaScript clients read exactly from JSON. */
+  private static final long CHAIN_ID_MAX = (1L << 53) - 1;
+
   @Option(
       names = "--rpc",
       paramLabel = "URL",
       converter = Converters.Url.class,
       required = true,
       description =
-          "The JSON-RPC URL of a node of the chain. A password, path or query in it is kept out of"
-              + " the chain file and stored in a private .rpc file beside it.")
+          "The URL of a node of the chain: EVM JSON-RPC, or algod's REST API. A password, path or" + " query in it is kept out of the chain file and stored in a private .rpc file" + " beside it.")
   private URI rpc = URI.create("");
+
+  @Mixin private RpcTokenOption token = new RpcTokenOption();
 
   @Option(
       names = "--out",
@@ -82,6 +96,12 @@ public final class DeployCommand extends BaseCommand {
       required = true,
       description = "The public chain file to write, for example a.toml.")
   private Path file = Path.of("");
+
+  @Option(names = "--chain-id", paramLabel = "N", description = "Required on Algorand: the permanent id by which other chains know this network. Choose" + " one that no EVM chain and no other Algorand network has.")
+  private @Nullable Long chainId;
+
+  @Option(names = "--window-rounds", paramLabel = "N", description = "On Algorand: the rounds in which an accepted message must execute, or else it fails" + " (default: 300; at most 1550). Fewer than 110 are for test networks only.")
+  private @Nullable Long windowRounds;
 
   @Option(
       names = "--token",
@@ -93,17 +113,17 @@ public final class DeployCommand extends BaseCommand {
   @Option(
       names = "--guardian",
       paramLabel = "ADDRESS",
-      converter = Converters.Address.class,
+      converter = Converters.Account.class,
       description =
           "The account that may pause the bridge for a limited time (default: the administrator).")
-  private @Nullable BridgeAddress guardian;
+  private @Nullable AccountAddress guardian;
 
   @Option(
       names = "--bond-min",
       paramLabel = "AMOUNT",
       converter = Converters.NativeAmount.class,
       description = "Minimum stake of a validator (default: ${DEFAULT-VALUE}).")
-  private BigDecimal bondMin = BigDecimal.ONE;
+  private BigDecimal bondMin = DefaultRules.BOND_MIN;
 
   @Mixin private StakeOptions stake = new StakeOptions();
 
@@ -122,7 +142,7 @@ public final class DeployCommand extends BaseCommand {
       description =
           "Time between announcing and replacing a remote validator set (default: 30). Shorter"
               + " periods are for test networks only.")
-  private BigDecimal noticeDays = BigDecimal.valueOf(Safeguards.DEFAULT.notice().toDays());
+  private @Nullable BigDecimal noticeDays;
 
   @Option(
       names = "--stake-floor",
@@ -156,90 +176,66 @@ public final class DeployCommand extends BaseCommand {
 
   @Mixin private TransactionOptions options = new TransactionOptions();
 
+
   @Override
   public Integer call() throws IOException {
-    stake.validate();
-    BigInteger stakeMin = stakeMin();
-    Safeguards safeguards = safeguards();
-    Optional<ChainFile> existing =
-        Files.exists(file) ? Optional.of(ChainFile.read(file)) : Optional.empty();
-    ChainProfile overrides =
-        profile.applyTo(existing.map(ChainFile::profile).orElse(ChainProfile.NONE));
-    try (ChainClient chain = ChainClient.connect(rpc, overrides)) {
-      Preflight.require(chain, out());
-      println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
-      Wallet admin = Wallet.open(chain, options.open());
-      ChainFile plan = plan(chain, admin, existing, overrides);
-      WritableChain here = new WritableChain(plan, chain, admin);
-      Optional<Source> source = stake.source(admin);
-      boolean hasRegistry = here.isDeployed(here.registry());
-      boolean isUnbound = !hasRegistry || isAdapterMissing(here, source);
-      if (isUnbound) {
-        stake.test(source, here, stakeMin);
-      }
-      RegistryRules rules = stake.rules(source, stakeMin, hasRegistry);
-      if (isUnbound && source.isPresent()) {
-        SourceTrial.warnings(
-                source.get(), plan.registry(), rules.weightMax(), safeguards.stakeFloor())
-            .forEach(this::warn);
-      }
-      ContractDeployment deployment =
-          new ContractDeployment(
-              here,
-              guardian == null ? admin.address() : guardian.toHex(),
-              rules,
-              safeguards,
-              source);
-      requireUnchangedSettings(new DeployedSettings(here), rules, source);
-      deployment.describePermanent().forEach(line -> println("Permanent: " + line + "."));
-      deployment.describeSafeguards().forEach(line -> println("Safeguard: " + line + "."));
-      List<Step> steps = new ArrayList<>(deployment.transactionPlan().steps());
-      steps.addAll(gateway(here));
-      save(plan, existing);
-      TransactionOptions.Result end = options.execute(admin.plan(steps));
+    DeployRequest request = request();
+    Feedback feedback = new Feedback(this::println, this::warn, this::usageError);
+    FamilyDetection detection = new FamilyDetection(this::isGiven);
+    FamilyDetection.Found<DeployTarget> found = detection.detect(family -> family.deployments().open(request, feedback));
+    try (DeployTarget target = found.result()) {
+      detection.requireSupportedOptions(found.family(), this::usageError);
+      requireSameFamily(found.family(), request.existing());
+      target.requireBridgeable();
+      return deploy(target.draft(options.open()), request.existing());
+    }
+  }
+
+  private int deploy(DeployTarget.Draft draft, Optional<ChainDescriptor> existing) throws IOException {
+    draft.permanent().forEach(line -> println("Permanent: " + line + "."));
+    draft.safeguards().forEach(line -> println("Safeguard: " + line + "."));
+    draft.notes().forEach(this::println);
+    // The file is written before the first transaction, so that an interrupted run can resume.
+    if (!options.isDryRun() && draft.file().isPresent() && !draft.file().equals(existing)) {
+      draft.file().get().write(file);
+    }
+    TransactionOptions.Result end = options.execute(draft.plan());
       if (end.isDone()) {
         println(
-            "The contracts are on chain " + plan.id() + "; " + file + " lists their addresses.");
+            "The contracts are on chain " + draft.chain() + "; " + file + " lists their addresses.");
         println("Next: give " + file + " to the chain's validators, for `mallard init`.");
       }
-      return end.exitCode();
+return end.exitCode();
+  }
+
+  private void requireSameFamily(Family family, Optional<ChainDescriptor> existing) throws IOException {
+    if (guardian != null) {
+      guardian.requireFamily(family, message -> usageError("--guardian " + message));
+    }
+    if (existing.isPresent() && !existing.get().family().equals(family.name())) {
+      throw new IOException((file + " describes chain " + existing.get().id()) + (" of the family " + existing.get().family()) + (", and " + HttpEndpoint.name(rpc) + " serves the family " + family.name()) + ": name another file");
     }
   }
 
-  /**
-   * Returns the step that deploys the ERC-7786 gateway. It must run after the other deployment
-   * steps, because it reads the deployed Outbox.
-   *
-   * <p>Returns no step if the chain file names a gateway that is already deployed, or if the first
-   * epoch has begun. In the latter case nodes may already be running, and those of releases before
-   * 0.2.0 would reject a chain file with a {@code gateway} entry.
-   */
-  private List<Step> gateway(WritableChain end) throws IOException {
-    ChainClient chain = end.chain();
-    Optional<BridgeAddress> named = end.file().gateway();
-    if (named.isPresent() && chain.hasCode(named.get().toHex())) {
-      return List.of();
-    }
-    if (chain.hasCode(end.file().registry().toHex()) && end.hasEpoch()) {
-      println(
-          "This bridge has no ERC-7786 gateway; `mallard gateway deploy " + file + "` adds one.");
-      return List.of();
-    }
-    println("Permanent: " + GatewayContract.describePermanent(end) + ".");
-    return List.of(GatewayContract.installStep(end, installed -> installed.write(file)));
+  private DeployRequest request() throws IOException {
+    stake.validate();
+    DeployRequest.Rules rules = rules();
+    require(chainId == null || (chainId > 0 && chainId <= CHAIN_ID_MAX), "--chain-id " + chainId + " is not between 1 and " + CHAIN_ID_MAX);
+    return new DeployRequest(token.applyTo(rpc), file, Files.exists(file) ? Optional.of(Families.read(file)) : Optional.empty(), Optional.ofNullable(chainId).map(RsmId::new), listing.listing(), profile.settings(), tokens, stake.choice(), rules);
   }
 
-  private Safeguards safeguards() {
-    require(growthDays == null || stake.usesBonds(), "--growth-days requires --stake bonds");
+  private DeployRequest.Rules rules() {
+    require(
+        bondMin.signum() > 0 && bondMin.compareTo(STAKE_MAX) <= 0,
+        "--bond-min " + bondMin + " must be greater than 0 and at most " + STAKE_MAX);
+    require(growthDays == null || stake.choice().usesBonds(), "--growth-days requires --stake bonds");
     require(
         stakeFloor.compareTo(STAKE_MAX) <= 0,
         "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
-    return new Safeguards(
-        days("--notice-days", noticeDays),
-        Amounts.toWei(stakeFloor),
-        growthDays == null ? Safeguards.DEFAULT.growth() : days("--growth-days", growthDays),
-        admission == Admission.COUNCIL);
+return new DeployRequest.Rules(Optional.ofNullable(guardian).map(AccountAddress::text), ifGiven("--bond-min", bondMin), ifGiven("--stake-floor", stakeFloor), Optional.ofNullable(noticeDays).map(days -> days("--notice-days", days)), Optional.ofNullable(growthDays).map(days -> days("--growth-days", days)), admission == Admission.COUNCIL, Optional.ofNullable(windowRounds));
   }
+
+  private Optional<BigDecimal> ifGiven(String option, BigDecimal value) { return isGiven(option) ? Optional.of(value) : Optional.empty(); }
 
   private Duration days(String option, BigDecimal days) {
     require(
@@ -249,88 +245,4 @@ public final class DeployCommand extends BaseCommand {
         (long) Math.ceil(days.doubleValue() * Duration.ofDays(1).toSeconds()));
   }
 
-  private BigInteger stakeMin() {
-    require(
-        bondMin.signum() > 0 && bondMin.compareTo(STAKE_MAX) <= 0,
-        "--bond-min " + bondMin + " must be greater than 0 and at most " + STAKE_MAX);
-    return Amounts.toWei(bondMin);
-  }
-
-  /** Returns whether this run resumes one that deployed the StakeRegistry but not its adapter. */
-  private static boolean isAdapterMissing(DeployedChain here, Optional<Source> source)
-      throws IOException {
-    return source.isPresent() && !here.chain().hasCode(callView(here.registry().stakeModule()));
-  }
-
-  /** Fails if an option contradicts a setting that an earlier run has already deployed. */
-  private void requireUnchangedSettings(
-      DeployedSettings deployed, RegistryRules rules, Optional<Source> source) throws IOException {
-    if (guardian != null) {
-      deployed.requireGuardian(guardian);
-    }
-    if (isGiven("--bond-min")) {
-      deployed.requireBondMin(rules.bondMin());
-    }
-    stake.requireUnchanged(deployed, rules, source);
-  }
-
-  /**
-   * Writes the chain file, unless it is unchanged or this is a dry run. This happens before the
-   * first transaction, so that an interrupted run can resume from the file.
-   */
-  private void save(ChainFile plan, Optional<ChainFile> existing) throws IOException {
-    if (!plan.rpc().equals(plan.publicRpc())) {
-      println(
-          file
-              + " names the RPC "
-              + plan.publicRpc()
-              + "; --public-rpc sets another. Commands here use the private URL in "
-              + PrivateRpcFile.beside(file).path()
-              + ".");
-    }
-    if (existing.isPresent() && !existing.get().tokens().equals(plan.tokens())) {
-      println(
-          file
-              + " lists more tokens now: `mallard connect` registers them, or `mallard token add`"
-              + " after the hand-over.");
-    }
-    if (!options.isDryRun() && !existing.equals(Optional.of(plan))) {
-      plan.write(file);
-    }
-  }
-
-  private ChainFile plan(
-      ChainClient chain, Wallet admin, Optional<ChainFile> existing, ChainProfile overrides)
-      throws IOException {
-    if (existing.isPresent() && existing.get().id().value() != chain.chainId()) {
-      throw new IOException(
-          file
-              + " describes chain "
-              + existing.get().id()
-              + ", and "
-              + HttpEndpoint.name(rpc)
-              + " serves "
-              + chain.chainId()
-              + ": name another file");
-    }
-    ChainFile planned =
-        existing.isPresent()
-            ? existing.get()
-            : ContractDeployment.predictChainFile(chain, rpc, admin, List.of());
-    if (ContractDeployment.isAbandoned(new WritableChain(planned, chain, admin))) {
-      println(
-          "An earlier release left its contracts unfinished. They hold nothing, so the deployment"
-              + " restarts at new addresses.");
-      planned =
-          ContractDeployment.predictChainFile(chain, rpc, admin, planned.tokens())
-              .with(planned.listing());
-    }
-    boolean isPrivate =
-        listing.listing().publicRpc().isPresent() || !rpc.equals(Urls.withoutSecrets(rpc));
-    ChainFile withRpc = isPrivate ? planned.withPrivateRpc(rpc) : planned;
-    return withRpc
-        .with(listing.listing().over(withRpc.listing()))
-        .withTokens(tokens)
-        .with(chain.probe().toRecord().overriddenBy(overrides));
-  }
 }

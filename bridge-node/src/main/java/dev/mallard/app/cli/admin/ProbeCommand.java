@@ -1,5 +1,10 @@
 package dev.mallard.app.cli.admin;
 
+import dev.mallard.family.FamilyDetection;
+import dev.mallard.family.deploy.Feedback;
+import dev.mallard.family.deploy.Assessment;
+import dev.mallard.family.Family;
+import dev.mallard.app.cli.RpcTokenOption;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
@@ -29,73 +34,46 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code mallard probe}: detects an EVM chain's properties, such as its finality rule, and reports
+ * {@code mallard probe}: detects a chain's properties, such as its finality rule, and reports
  * whether a bridge can run on the chain.
  */
 @Command(
     name = "probe",
-    description = "Detect an EVM chain's profile and check that it can be bridged.",
+    description = "Detect a chain's profile and check that it can be bridged.",
     footer = {"", "Needs no key and spends nothing. Exits with 1 if the chain cannot be bridged."})
 public final class ProbeCommand extends BaseCommand {
-  private static final int GWEI_DECIMALS = 9;
 
   @Option(
       names = "--rpc",
       paramLabel = "URL",
       converter = Converters.Url.class,
       required = true,
-      description = "JSON-RPC of a node of the chain.")
+      description = "The URL of a node of the chain: EVM JSON-RPC, or algod's REST API.")
   private URI rpc = URI.create("");
 
+  @Mixin private RpcTokenOption token = new RpcTokenOption();
   @Mixin private ProfileOptions overrides = new ProfileOptions();
   @Mixin private JsonOption json = new JsonOption();
 
-  record Report(
-      boolean ok,
-      long chain,
-      String client,
-      BigInteger gasPrice,
-      Map<String, Setting> profile,
-      List<String> warnings,
-      List<String> problems,
-      Optional<String> validatorSource) {}
 
-  record Setting(Optional<String> value, String evidence) {}
+  record Report(boolean ok, String family, Optional<Long> chain, String client, Optional<BigInteger> gasPrice, Map<String, Assessment.Setting> profile, List<String> warnings, List<String> problems, Optional<String> validatorSource) {}
 
   @Override
   public Integer call() throws IOException {
-
-    EvmNode node = new EvmNode(rpc, overrides.applyTo(ChainProfile.NONE));
-    try {
-      long chainId = node.chainId();
-      ProbeReport report = node.probe(true);
-      try (ChainClient chain = ChainClient.open(chainId, rpc.toString())) {
-        return show(chainId, report, Sources.detect(chain));
-      }
-    } catch (IOException failed) {
-      throw new IOException("could not probe " + node.name() + ": " + failed.getMessage(), failed);
-    }
+    URI url = token.applyTo(rpc);
+    Map<String, String> profile = overrides.settings();
+    Feedback feedback = new Feedback(json::printText, this::warn, this::usageError);
+    FamilyDetection detection = new FamilyDetection(this::isGiven);
+    FamilyDetection.Found<Assessment> found = detection.detect(family -> family.deployments().probe(url, profile, feedback));
+    detection.requireSupportedOptions(found.family(), this::usageError);
+    return show(found.family(), found.result());
   }
 
-  private int show(long chainId, ProbeReport report, Sources.Detection validators) {
-    String gwei = Amounts.format(report.gasPrice(), GWEI_DECIMALS);
-    json.printText(
-        "Chain "
-            + chainId
-            + (report.client().isEmpty() ? "" : " (" + report.client() + ")")
-            + ", gas at "
-            + gwei
-            + " gwei");
-    Map<String, Setting> profile = new LinkedHashMap<>();
-    for (ProfileKey key : ProfileKey.values()) {
-      Optional<String> value = Optional.ofNullable(report.profile().settings().get(key));
-      String evidence = report.evidence().getOrDefault(key, "not set");
-      json.printText(
-          String.format(Locale.ROOT, "  %-21s %-10s %s", key, value.orElse("-"), evidence));
-      profile.put(key.toString(), new Setting(value, evidence));
-    }
-    json.printText("Validators: " + validators.advise(RegistryRules.UNBONDING_MIN) + ".");
-    List<String> problems = Preflight.problems(report);
+  private int show(Family family, Assessment report) {
+    json.printText(report.headline());
+    report.profile().forEach(this::printSetting);
+    json.printText("Validators: " + report.validators().advice() + ".");
+    List<String> problems = report.problems();
     report.warnings().forEach(warning -> json.printText("Warning: " + warning + "."));
     problems.forEach(problem -> json.printText("Problem: " + problem + "."));
     json.printText(
@@ -103,19 +81,12 @@ public final class ProbeCommand extends BaseCommand {
             ? "Verdict: this chain can be bridged. Next: mallard deploy"
             : "Verdict: this chain cannot be bridged as it is.");
     List<String> warnings = new ArrayList<>(report.warnings());
-    if (validators.failure().isPresent()) {
-      warnings.add(validators.describe());
-    }
-    json.print(
-        new Report(
-            problems.isEmpty(),
-            chainId,
-            report.client(),
-            report.gasPrice(),
-            profile,
-            warnings,
-            problems,
-            validators.kind().map(StakeSource::label)));
+report.validators().failure().ifPresent(warnings::add);
+    json.print(new Report(problems.isEmpty(), family.name(), report.chain(), report.client(), report.gasPrice(), report.profile(), warnings, problems, report.validators().kind().map(StakeSource::label)));
     return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private void printSetting(String name, Assessment.Setting setting) {
+    json.printText(String.format(Locale.ROOT, "  %-21s %-10s %s", name, setting.value().orElse("-"), setting.evidence()));
   }
 }

@@ -1,5 +1,12 @@
 package dev.mallard.app.cli.holder;
 
+import dev.mallard.family.account.AccountClient;
+import java.util.Map;
+import java.util.Locale;
+import dev.mallard.family.Families;
+import java.util.LinkedHashMap;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
@@ -68,11 +75,11 @@ public final class KeyCommand extends CommandGroup {
     return new CommandLine(this).addSubcommand(new KeySendCommand());
   }
 
-  record Created(String address, String keystore, Optional<String> passwordFile) {}
+  record Created(String address, Map<String, String> accounts, String keystore, Optional<String> passwordFile) {}
 
-  record Shown(String address, String keystore, List<Balance> balances) {}
+  record Shown(String address, Map<String, String> accounts, String keystore, List<Balance> balances) {}
 
-  record Balance(long chain, BigInteger balance) {}
+  record Balance(Optional<Long> chain, BigInteger balance, Optional<BigInteger> spendable) {}
 
   @Command(
       name = "new",
@@ -141,26 +148,30 @@ public final class KeyCommand extends CommandGroup {
 
   private int save(BridgeKey key, NewKeystore keystore, JsonOption json) throws IOException {
     Optional<Path> password = keystore.write(key, terminal, scryptCost);
-    String address = printIdentity(key, keystore.file(), json);
+    Map<String, String> accounts = printIdentity(key, keystore.file(), json);
     password.ifPresent(file -> json.printText("Password  in " + file));
     json.printText(
         "Back up the keystore and its password. For gas, fund the account with `mallard key"
             + " send`.");
-    json.print(new Created(address, keystore.file().toString(), password.map(Path::toString)));
+    json.print(new Created(Eip55.checksummed(key.address()), accounts, keystore.file().toString(), password.map(Path::toString)));
     return ExitCode.OK;
   }
 
-  /** Prints a key's address and keystore path, and returns the checksummed address. */
-  private static String printIdentity(BridgeKey key, Path keystore, JsonOption json) {
-    String address = Eip55.checksummed(key.address());
-    json.printText("Address   " + address);
+  /** Prints a key's addresses and keystore path, and returns the addresses by family. */
+  private static Map<String, String> printIdentity(BridgeKey key, Path keystore, JsonOption json) {
+    Map<String, String> accounts = new LinkedHashMap<>();
+    for (Family family : Families.all()) {
+      String address = family.accounts().addressOf(key.address());
+      json.printText(String.format(Locale.ROOT, "%-9s %s", family.accounts().label(), address));
+      accounts.put(family.name(), address);
+    }
     json.printText("Keystore  " + keystore);
-    return address;
+    return accounts;
   }
 
   @Command(
       name = "show",
-      description = "Check that a keystore opens, and show its address and balances.",
+      description = "Check that a keystore opens, and show its addresses and balances.",
       mixinStandardHelpOptions = true)
   int show(
       @Parameters(
@@ -175,25 +186,21 @@ public final class KeyCommand extends CommandGroup {
                   "A one-line file with the keystore's password (default: the keystore's name with"
                       + " the extension .password, or else prompt).")
           @Nullable Path passwordFile,
-      @Option(
-              names = "--chain",
-              paramLabel = "FILE",
-              description = "Also show the native balance on this chain. Repeatable.")
-          @Nullable List<Path> chains,
+@Mixin AccountChains chains,
       @Mixin JsonOption json)
       throws IOException {
     BridgeKey key = TransactionOptions.open(terminal, keystore, passwordFile);
-    String address = printIdentity(key, keystore, json);
+    Map<String, String> accounts = printIdentity(key, keystore, json);
     List<Balance> balances = new ArrayList<>();
-    for (Path file : Objects.requireNonNullElse(chains, List.<Path>of())) {
-      try (ChainClient chain = WritableChains.connect(ChainFile.read(file))) {
-        BigInteger wei = chain.balance(key.address().toHex());
-        String amount = Amounts.ofWei(wei);
-        json.printText("Balance   " + amount + " native tokens on chain " + chain.chainId());
-        balances.add(new Balance(chain.chainId(), wei));
-      }
-    }
-    json.print(new Shown(address, keystore.toString(), balances));
+try (chains) {
+  for (AccountChains.Chain chain : chains.connect()) {
+    AccountClient.Balance balance = chain.client().balance(key.address());
+    Currency currency = chain.family().currency();
+    json.printText(("Balance   " + currency.exact(balance.total())) + (" on chain " + chain.client().name()) + balance.spendable().map(part -> "; " + currency.exact(part) + " can be spent").orElse(""));
+    balances.add(new Balance(chain.client().id(), balance.total(), balance.spendable()));
+  }
+}
+    json.print(new Shown(Eip55.checksummed(key.address()), accounts, keystore.toString(), balances));
     return ExitCode.OK;
   }
 }

@@ -1,5 +1,10 @@
 package dev.mallard.app.cli.holder;
 
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.account.AccountClient;
+import dev.mallard.family.AccountAddress;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.JsonOption;
@@ -41,14 +46,13 @@ import picocli.CommandLine.Parameters;
       "`mallard transfer` sends across the bridge."
     })
 final class KeySendCommand extends BaseCommand {
-  private static final long TRANSFER_GAS = 21_000;
 
   @Parameters(
       arity = "1..*",
       paramLabel = "ADDRESS",
-      converter = Converters.Address.class,
-      description = "An externally owned account; `mallard key show` prints a keystore's address.")
-  private List<BridgeAddress> recipients = List.of();
+      converter = Converters.Account.class,
+      description = "An externally owned account, or an Algorand address; `mallard key show` prints a" + " keystore's addresses.")
+  private List<AccountAddress> recipients = List.of();
 
   @Option(
       names = "--amount",
@@ -57,19 +61,7 @@ final class KeySendCommand extends BaseCommand {
       description = "In whole native tokens, as in 1.5.")
   private String amount = "";
 
-  @Option(
-      names = "--chain",
-      paramLabel = "FILE",
-      description = "A chain file written by `mallard deploy`. Repeat for each chain.")
-  private List<Path> files = List.of();
-
-  @Option(
-      names = "--rpc",
-      paramLabel = "URL",
-      converter = Converters.Url.class,
-      description = "The JSON-RPC URL of a chain that has no chain file yet. Repeatable.")
-  private List<URI> rpcs = List.of();
-
+  @Mixin private AccountChains chains = new AccountChains();
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
@@ -77,72 +69,37 @@ final class KeySendCommand extends BaseCommand {
 
   record Report(String from, List<Transfer> transfers) {}
 
-  record Transfer(long chain, String to, BigInteger amount, Optional<String> transaction) {}
+  record Transfer(Optional<Long> chain, String to, BigInteger amount, Optional<String> transaction) {}
+
 
   @Override
   public Integer call() throws IOException {
-    BigInteger wei = units(amount, Amounts.NATIVE_DECIMALS);
-    require(!files.isEmpty() || !rpcs.isEmpty(), "name the chain with --chain or --rpc");
+    Family family = Families.named(recipients.getFirst().family()).orElseThrow();
+    BigInteger units = units(amount, family.currency().decimals());
+    require(!chains.isEmpty(), "name the chain with --chain or --rpc");
     require(Set.copyOf(recipients).size() == recipients.size(), "an address is named twice");
     BridgeKey key = options.open();
-    List<ChainClient> chains = new ArrayList<>();
-    try {
-      for (Path file : files) {
-        chains.add(WritableChains.connect(ChainFile.read(file)));
+    try (AccountChains named = chains) {
+      Set<String> networks = new HashSet<>();
+      List<Plan> plans = new ArrayList<>();
+      for (AccountChains.Chain chain : named.connect()) {
+        recipients.forEach(to -> to.requireFamily(chain.family(), this::usageError));
+        if (!networks.add(chain.client().network())) {
+          throw new IOException("chain " + chain.client().name() + " is named twice");
+        }
+        plans.add(plan(chain.client(), key, units));
       }
-      for (URI rpc : rpcs) {
-        chains.add(ChainClient.connect(rpc));
-      }
-      return send(chains, key, wei);
-    } finally {
-      chains.forEach(ChainClient::close);
+      TransactionOptions.Result end = options.execute(plans);
+      json.print(new Report(family.accounts().addressOf(key.address()), transfers));
+      return end.exitCode();
     }
   }
 
-  private int send(List<ChainClient> chains, BridgeKey key, BigInteger wei) throws IOException {
-
-    Set<Long> ids = new HashSet<>();
-    List<TransactionPlan> plans = new ArrayList<>();
-    for (ChainClient chain : chains) {
-      if (!ids.add(chain.chainId())) {
-        throw new IOException("chain " + chain.chainId() + " is named twice");
-      }
-      Wallet payer = Wallet.open(chain, key);
-      List<Step> steps = new ArrayList<>();
-      for (BridgeAddress recipient : recipients) {
-        steps.add(step(chain, payer, recipient, wei));
-      }
-      plans.add(new TransactionPlan(payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
-    }
-
-    TransactionOptions.Result end = options.execute(plans);
-    json.print(new Report(Eip55.checksummed(key.address()), transfers));
-    return end.exitCode();
-  }
-
-  /**
-   * Returns the step that pays one recipient, and adds the transfer to the report. The step fills
-   * in the transaction hash once the transaction is mined.
-   */
-  private Step step(ChainClient chain, Wallet payer, BridgeAddress recipient, BigInteger wei)
-      throws IOException {
-    String to = Eip55.checksummed(recipient);
-    if (chain.isContract(recipient.toHex())) {
-      throw new IOException(
-          to
-              + " is a contract on chain "
-              + chain.chainId()
-              + ", where the tokens may be lost: use a wallet for it");
-    }
-    int entry = transfers.size();
-    transfers.add(new Transfer(chain.chainId(), to, wei, Optional.empty()));
-    return new Step(
-        "send " + Amounts.ofWei(wei) + " native tokens to " + to + " on chain " + chain.chainId(),
-        TRANSFER_GAS,
-        () -> false,
-        () -> {
-          String hash = chain.transfer(payer, recipient.toHex(), wei);
-          transfers.set(entry, new Transfer(chain.chainId(), to, wei, Optional.of(hash)));
-        });
+  /** Plans the payments on one chain, and adds them to the report. The plan fills in each transaction id once the payment is confirmed. */
+  private Plan plan(AccountClient chain, BridgeKey key, BigInteger units) throws IOException {
+    List<String> addresses = recipients.stream().map(AccountAddress::text).toList();
+    int first = transfers.size();
+    addresses.forEach(to -> transfers.add(new Transfer(chain.id(), to, units, Optional.empty())));
+    return chain.planPayments(key, addresses, units, (to, id) -> transfers.set(first + addresses.indexOf(to), new Transfer(chain.id(), to, units, Optional.of(id))));
   }
 }

@@ -1,0 +1,66 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.CommandSupport;
+import java.io.IOException;
+import dev.mallard.family.FamilyDetection;
+import java.net.URI;
+import dev.mallard.family.chain.ChainDescriptor;
+import picocli.CommandLine.Mixin;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import picocli.CommandLine.Option;
+import java.util.List;
+import dev.mallard.family.account.AccountClient;
+import dev.mallard.app.cli.RpcTokenOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+/** The options that name the chains of a {@code key} command, and the connections to them. */
+final class AccountChains extends CommandSupport implements AutoCloseable {
+  @Option(
+      names = "--chain",
+      paramLabel = "FILE",
+      description = "A chain file written by `mallard deploy`. Repeat for each chain.")
+  private List<Path> files = List.of();
+
+  @Option(
+      names = "--rpc",
+      paramLabel = "URL",
+      converter = Converters.Url.class,
+      description = "The JSON-RPC or algod URL of a chain that has no chain file yet. Repeatable.")
+  private List<URI> rpcs = List.of();
+
+
+  @Mixin private RpcTokenOption token = new RpcTokenOption();
+
+  private final List<Chain> opened = new ArrayList<>();
+
+  record Chain(Family family, AccountClient client) {}
+
+  boolean isEmpty() { return files.isEmpty() && rpcs.isEmpty(); }
+
+  /** Connects to all named chains. The caller must close this object, also after a failure. */
+  List<Chain> connect() throws IOException {
+    // With several URLs, the token would also be sent to nodes that must not learn it.
+    require(!token.isGiven() || rpcs.size() == 1, "--rpc-token-file requires exactly one --rpc");
+    for (Path path : files) {
+      ChainDescriptor file = Families.read(path);
+      Family family = Families.of(file);
+      opened.add(new Chain(family, family.accounts().connect(file)));
+    }
+    FamilyDetection detection = new FamilyDetection(this::isGiven);
+    for (URI rpc : rpcs) {
+      URI url = token.applyTo(rpc);
+      FamilyDetection.Found<AccountClient> found = detection.detect(family -> family.accounts().connect(url));
+      opened.add(new Chain(found.family(), found.result()));
+      detection.requireSupportedOptions(found.family(), this::usageError);
+    }
+    return List.copyOf(opened);
+  }
+
+  @Override
+  public void close() {
+    opened.forEach(chain -> chain.client().close());
+    opened.clear();
+  }
+}

@@ -1,0 +1,30 @@
+package dev.mallard.evm.account;
+
+import dev.mallard.evm.client.ChainClient;
+import java.io.IOException;
+import java.util.regex.Pattern;
+import java.net.URI;
+import dev.mallard.family.chain.UnrecognizedNodeException;
+import dev.mallard.chain.evm.ChainProfile;
+/** Tells a URL that serves no JSON-RPC from a failing EVM node. */
+public final class EvmDetection {
+  /** A REST API gives one of these responses to a JSON-RPC request. */
+  private static final Pattern NO_JSON_RPC = Pattern.compile("HTTP status 40[45]\\b");
+
+  private EvmDetection() {}
+
+  /** Connects to a node whose family is not known yet. */
+  public static ChainClient connect(URI rpc, ChainProfile overrides) throws IOException {
+    try {
+      return ChainClient.connect(rpc, overrides);
+    } catch (IOException failed) {
+      throw classify(failed);
+    }
+  }
+
+  /** Returns the failure, as an {@link UnrecognizedNodeException} if its cause allows for another family. */
+  public static IOException classify(IOException failure) {
+    return failure.getCause() instanceof IOException cause && NO_JSON_RPC.matcher(String.valueOf(cause.getMessage())).lookingAt()
+      ? new UnrecognizedNodeException(String.valueOf(failure.getMessage()), cause) : failure;
+  }
+}

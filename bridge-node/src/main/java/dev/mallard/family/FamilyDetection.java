@@ -1,0 +1,60 @@
+package dev.mallard.family;
+
+import java.util.stream.Stream;
+import java.util.function.Function;
+import java.io.IOException;
+import java.util.function.Predicate;
+import java.util.Comparator;
+import java.util.List;
+import dev.mallard.family.chain.UnrecognizedNodeException;
+import java.util.ArrayList;
+/**
+ * Finds the family of the chain node at a URL. It sends no requests of its own: each family in turn begins the command's work, until one recognizes the node.
+ *
+ * @param isGiven tells whether the user gave a command-line option
+ */
+public record FamilyDetection(Predicate<String> isGiven) {
+  /** A command's first use of a node. */
+  @FunctionalInterface
+  public interface Attempt<T> {
+    /**
+     * Uses the node as one of the given family.
+     *
+     * @throws UnrecognizedNodeException if the node may belong to another family
+     */
+    T as(Family family) throws IOException;
+  }
+
+  /** A node's family, and the result of its attempt. */
+  public record Found<T>(Family family, T result) {}
+
+  /**
+   * Tries the families whose own options were given, and then the others, beginning with the default one. If none recognizes the node, throws the first failure.
+   */
+  public <T> Found<T> detect(Attempt<T> attempt) throws IOException {
+    List<Family> families = new ArrayList<>(Families.all());
+    families.sort(Comparator.comparing(family -> givenOptions(family).findAny().isEmpty()));
+    List<IOException> failures = new ArrayList<>();
+    for (Family family : families) {
+      try {
+        return new Found<>(family, attempt.as(family));
+      } catch (UnrecognizedNodeException unrecognized) {
+        failures.add(unrecognized);
+      }
+    }
+    throw failures.getFirst();
+  }
+
+  /** Throws the usage error for the first given option that only other families support. */
+  public void requireSupportedOptions(Family family, Function<String, RuntimeException> usageError) {
+    for (String option : Families.all().stream().flatMap(this::givenOptions).toList()) {
+      if (!family.deployments().ownOptions().contains(option)) {
+        throw usageError.apply(option + " does not apply to this chain, whose family is " + family.name() + ": leave it out");
+      }
+    }
+  }
+
+  private Stream<String> givenOptions(Family family) {
+    return family.deployments().ownOptions().stream().filter(isGiven);
+  }
+}

@@ -1,0 +1,41 @@
+package dev.mallard.family.account;
+
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import java.util.Optional;
+import java.io.IOException;
+import dev.mallard.family.chain.Plan;
+import java.util.function.BiConsumer;
+import java.util.List;
+import java.math.BigInteger;
+/** A connection for reading balances and making payments. Amounts are in the smallest unit. */
+public interface AccountClient extends AutoCloseable {
+  /** Returns the chain's id, or empty if only a chain file can tell it. */
+  Optional<Long> id();
+
+  /** Returns the chain's id, or else its network's name. */
+  String name();
+
+  /** Returns a text that is equal for all connections to the same network. */
+  String network();
+
+  /** Returns the balance of the account that a key controls. */
+  Balance balance(BridgeAddress key) throws IOException;
+
+  /**
+   * Plans one payment to each recipient. Fails if a recipient cannot safely receive it.
+   *
+   * @param onPaid receives the recipient and the transaction id of each confirmed payment
+   */
+  Plan planPayments(BridgeKey payer, List<String> recipients, BigInteger amount, BiConsumer<String, String> onPaid) throws IOException;
+
+  @Override
+  void close();
+
+  /**
+   * An account's native tokens.
+   *
+   * @param spendable the part above the minimum balance; empty if the chain demands no minimum
+   */
+  record Balance(BigInteger total, Optional<BigInteger> spendable) {}
+}

@@ -1,0 +1,7 @@
+package dev.mallard.family.chain;
+
+import java.io.IOException;
+/** Thrown when a URL does not serve a family's API, but may serve that of another family. */
+public final class UnrecognizedNodeException extends IOException {
+  public UnrecognizedNodeException(String message, IOException cause) { super(message, cause); }
+}
