@@ -2,6 +2,7 @@ package dev.mallard.family;
 
 import dev.mallard.config.input.PastedText;
 import java.util.function.Function;
+
 /** An account's address in its canonical spelling, with the name of the family that uses it. */
 public record AccountAddress(String family, String text) {
   /**
@@ -11,14 +12,21 @@ public record AccountAddress(String family, String text) {
    */
   public static AccountAddress parse(String input) {
     String text = PastedText.trim(input);
-    Family family = Families.all().stream().filter(each -> each.accounts().resemblesAddress(text)).findFirst().orElse(Families.all().getFirst());
+    Family family =
+        Families.all().stream()
+            .filter(each -> each.accounts().resemblesAddress(text))
+            .findFirst()
+            .orElse(Families.all().getFirst());
     return new AccountAddress(family.name(), family.accounts().parseAddress(text));
   }
 
   /** Throws a usage error unless the address belongs to the given family. */
   public void requireFamily(Family expected, Function<String, RuntimeException> usageError) {
     if (!family.equals(expected.name())) {
-      throw usageError.apply((text + " is an address of the family " + family) + (", but the chain's family is " + expected.name()) + "; `mallard key show` prints a key's address for each family");
+      throw usageError.apply(
+          (text + " is an address of the family " + family)
+              + (", but the chain's family is " + expected.name())
+              + "; `mallard key show` prints a key's address for each family");
     }
   }
 }

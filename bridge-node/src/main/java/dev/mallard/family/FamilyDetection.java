@@ -1,15 +1,17 @@
 package dev.mallard.family;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
+import dev.mallard.family.chain.UnrecognizedNodeException;
 import java.io.IOException;
-import java.util.function.Predicate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import dev.mallard.family.chain.UnrecognizedNodeException;
-import java.util.ArrayList;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /**
- * Finds the family of the chain node at a URL. It sends no requests of its own: each family in turn begins the command's work, until one recognizes the node.
+ * Finds the family of the chain node at a URL. It sends no requests of its own: each family in turn
+ * begins the command's work, until one recognizes the node.
  *
  * @param isGiven tells whether the user gave a command-line option
  */
@@ -29,11 +31,15 @@ public record FamilyDetection(Predicate<String> isGiven) {
   public record Found<T>(Family family, T result) {}
 
   /**
-   * Tries the families whose own options were given, and then the others, beginning with the default one. If none recognizes the node, throws the first failure.
+   * Tries the default family first, unless an option of another family was given. If no family
+   * recognizes the node, throws the first failure.
    */
   public <T> Found<T> detect(Attempt<T> attempt) throws IOException {
+    Family defaultFamily = Families.all().getFirst();
     List<Family> families = new ArrayList<>(Families.all());
-    families.sort(Comparator.comparing(family -> givenOptions(family).findAny().isEmpty()));
+    families.sort(
+        Comparator.comparing(
+            family -> family.equals(defaultFamily) || givenOptions(family).findAny().isEmpty()));
     List<IOException> failures = new ArrayList<>();
     for (Family family : families) {
       try {
@@ -46,10 +52,15 @@ public record FamilyDetection(Predicate<String> isGiven) {
   }
 
   /** Throws the usage error for the first given option that only other families support. */
-  public void requireSupportedOptions(Family family, Function<String, RuntimeException> usageError) {
+  public void requireSupportedOptions(
+      Family family, Function<String, RuntimeException> usageError) {
     for (String option : Families.all().stream().flatMap(this::givenOptions).toList()) {
       if (!family.deployments().ownOptions().contains(option)) {
-        throw usageError.apply(option + " does not apply to this chain, whose family is " + family.name() + ": leave it out");
+        throw usageError.apply(
+            option
+                + " does not apply to this chain, whose family is "
+                + family.name()
+                + ": leave it out");
       }
     }
   }

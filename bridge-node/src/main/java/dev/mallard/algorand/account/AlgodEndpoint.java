@@ -1,28 +1,30 @@
 package dev.mallard.algorand.account;
 
-import java.util.Optional;
-import java.net.URI;
 import dev.mallard.algorand.client.AlgorandWallet;
-import org.apache.tuweni.bytes.Bytes32;
-import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.chain.Printable;
-import dev.mallard.keys.BridgeSigner;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import java.io.IOException;
-import java.util.List;
-import dev.mallard.chain.algorand.internal.algod.AlgodInventory;
-import dev.mallard.family.chain.UnrecognizedNodeException;
 import dev.mallard.chain.algorand.internal.algod.Account;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.AlgodInventory;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.family.chain.UnrecognizedNodeException;
+import dev.mallard.keys.BridgeSigner;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes32;
+
 /**
  * An algod and its network, on which nothing needs to be deployed.
  *
  * @param network the genesis id, as printable text
  */
-public record AlgodEndpoint(Algod algod, AlgodInventory inventory, String network, Bytes32 genesisHash) {
+public record AlgodEndpoint(
+    Algod algod, AlgodInventory inventory, String network, Bytes32 genesisHash) {
   private static final int NETWORK_CHARS_MAX = 64;
 
   /**
@@ -34,19 +36,31 @@ public record AlgodEndpoint(Algod algod, AlgodInventory inventory, String networ
     try {
       return connect(url);
     } catch (AlgodException failed) {
-      String message = failed.getMessage() + (failed instanceof AlgodException.Unauthorized ? ": give --rpc-token-file with algod.token from algod's data folder" : "");
-      throw release(new AlgodInventory(url)).isPresent() ? new IOException(message, failed) : new UnrecognizedNodeException(message, failed);
+      String message =
+          failed.getMessage()
+              + (failed instanceof AlgodException.Unauthorized
+                  ? ": give --rpc-token-file with algod.token from algod's data folder"
+                  : "");
+      throw release(new AlgodInventory(url)).isPresent()
+          ? new IOException(message, failed)
+          : new UnrecognizedNodeException(message, failed);
     }
   }
 
   static AlgodEndpoint connect(URI url) throws AlgodException {
     Algod algod = new Algod(url, "");
     TransactionParams params = algod.transactionParams();
-    return new AlgodEndpoint(algod, new AlgodInventory(url), Printable.cut(Printable.of(params.genesisId()), NETWORK_CHARS_MAX), params.genesisHash());
+    return new AlgodEndpoint(
+        algod,
+        new AlgodInventory(url),
+        Printable.cut(Printable.of(params.genesisId()), NETWORK_CHARS_MAX),
+        params.genesisHash());
   }
 
   /** Returns algod's release, or empty if a gateway hides it. */
-  public Optional<String> release() { return release(inventory); }
+  public Optional<String> release() {
+    return release(inventory);
+  }
 
   private static Optional<String> release(AlgodInventory inventory) {
     try {
@@ -56,7 +70,9 @@ public record AlgodEndpoint(Algod algod, AlgodInventory inventory, String networ
     }
   }
 
-  public AlgorandWallet wallet(BridgeSigner key) { return AlgorandWallet.of(algod, genesisHash, key); }
+  public AlgorandWallet wallet(BridgeSigner key) {
+    return AlgorandWallet.of(algod, genesisHash, key);
+  }
 
   /** Returns the current transaction parameters, and fails if they are for another network. */
   public TransactionParams params() throws IOException {
@@ -67,11 +83,14 @@ public record AlgodEndpoint(Algod algod, AlgodInventory inventory, String networ
     return params;
   }
 
-  /** Returns the microALGO that a group without inner transactions pays, locks and spends on fees. */
+  /**
+   * Returns the microALGO that a group without inner transactions pays, locks and spends on fees.
+   */
   public static long cost(List<Transaction> calls, TransactionParams params) {
     Group group = new Group(calls, params);
     long congestionFee = group.congestionFees().stream().mapToLong(Long::longValue).sum();
-    return Math.max(group.minFee(), congestionFee) + calls.stream().mapToLong(Transaction::balanceNeeded).sum();
+    return Math.max(group.minFee(), congestionFee)
+        + calls.stream().mapToLong(Transaction::balanceNeeded).sum();
   }
 
   /** Returns the microALGO that an account lacks for its minimum balance, as a new one does. */

@@ -1,52 +1,69 @@
 package dev.mallard.algorand.account;
 
-import dev.mallard.family.account.AccountClient;
-import dev.mallard.keys.BridgeKey;
-import java.util.Optional;
-import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
-import dev.mallard.algorand.client.AlgorandWallet;
-import org.apache.tuweni.bytes.Bytes;
-import java.math.BigInteger;
-import dev.mallard.chain.algorand.internal.tx.SignedGroup;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.stake.BridgeAddress;
-import dev.mallard.algorand.client.AlgorandPlan;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import java.util.stream.Stream;
-import java.io.IOException;
-import dev.mallard.family.chain.Plan;
-import dev.mallard.algorand.client.AlgorandChainFile;
-import java.util.function.BiConsumer;
-import java.util.List;
-import dev.mallard.algorand.client.AlgorandChain;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
-import dev.mallard.chain.algorand.internal.algod.Account;
-import java.util.ArrayList;
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.algorand.internal.algod.Account;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.family.account.AccountClient;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
 
 /** Reads balances and pays accounts on Algorand. Each payment is signed only once. */
-record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> file) implements AccountClient {
+record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> file)
+    implements AccountClient {
   /** How long a payment stays valid. Its outcome is certain afterwards. */
   private static final int VALID_ROUNDS = 50;
 
   private static final int NOTE_BYTES = 8;
 
-  @Override public Optional<Long> id() { return file.map(chain -> chain.id().value()); }
-
-  @Override public String name() { return id().map(String::valueOf).orElse(node.network()); }
-
-  @Override public String network() { return node.genesisHash().toBase64String(); }
-
-  @Override public AccountClient.Balance balance(BridgeAddress key) throws IOException {
-    Account account = node.algod().account(BridgeKeyAccount.address(key));
-    return new AccountClient.Balance(BigInteger.valueOf(account.amount()), Optional.of(BigInteger.valueOf(account.spendable())));
+  @Override
+  public Optional<Long> id() {
+    return file.map(chain -> chain.id().value());
   }
 
   @Override
-  public Plan planPayments(BridgeKey payer, List<String> recipients, BigInteger amount, BiConsumer<String, String> onPaid) throws IOException {
+  public String name() {
+    return id().map(String::valueOf).orElse(node.network());
+  }
+
+  @Override
+  public String network() {
+    return node.genesisHash().toBase64String();
+  }
+
+  @Override
+  public AccountClient.Balance balance(BridgeAddress key) throws IOException {
+    Account account = node.algod().account(BridgeKeyAccount.address(key));
+    return new AccountClient.Balance(
+        BigInteger.valueOf(account.amount()), Optional.of(BigInteger.valueOf(account.spendable())));
+  }
+
+  @Override
+  public Plan planPayments(
+      BridgeKey payer,
+      List<String> recipients,
+      BigInteger amount,
+      BiConsumer<String, String> onPaid)
+      throws IOException {
     if (amount.compareTo(BigInteger.valueOf(AlgorandAccounts.SUPPLY)) > 0) {
       throw new IOException(AlgorandChain.ALGO.exact(amount) + " is more than the supply of ALGO");
     }
@@ -58,35 +75,57 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
       Address recipient = Address.parse(to);
       requireReceivable(recipient, microAlgos);
       // Without the note, equal payments of two commands in one round would be one transaction.
-      Transaction payment = Transaction.pay(wallet.signer(), recipient, microAlgos).withNote(Bytes.random(NOTE_BYTES));
+      Transaction payment =
+          Transaction.pay(wallet.signer(), recipient, microAlgos)
+              .withNote(Bytes.random(NOTE_BYTES));
       long minimumBalance = steps.isEmpty() ? node.shortfall(wallet.address()) : 0;
-      steps.add(new AlgorandPlan.Step("send " + algo(microAlgos) + " to " + to + " on chain " + name(), AlgodEndpoint.cost(List.of(payment), params) + minimumBalance, () -> false, () -> onPaid.accept(to, send(payment))));
+      steps.add(
+          new AlgorandPlan.Step(
+              "send " + algo(microAlgos) + " to " + to + " on chain " + name(),
+              AlgodEndpoint.cost(List.of(payment), params) + minimumBalance,
+              () -> false,
+              () -> onPaid.accept(to, send(payment))));
     }
     return new AlgorandPlan(name(), wallet, steps);
   }
 
-  @Override public void close() {}
+  @Override
+  public void close() {}
 
   private void requireReceivable(Address recipient, long microAlgos) throws IOException {
-    boolean isBridge = file.map(AlgorandChainFile::apps).stream().flatMap(apps -> Stream.of(apps.outbox().id(), apps.inbox().id(), apps.registry().id())).map(Address::ofApplication).anyMatch(recipient::equals);
+    boolean isBridge =
+        file.map(AlgorandChainFile::apps).stream()
+            .flatMap(apps -> Stream.of(apps.outbox().id(), apps.inbox().id(), apps.registry().id()))
+            .map(Address::ofApplication)
+            .anyMatch(recipient::equals);
     if (isBridge) {
-      throw new IOException(recipient + " belongs to one of the bridge's applications, where the ALGO would be lost");
+      throw new IOException(
+          recipient + " belongs to one of the bridge's applications, where the ALGO would be lost");
     }
     long needed = node.shortfall(recipient);
     if (microAlgos < needed) {
-      throw new IOException(recipient + " would stay below its minimum balance: send at least " + algo(needed));
+      throw new IOException(
+          recipient + " would stay below its minimum balance: send at least " + algo(needed));
     }
   }
 
   private String send(Transaction payment) throws IOException {
-    SignedGroup group = new GroupPlanner(node.algod(), payment.sender()).plan(List.of(payment), node.params().validFor(VALID_ROUNDS)).orThrow().signed();
+    SignedGroup group =
+        new GroupPlanner(node.algod(), payment.sender())
+            .plan(List.of(payment), node.params().validFor(VALID_ROUNDS))
+            .orThrow()
+            .signed();
     String id = group.ids().getFirst().toString();
     try {
       node.algod().sendAndWait(group);
       return id;
     } catch (AlgodException unknown) {
       // Even a transaction that this algod has dropped may be in another node's pool.
-      throw new IOException(("transaction " + id + " is unconfirmed (" + unknown.getMessage() + ").") + (" It can take effect until round " + group.lastValid()) + ": look it up before you repeat this command", unknown);
+      throw new IOException(
+          ("transaction " + id + " is unconfirmed (" + unknown.getMessage() + ").")
+              + (" It can take effect until round " + group.lastValid())
+              + ": look it up before you repeat this command",
+          unknown);
     }
   }
 }

@@ -1,28 +1,29 @@
 package dev.mallard.algorand.deploy;
 
-import dev.mallard.keys.BridgeKey;
-import java.util.Optional;
-import dev.mallard.algorand.account.AlgodEndpoint;
-import dev.mallard.family.deploy.Feedback;
-import java.net.URI;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.family.deploy.DeployTarget;
-import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.chain.algorand.internal.app.Deposits;
-import java.io.IOException;
-import dev.mallard.chain.algorand.internal.app.Deployer;
-import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.family.deploy.RuleText;
-import dev.mallard.config.input.Urls;
-import dev.mallard.family.deploy.Assessment;
-import java.util.List;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
-import java.util.ArrayList;
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
+import dev.mallard.algorand.account.AlgodEndpoint;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.config.input.Urls;
+import dev.mallard.family.deploy.Assessment;
+import dev.mallard.family.deploy.DeployRequest;
+import dev.mallard.family.deploy.DeployTarget;
+import dev.mallard.family.deploy.Feedback;
+import dev.mallard.family.deploy.RuleText;
+import dev.mallard.keys.BridgeKey;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Plans the deployment of the applications on an Algorand network. */
-record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedback) implements DeployTarget {
+record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedback)
+    implements DeployTarget {
   @Override
   public void requireBridgeable() throws IOException {
     DeploySettings.validate(request, feedback);
@@ -36,25 +37,41 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
 
   @Override
   public DeployTarget.Draft draft(BridgeKey administrator) throws IOException {
-    return request.existing().isPresent() ? fromFile(administrator, (AlgorandChainFile) request.existing().get()) : withoutFile(administrator);
+    return request.existing().isPresent()
+        ? fromFile(administrator, (AlgorandChainFile) request.existing().get())
+        : withoutFile(administrator);
   }
 
-  @Override public void close() {}
+  @Override
+  public void close() {}
 
   private DeployTarget.Draft withoutFile(BridgeKey key) throws IOException {
     Address admin = BridgeKeyAccount.address(key.address());
-    Deployer.Settings settings = DeploySettings.apply(request, DeploySettings.defaults(request.chain().orElseThrow(), admin));
+    Deployer.Settings settings =
+        DeploySettings.apply(
+            request, DeploySettings.defaults(request.chain().orElseThrow(), admin));
     AppDeployment deployment = new AppDeployment(node, key, settings, request.file());
     CreatedApps created = deployment.created();
 
-    List<String> permanent = new ArrayList<>(RuleText.roles(admin.toString(), settings.guardian().toString()));
+    List<String> permanent =
+        new ArrayList<>(RuleText.roles(admin.toString(), settings.guardian().toString()));
     permanent.addAll(DeploySettings.describePermanent(settings));
-    permanent.add("the applications cannot be updated or deleted, and the ALGO that they lock is not returned");
+    permanent.add(
+        "the applications cannot be updated or deleted, and the ALGO that they lock is not returned");
     List<String> notes = describeEarlierRuns(created);
-    notes.add("Note: with this window, connecting a chain locks at least another " + algo(Deposits.STREAM + Deposits.source(settings.pagesMin())) + ".");
+    notes.add(
+        "Note: with this window, connecting a chain locks at least another "
+            + algo(Deposits.STREAM + Deposits.source(settings.pagesMin()))
+            + ".");
     URI published = request.listing().publicRpc().orElse(Urls.withoutSecrets(request.rpc()));
     request.describePrivateRpc(request.rpc(), published).ifPresent(notes::add);
-    return new DeployTarget.Draft(settings.chain(), permanent, DeploySettings.describeSafeguards(settings), notes, Optional.empty(), deployment.plan(created, request.rpc(), request.listing()));
+    return new DeployTarget.Draft(
+        settings.chain(),
+        permanent,
+        DeploySettings.describeSafeguards(settings),
+        notes,
+        Optional.empty(),
+        deployment.plan(created, request.rpc(), request.listing()));
   }
 
   private static List<String> describeEarlierRuns(CreatedApps created) {
@@ -63,19 +80,32 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
       notes.add("Resuming an interrupted run, with its applications " + created.adopted() + ".");
     }
     if (!created.unused().isEmpty()) {
-      notes.add(("Warning: an interrupted run left the applications " + created.unused()) + " with other settings. They stay unused, unless you repeat that run's options.");
+      notes.add(
+          ("Warning: an interrupted run left the applications " + created.unused())
+              + " with other settings. They stay unused, unless you repeat that run's options.");
     }
     if (!created.completed().isEmpty()) {
-      notes.add("Warning: this account has already deployed this chain id, with the Outbox " + created.completed().getLast() + ". This is a separate bridge.");
+      notes.add(
+          "Warning: this account has already deployed this chain id, with the Outbox "
+              + created.completed().getLast()
+              + ". This is a separate bridge.");
     }
     return notes;
   }
 
-  private DeployTarget.Draft fromFile(BridgeKey key, AlgorandChainFile existing) throws IOException {
+  private DeployTarget.Draft fromFile(BridgeKey key, AlgorandChainFile existing)
+      throws IOException {
     Deployer.Settings settings = AppDeployment.deployedSettings(node, existing, request.file());
     DeploySettings.requireUnchanged(settings, DeploySettings.apply(request, settings));
-    AlgorandChainFile withRpc = request.isRpcPrivate() ? existing.withPrivateRpc(request.rpc()) : existing;
+    AlgorandChainFile withRpc =
+        request.isRpcPrivate() ? existing.withPrivateRpc(request.rpc()) : existing;
     AlgorandChainFile file = withRpc.with(request.listing().over(withRpc.listing()));
-    return new DeployTarget.Draft(file.id(), List.of(), List.of(), request.describePrivateRpc(file.rpc(), file.publicRpc()).stream().toList(), Optional.of(file), new AppDeployment(node, key, settings, request.file()).planCompletion(file.apps()));
+    return new DeployTarget.Draft(
+        file.id(),
+        List.of(),
+        List.of(),
+        request.describePrivateRpc(file.rpc(), file.publicRpc()).stream().toList(),
+        Optional.of(file),
+        new AppDeployment(node, key, settings, request.file()).planCompletion(file.apps()));
   }
 }

@@ -1,44 +1,45 @@
 package dev.mallard.algorand.deploy;
 
-import java.util.Optional;
-import dev.mallard.chain.algorand.internal.app.OutboxClient;
-import java.util.Objects;
-import java.net.URI;
-import dev.mallard.family.Families;
-import dev.mallard.algorand.client.AlgorandWallet;
-import java.util.function.LongFunction;
-import dev.mallard.chain.algorand.internal.algod.Algod;
-import java.util.ArrayList;
-import dev.mallard.keys.BridgeKey;
-import java.nio.file.Files;
-import dev.mallard.algorand.account.AlgodEndpoint;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import java.util.function.Function;
-import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.app.RegistryClient;
-import dev.mallard.chain.algorand.internal.app.CompiledApp;
-import java.nio.file.Path;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.algorand.client.AlgorandPlan;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.algod.Application;
-import dev.mallard.chain.algorand.internal.app.Deployer;
-import java.io.IOException;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.app.InboxClient;
-import dev.mallard.algorand.client.AlgorandChainFile;
-import java.util.List;
-import dev.mallard.family.chain.ChainListing;
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
+import dev.mallard.algorand.account.AlgodEndpoint;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Application;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.CompiledApp;
+import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.app.RegistryClient;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainListing;
+import dev.mallard.keys.BridgeKey;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
  * Creates and links the three applications. It can be interrupted at any instant.
  *
- * <p>Application ids cannot be predicted, so a repeated run finds its applications through {@link CreatedApps} until all three exist.
- * The chain file is written then, before the step that links them. A complete deployment therefore always has its file.
+ * <p>Application ids cannot be predicted, so a repeated run finds its applications through {@link
+ * CreatedApps} until all three exist. The chain file is written then, before the step that links
+ * them. A complete deployment therefore always has its file.
  */
 public final class AppDeployment {
   /** Stands for the applications in cost estimates, which do not depend on their ids. */
@@ -51,7 +52,11 @@ public final class AppDeployment {
   private final Path path;
 
   AppDeployment(AlgodEndpoint node, BridgeKey key, Deployer.Settings settings, Path path) {
-    this.node = node; this.wallet = node.wallet(key); this.admin = wallet.signer(); this.settings = settings; this.path = path;
+    this.node = node;
+    this.wallet = node.wallet(key);
+    this.admin = wallet.signer();
+    this.settings = settings;
+    this.path = path;
   }
 
   /**
@@ -59,7 +64,8 @@ public final class AppDeployment {
    *
    * @param rpc the URL of an algod, with its API token
    */
-  public static AlgorandChainFile run(URI rpc, BridgeKey admin, Deployer.Settings settings, Path out) throws IOException {
+  public static AlgorandChainFile run(
+      URI rpc, BridgeKey admin, Deployer.Settings settings, Path out) throws IOException {
     AlgodEndpoint node = AlgodEndpoint.detect(rpc);
     AppDeployment deployment = new AppDeployment(node, admin, settings, out);
     AlgorandPlan plan;
@@ -75,17 +81,26 @@ public final class AppDeployment {
   }
 
   private static AlgorandChainFile read(Path path) throws IOException {
-    if (Families.read(path) instanceof AlgorandChainFile file) { return file; }
+    if (Families.read(path) instanceof AlgorandChainFile file) {
+      return file;
+    }
     throw new IOException(path + " describes a chain of another family: name another file");
   }
 
-  /** Verifies the applications of a file, which need not be linked yet, and reads their settings. */
-  static Deployer.Settings deployedSettings(AlgodEndpoint node, AlgorandChainFile file, Path path) throws IOException {
+  /**
+   * Verifies the applications of a file, which need not be linked yet, and reads their settings.
+   */
+  static Deployer.Settings deployedSettings(AlgodEndpoint node, AlgorandChainFile file, Path path)
+      throws IOException {
     if (!file.genesisHash().equals(node.genesisHash())) {
-      throw new IOException((path + " describes chain " + file.id() + ", and " + node.algod().name()) + (" serves another network, " + node.network() + ": name another file"));
+      throw new IOException(
+          (path + " describes chain " + file.id() + ", and " + node.algod().name())
+              + (" serves another network, " + node.network() + ": name another file"));
     }
     if (!belongTogether(node.algod(), file)) {
-      throw new IOException(("the applications in " + path + " are not one deployment of this release") + (" with the chain id " + file.id() + ": name another file"));
+      throw new IOException(
+          ("the applications in " + path + " are not one deployment of this release")
+              + (" with the chain id " + file.id() + ": name another file"));
     }
     return new BridgeReader(node.algod(), file.apps()).globals().settings();
   }
@@ -94,12 +109,21 @@ public final class AppDeployment {
     BridgeApps apps = file.apps();
     try {
       Application outbox = algod.application(apps.outbox().id());
-      if (!CompiledApp.OUTBOX.matches(outbox) || !outbox.uint64("chain").equals(Optional.of(file.id().value()))) { return false; }
-      if (CreatedApps.isLinked(outbox)) { return BridgeReader.find(algod, apps.outbox().id()).equals(Optional.of(apps)); }
+      if (!CompiledApp.OUTBOX.matches(outbox)
+          || !outbox.uint64("chain").equals(Optional.of(file.id().value()))) {
+        return false;
+      }
+      if (CreatedApps.isLinked(outbox)) {
+        return BridgeReader.find(algod, apps.outbox().id()).equals(Optional.of(apps));
+      }
       for (long id : List.of(apps.inbox().id(), apps.registry().id())) {
         Application app = algod.application(id);
         // Any account can create an application that names this Outbox.
-        if (!apps.program(id).orElseThrow().matches(app) || !app.creator().equals(outbox.creator()) || !app.uint64("outbox").equals(Optional.of(apps.outbox().id()))) { return false; }
+        if (!apps.program(id).orElseThrow().matches(app)
+            || !app.creator().equals(outbox.creator())
+            || !app.uint64("outbox").equals(Optional.of(apps.outbox().id()))) {
+          return false;
+        }
       }
       return apps.inbox().id() != apps.registry().id();
     } catch (AlgodException.NotFound absent) {
@@ -118,15 +142,34 @@ public final class AppDeployment {
       throw new IOException("cannot write " + path + ": " + folder + " is not a writable folder");
     }
     long round = node.params().firstValid();
-    List<AlgorandPlan.Step> steps = List.of(
-      creation(before, CompiledApp.OUTBOX, CreatedApps::outbox, _ -> OutboxClient.create(admin, settings.chain(), settings.guardian(), settings.noticeSeconds())),
-      creation(before, CompiledApp.REGISTRY, CreatedApps::registry, outbox -> RegistryClient.create(admin, outbox, settings.rules())),
-      creation(before, CompiledApp.INBOX, CreatedApps::inbox, outbox -> InboxClient.create(admin, outbox, settings.windowRounds())),
-      linking(() -> false, () -> {
-        BridgeApps apps = createdSince(before).apps().orElseThrow(AppDeployment::lagging);
-        new AlgorandChainFile(settings.chain(), rpc, node.genesisHash(), apps, round, listing).write(path);
-        link(apps);
-      }));
+    List<AlgorandPlan.Step> steps =
+        List.of(
+            creation(
+                before,
+                CompiledApp.OUTBOX,
+                CreatedApps::outbox,
+                _ ->
+                    OutboxClient.create(
+                        admin, settings.chain(), settings.guardian(), settings.noticeSeconds())),
+            creation(
+                before,
+                CompiledApp.REGISTRY,
+                CreatedApps::registry,
+                outbox -> RegistryClient.create(admin, outbox, settings.rules())),
+            creation(
+                before,
+                CompiledApp.INBOX,
+                CreatedApps::inbox,
+                outbox -> InboxClient.create(admin, outbox, settings.windowRounds())),
+            linking(
+                () -> false,
+                () -> {
+                  BridgeApps apps = createdSince(before).apps().orElseThrow(AppDeployment::lagging);
+                  new AlgorandChainFile(
+                          settings.chain(), rpc, node.genesisHash(), apps, round, listing)
+                      .write(path);
+                  link(apps);
+                }));
     return new AlgorandPlan(settings.chain().toString(), wallet, steps);
   }
 
@@ -134,9 +177,16 @@ public final class AppDeployment {
   AlgorandPlan planCompletion(BridgeApps apps) throws IOException {
     Address present = new BridgeReader(node.algod(), apps).globals().admin();
     if (!isLinked(apps) && !present.equals(admin.address())) {
-      throw new IOException("account " + admin.address() + " did not start this deployment: use the key of " + present);
+      throw new IOException(
+          "account "
+              + admin.address()
+              + " did not start this deployment: use the key of "
+              + present);
     }
-    return new AlgorandPlan(settings.chain().toString(), wallet, List.of(linking(() -> isLinked(apps), () -> link(apps))));
+    return new AlgorandPlan(
+        settings.chain().toString(),
+        wallet,
+        List.of(linking(() -> isLinked(apps), () -> link(apps))));
   }
 
   /** Reads the applications again, and fails if a concurrent run has overtaken this one. */
@@ -146,7 +196,8 @@ public final class AppDeployment {
       throw new IOException("another command has written " + path + " in the meantime");
     }
     if (!now.completed().equals(before.completed())) {
-      throw new IOException("another command has deployed chain " + settings.chain() + " in the meantime");
+      throw new IOException(
+          "another command has deployed chain " + settings.chain() + " in the meantime");
     }
     return now;
   }
@@ -156,22 +207,50 @@ public final class AppDeployment {
    *
    * @param call returns the creating call, given the Outbox's id
    */
-  private AlgorandPlan.Step creation(CreatedApps before, CompiledApp program, Function<CreatedApps, Optional<Long>> find, LongFunction<Transaction> call) throws IOException {
+  private AlgorandPlan.Step creation(
+      CreatedApps before,
+      CompiledApp program,
+      Function<CreatedApps, Optional<Long>> find,
+      LongFunction<Transaction> call)
+      throws IOException {
     AlgorandPlan.Check isDone = () -> find.apply(createdSince(before)).isPresent();
     String step = program.name() + settings + before.completed();
-    LeasedSender.Calls calls = () -> List.of(call.apply(program.equals(CompiledApp.OUTBOX) ? 0 : createdSince(before).outbox().orElseThrow(AppDeployment::lagging)));
-    return step("deploy the " + program.name(), List.of(call.apply(PLACEHOLDERS.outbox().id())), 0, isDone,
-      () -> new LeasedSender(node).complete(step, isDone, new GroupPlanner(node.algod(), admin), calls));
+    LeasedSender.Calls calls =
+        () ->
+            List.of(
+                call.apply(
+                    program.equals(CompiledApp.OUTBOX)
+                        ? 0
+                        : createdSince(before).outbox().orElseThrow(AppDeployment::lagging)));
+    return step(
+        "deploy the " + program.name(),
+        List.of(call.apply(PLACEHOLDERS.outbox().id())),
+        0,
+        isDone,
+        () ->
+            new LeasedSender(node)
+                .complete(step, isDone, new GroupPlanner(node.algod(), admin), calls));
   }
 
-  private AlgorandPlan.Step linking(AlgorandPlan.Check isDone, AlgorandPlan.Task task) throws IOException {
-    return step("register the Inbox and the StakeRegistry with the Outbox", linkCalls(PLACEHOLDERS, false), node.shortfall(admin.address()), isDone, task);
+  private AlgorandPlan.Step linking(AlgorandPlan.Check isDone, AlgorandPlan.Task task)
+      throws IOException {
+    return step(
+        "register the Inbox and the StakeRegistry with the Outbox",
+        linkCalls(PLACEHOLDERS, false),
+        node.shortfall(admin.address()),
+        isDone,
+        task);
   }
 
   private void link(BridgeApps apps) throws IOException {
     BridgeReader reader = new BridgeReader(node.algod(), apps);
     try {
-      new LeasedSender(node).complete("link " + apps.outbox().id(), () -> isLinked(apps), apps.planner(node.algod(), admin), () -> linkCalls(apps, reader.registryState().isPresent()));
+      new LeasedSender(node)
+          .complete(
+              "link " + apps.outbox().id(),
+              () -> isLinked(apps),
+              apps.planner(node.algod(), admin),
+              () -> linkCalls(apps, reader.registryState().isPresent()));
     } catch (AlgodException.Rejected refused) {
       throw new AlgodException.Rejected(apps.explain(String.valueOf(refused.getMessage())));
     }
@@ -179,23 +258,47 @@ public final class AppDeployment {
 
   /** Any account can initialize the StakeRegistry, and a second initialization fails. */
   private List<Transaction> linkCalls(BridgeApps apps, boolean isInitialized) {
-    List<Transaction> calls = new ArrayList<>(apps.outbox().setWriters(admin, apps.inbox().id(), apps.registry().id()));
-    if (!isInitialized) { calls.addAll(apps.registry().initialize(admin, settings.rules())); }
+    List<Transaction> calls =
+        new ArrayList<>(apps.outbox().setWriters(admin, apps.inbox().id(), apps.registry().id()));
+    if (!isInitialized) {
+      calls.addAll(apps.registry().initialize(admin, settings.rules()));
+    }
     return calls;
   }
 
-  private boolean isLinked(BridgeApps apps) throws IOException { return BridgeReader.find(node.algod(), apps.outbox().id()).equals(Optional.of(apps)); }
-
-  private AlgorandPlan.Step step(String action, List<Transaction> calls, long minimumBalance, AlgorandPlan.Check isDone, AlgorandPlan.Task task) throws IOException {
-    long locked = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
-    return new AlgorandPlan.Step(action + ", which locks " + algo(locked), AlgodEndpoint.cost(calls, node.params()) + minimumBalance, isDone, () -> {
-      try {
-        task.execute();
-      } catch (AlgodException failed) {
-        throw new IOException("could not " + action + ": " + failed.getMessage() + "; repeat the command to resume", failed);
-      }
-    });
+  private boolean isLinked(BridgeApps apps) throws IOException {
+    return BridgeReader.find(node.algod(), apps.outbox().id()).equals(Optional.of(apps));
   }
 
-  private static IOException lagging() { return new IOException("algod does not list the new applications yet; repeat the command to resume"); }
+  private AlgorandPlan.Step step(
+      String action,
+      List<Transaction> calls,
+      long minimumBalance,
+      AlgorandPlan.Check isDone,
+      AlgorandPlan.Task task)
+      throws IOException {
+    long locked = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
+    return new AlgorandPlan.Step(
+        action + ", which locks " + algo(locked),
+        AlgodEndpoint.cost(calls, node.params()) + minimumBalance,
+        isDone,
+        () -> {
+          try {
+            task.execute();
+          } catch (AlgodException failed) {
+            throw new IOException(
+                "could not "
+                    + action
+                    + ": "
+                    + failed.getMessage()
+                    + "; repeat the command to resume",
+                failed);
+          }
+        });
+  }
+
+  private static IOException lagging() {
+    return new IOException(
+        "algod does not list the new applications yet; repeat the command to resume");
+  }
 }

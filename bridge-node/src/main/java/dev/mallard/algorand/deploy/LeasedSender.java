@@ -1,27 +1,31 @@
 package dev.mallard.algorand.deploy;
 
-import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.account.AlgodEndpoint;
+import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import java.io.IOException;
-import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import java.util.ArrayList;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+
 /**
- * Sends a step's group so that it takes effect once, even if the group of a killed or concurrent run is still in a pool.
+ * Sends a step's group so that it takes effect once, even if the group of a killed or concurrent
+ * run is still in a pool.
  *
- * <p>All groups of a step have the same lease, and expire at the next multiple of 1,000 rounds. Two groups with the same expiry exclude each other by the lease.
- * A group with an earlier expiry is already in a block or has expired when this class checks whether the step is done.
+ * <p>All groups of a step have the same lease, and expire at the next multiple of 1,000 rounds. Two
+ * groups with the same expiry exclude each other by the lease. A group with an earlier expiry is
+ * already in a block or has expired when this class checks whether the step is done.
  */
 record LeasedSender(AlgodEndpoint node) {
   private static final int ATTEMPTS = 10;
 
   /** Matches the refusals of a group that has a competitor, or has expired. */
-  private static final Pattern TEMPORARY = Pattern.compile("overlapping lease|already in ledger|txn dead|group expired");
+  private static final Pattern TEMPORARY =
+      Pattern.compile("overlapping lease|already in ledger|txn dead|group expired");
 
   /** Builds a step's calls from the current state. */
   @FunctionalInterface
@@ -37,24 +41,35 @@ record LeasedSender(AlgodEndpoint node) {
   /**
    * Returns when the step is done.
    *
-   * @param step a text that is equal in all runs that take this step, from which the lease is derived
+   * @param step a text that is equal in all runs that take this step, from which the lease is
+   *     derived
    */
-  void complete(String step, AlgorandPlan.Check isDone, GroupPlanner planner, Calls calls) throws IOException {
+  void complete(String step, AlgorandPlan.Check isDone, GroupPlanner planner, Calls calls)
+      throws IOException {
     for (int attempt = 1; ; attempt++) {
       // The state must be read after the round.
       TransactionParams params = aligned(node.params());
-      if (isDone.holds()) { return; }
+      if (isDone.holds()) {
+        return;
+      }
       List<Transaction> group = new ArrayList<>(calls.build());
       group.set(0, group.getFirst().withLease(Sha512t256.hash("Mallard deploy " + step)));
       try {
         node.algod().sendAndWait(planner.plan(group, params).orThrow().signed());
         return;
       } catch (AlgodException.Rejected refused) {
-        if (isDone.holds()) { return; }
-        if (attempt == ATTEMPTS || !TEMPORARY.matcher(String.valueOf(refused.getMessage())).find()) { throw refused; }
+        if (isDone.holds()) {
+          return;
+        }
+        if (attempt == ATTEMPTS
+            || !TEMPORARY.matcher(String.valueOf(refused.getMessage())).find()) {
+          throw refused;
+        }
         node.algod().waitForBlockAfter(params.firstValid());
       } catch (AlgodException.NotFound lost) {
-        if (attempt == ATTEMPTS) { throw lost; }
+        if (attempt == ATTEMPTS) {
+          throw lost;
+        }
       }
     }
   }

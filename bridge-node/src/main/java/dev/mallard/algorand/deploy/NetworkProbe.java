@@ -1,29 +1,29 @@
 package dev.mallard.algorand.deploy;
 
-import dev.mallard.chain.algorand.internal.tx.Group;
-import java.util.Optional;
 import dev.mallard.algorand.account.AlgodEndpoint;
-import java.time.Duration;
-import java.util.Comparator;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
-import org.apache.tuweni.bytes.Bytes;
+import dev.mallard.algorand.account.AlgorandAccounts;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.NodeStatus;
 import dev.mallard.chain.algorand.internal.algod.Simulation;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
+import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.LogicSignature;
-import dev.mallard.chain.algorand.internal.algod.NodeStatus;
+import dev.mallard.chain.algorand.internal.tx.Programs;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import java.util.Map;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import java.util.stream.Stream;
-import java.io.IOException;
-import dev.mallard.algorand.account.AlgorandAccounts;
-import java.util.Collections;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.deploy.Assessment;
+import dev.mallard.family.deploy.Assessment.Setting;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.mallard.chain.algorand.internal.tx.Programs;
-import java.util.ArrayList;
-import dev.mallard.family.deploy.Assessment.Setting;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
 
 /** Checks whether an Algorand network can be bridged. It needs no account, and sends nothing. */
 record NetworkProbe(AlgodEndpoint node) {
@@ -45,33 +45,59 @@ record NetworkProbe(AlgodEndpoint node) {
 
     Map<String, Setting> profile = new LinkedHashMap<>();
     profile.put("network", setting(node.network(), "the genesis id"));
-    profile.put("genesis-hash", setting(node.genesisHash().toBase64String(), "identifies the network"));
+    profile.put(
+        "genesis-hash", setting(node.genesisHash().toBase64String(), "identifies the network"));
     profile.put("consensus", setting(status.consensusVersion(), "reported by algod"));
-    profile.put("v42-features", setting(missing.isEmpty(), "simulated the largest program with 16 KiB of arguments"));
+    profile.put(
+        "v42-features",
+        setting(missing.isEmpty(), "simulated the largest program with 16 KiB of arguments"));
     profile.put("finality", setting("instant", "Algorand has no reorgs"));
     profile.put("min-fee", setting(params.minFee(), "microALGO for a transaction"));
-    profile.put("blocks-kept", setting(kept, oldest > 1 ? "from round " + oldest : "all so far; unless it is archival, algod keeps about 1,000"));
+    profile.put(
+        "blocks-kept",
+        setting(
+            kept,
+            oldest > 1
+                ? "from round " + oldest
+                : "all so far; unless it is archival, algod keeps about 1,000"));
 
     List<String> problems = new ArrayList<>();
     if (status.isCatchingUp()) {
       problems.add("algod is still catching up: wait until it is in sync");
     }
-    missing.ifPresent(reason -> problems.add(("the network refuses the bridge's transactions (" + reason + ")") + ": it needs consensus v42 or later, which algod 5.0 has"));
+    missing.ifPresent(reason ->
+        problems.add(
+            ("the network refuses the bridge's transactions (" + reason + ")")
+                + ": it needs consensus v42 or later, which algod 5.0 has"));
     String client = node.release().map(release -> "algod " + release).orElse("");
     return new Assessment(
-      ("Algorand network " + node.network()) + (client.isEmpty() ? "" : " (" + client + ")") + (", at round " + status.lastRound()),
-      Optional.empty(), client, Optional.empty(), profile,
-      new Assessment.ValidatorSource("they bond ALGO in the StakeRegistry, because online stake is not locked", Optional.empty(), Optional.empty()),
-      warnings(status, params, oldest), problems);
+        ("Algorand network " + node.network())
+            + (client.isEmpty() ? "" : " (" + client + ")")
+            + (", at round " + status.lastRound()),
+        Optional.empty(),
+        client,
+        Optional.empty(),
+        profile,
+        new Assessment.ValidatorSource(
+            "they bond ALGO in the StakeRegistry, because online stake is not locked",
+            Optional.empty(),
+            Optional.empty()),
+        warnings(status, params, oldest),
+        problems);
   }
 
   private static List<String> warnings(NodeStatus status, TransactionParams params, long oldest) {
     List<String> warnings = new ArrayList<>();
     if (oldest > 1) {
-      warnings.add(("this algod has pruned the blocks before round " + oldest) + ", and slashing, claims and recovery from a long outage need old blocks: set Archival" + " or MaxBlockHistoryLookback in its config.json");
+      warnings.add(
+          ("this algod has pruned the blocks before round " + oldest)
+              + ", and slashing, claims and recovery from a long outage need old blocks: set Archival"
+              + " or MaxBlockHistoryLookback in its config.json");
     }
     if (status.sinceLastRound().compareTo(STALLED) > 0) {
-      warnings.add(("algod has seen no block for " + status.sinceLastRound().toSeconds() + " s") + ": it is disconnected or in dev mode, or the network has halted");
+      warnings.add(
+          ("algod has seen no block for " + status.sinceLastRound().toSeconds() + " s")
+              + ": it is disconnected or in dev mode, or the network has halted");
     }
     if (params.feePerByte() > 0) {
       warnings.add("algod's transaction pool is congested, which delays deliveries");
@@ -80,19 +106,35 @@ record NetworkProbe(AlgodEndpoint node) {
   }
 
   /**
-   * Returns why the network refuses a transaction with the bridge's AVM version, largest program and longest arguments.
-   * Algod checks these before the balance, so a failure to pay the fee shows that they have passed. No account can afford the fee, so funding the sender does not change the result.
+   * Returns why the network refuses a transaction with the bridge's AVM version, largest program
+   * and longest arguments. Algod checks these before the balance, so a failure to pay the fee shows
+   * that they have passed. No account can afford the fee, so funding the sender does not change the
+   * result.
    */
   private Optional<String> missingFeature(TransactionParams params) throws AlgodException {
-    Programs largest = Stream.of(CompiledApp.OUTBOX, CompiledApp.INBOX, CompiledApp.REGISTRY).map(CompiledApp::programs).max(Comparator.comparingInt(programs -> programs.approval().size())).orElseThrow();
+    Programs largest =
+        Stream.of(CompiledApp.OUTBOX, CompiledApp.INBOX, CompiledApp.REGISTRY)
+            .map(CompiledApp::programs)
+            .max(Comparator.comparingInt(programs -> programs.approval().size()))
+            .orElseThrow();
     Bytes avmVersion = largest.approval().slice(0, 1);
-    Transaction trial = Transaction.create(LogicSignature.of(Bytes.concatenate(avmVersion, APPROVE)), largest, Collections.nCopies(ARGUMENTS, Bytes.wrap(new byte[ARGUMENT_BYTES]))).withFee(2 * AlgorandAccounts.SUPPLY);
+    Transaction trial =
+        Transaction.create(
+                LogicSignature.of(Bytes.concatenate(avmVersion, APPROVE)),
+                largest,
+                Collections.nCopies(ARGUMENTS, Bytes.wrap(new byte[ARGUMENT_BYTES])))
+            .withFee(2 * AlgorandAccounts.SUPPLY);
     try {
-      return node.algod().simulate(new Group(List.of(trial), params), Simulation.Mode.STRICT).failure().filter(reason -> !reason.contains("overspend"));
+      return node.algod()
+          .simulate(new Group(List.of(trial), params), Simulation.Mode.STRICT)
+          .failure()
+          .filter(reason -> !reason.contains("overspend"));
     } catch (AlgodException.Rejected refused) {
       return Optional.of(String.valueOf(refused.getMessage()));
     }
   }
 
-  private static Setting setting(Object value, String evidence) { return new Setting(Optional.of(value.toString()), evidence); }
+  private static Setting setting(Object value, String evidence) {
+    return new Setting(Optional.of(value.toString()), evidence);
+  }
 }

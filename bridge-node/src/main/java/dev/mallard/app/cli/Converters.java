@@ -1,10 +1,10 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.family.AccountAddress;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
+import dev.mallard.family.AccountAddress;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;

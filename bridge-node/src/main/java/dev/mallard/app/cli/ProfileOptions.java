@@ -1,18 +1,14 @@
 package dev.mallard.app.cli;
 
-import java.util.LinkedHashMap;
-import dev.mallard.chain.evm.ChainProfile;
-import dev.mallard.chain.evm.ProfileKey;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options that override the automatically detected
- * properties of an EVM chain such as its finality rule.
+ * The options that override the automatically detected properties of an EVM chain such as its
+ * finality rule.
  */
 public final class ProfileOptions extends CommandSupport {
   @Option(
@@ -30,13 +26,14 @@ public final class ProfileOptions extends CommandSupport {
       description = "Override a setting that `mallard probe` shows; may be repeated.")
   private Map<String, String> settings = new HashMap<>();
 
-/** Returns the overrides by name. */
-public Map<String, String> settings() {
-  Map<String, String> values = new LinkedHashMap<>(settings);
-  if (finality != null) {
-    require(!values.containsKey("finality"), "give --finality or --profile finality=..., not both");
-    values.put("finality", finality);
+  /** Returns the overrides by name. */
+  public Map<String, String> settings() {
+    Map<String, String> values = new LinkedHashMap<>(settings);
+    if (finality != null) {
+      require(
+          !values.containsKey("finality"), "give --finality or --profile finality=..., not both");
+      values.put("finality", finality);
+    }
+    return values;
   }
-  return values;
-}
 }

@@ -20,7 +20,7 @@ public final class WritableChains implements AutoCloseable {
 
   /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
   public static ChainClient connect(ChainFile file) throws IOException {
-return ChainClient.connectChecked(file);
+    return ChainClient.connectChecked(file);
   }
 
   public WritableChain open(ChainFile file) throws IOException {

@@ -1,51 +1,75 @@
 package dev.mallard.evm.account;
 
+import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.account.AccountClient;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
-import java.util.Optional;
-import dev.mallard.family.account.AccountClient;
-import dev.mallard.evm.client.ChainClient;
 import java.io.IOException;
-import dev.mallard.family.chain.Plan;
-import java.util.function.BiConsumer;
-import java.util.List;
-import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.config.input.Eip55;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.config.input.Amounts;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import dev.mallard.evm.client.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Reads balances and pays externally owned accounts on an EVM chain. */
 record EvmAccountClient(ChainClient chain) implements AccountClient {
   private static final long TRANSFER_GAS = 21_000;
 
-  @Override public Optional<Long> id() { return Optional.of(chain.chainId()); }
-
-  @Override public String name() { return Long.toString(chain.chainId()); }
-
-  @Override public String network() { return name(); }
-
-  @Override public AccountClient.Balance balance(BridgeAddress key) throws IOException { return new AccountClient.Balance(chain.balance(key.toHex()), Optional.empty()); }
+  @Override
+  public Optional<Long> id() {
+    return Optional.of(chain.chainId());
+  }
 
   @Override
-  public Plan planPayments(BridgeKey payer, List<String> recipients, BigInteger amount, BiConsumer<String, String> onPaid) throws IOException {
+  public String name() {
+    return Long.toString(chain.chainId());
+  }
+
+  @Override
+  public String network() {
+    return name();
+  }
+
+  @Override
+  public AccountClient.Balance balance(BridgeAddress key) throws IOException {
+    return new AccountClient.Balance(chain.balance(key.toHex()), Optional.empty());
+  }
+
+  @Override
+  public Plan planPayments(
+      BridgeKey payer,
+      List<String> recipients,
+      BigInteger amount,
+      BiConsumer<String, String> onPaid)
+      throws IOException {
     Wallet wallet = Wallet.open(chain, payer);
     List<Step> steps = new ArrayList<>();
     for (String to : recipients) {
       BridgeAddress recipient = Eip55.parse(to);
-    if (chain.isContract(recipient.toHex())) {
-      throw new IOException(
-          to
-              + " is a contract on chain "
-              + chain.chainId()
-              + ", where the tokens may be lost: use a wallet for it");
-    }
-steps.add(new Step("send " + Amounts.ofWei(amount) + " native tokens to " + to + " on chain " + name(), TRANSFER_GAS, () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount))));
+      if (chain.isContract(recipient.toHex())) {
+        throw new IOException(
+            to
+                + " is a contract on chain "
+                + chain.chainId()
+                + ", where the tokens may be lost: use a wallet for it");
+      }
+      steps.add(
+          new Step(
+              "send " + Amounts.ofWei(amount) + " native tokens to " + to + " on chain " + name(),
+              TRANSFER_GAS,
+              () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount))));
     }
     return new TransactionPlan(wallet, amount.multiply(BigInteger.valueOf(steps.size())), steps);
   }
 
-  @Override public void close() { chain.close(); }
+  @Override
+  public void close() {
+    chain.close();
+  }
 }

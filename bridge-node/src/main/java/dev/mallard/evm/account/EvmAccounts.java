@@ -1,26 +1,45 @@
 package dev.mallard.evm.account;
 
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.account.Accounts;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.config.input.Eip55;
-import dev.mallard.family.account.AccountClient;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.chain.evm.ChainProfile;
+
 /** Addresses, balances and payments on EVM chains. */
 public final class EvmAccounts implements Accounts {
-  @Override public String label() { return "Address"; }
+  @Override
+  public String label() {
+    return "Address";
+  }
 
-  @Override public String addressOf(BridgeAddress key) { return Eip55.checksummed(key); }
+  @Override
+  public String addressOf(BridgeAddress key) {
+    return Eip55.checksummed(key);
+  }
 
-  @Override public boolean resemblesAddress(String text) { return text.matches("0[xX].*|[0-9a-fA-F]+"); }
+  @Override
+  public boolean resemblesAddress(String text) {
+    return text.matches("0[xX].*|[0-9a-fA-F]+");
+  }
 
-  @Override public String parseAddress(String text) { return Eip55.checksummed(Eip55.parse(text)); }
+  @Override
+  public String parseAddress(String text) {
+    return Eip55.checksummed(Eip55.parse(text));
+  }
 
-  @Override public AccountClient connect(ChainDescriptor file) throws IOException { return new EvmAccountClient(ChainClient.connectChecked((ChainFile) file)); }
+  @Override
+  public AccountClient connect(ChainDescriptor file) throws IOException {
+    return new EvmAccountClient(ChainClient.connectChecked((ChainFile) file));
+  }
 
-  @Override public AccountClient connect(URI rpc) throws IOException { return new EvmAccountClient(EvmDetection.connect(rpc, ChainProfile.NONE)); }
+  @Override
+  public AccountClient connect(URI rpc) throws IOException {
+    return new EvmAccountClient(EvmDetection.connect(rpc, ChainProfile.NONE));
+  }
 }

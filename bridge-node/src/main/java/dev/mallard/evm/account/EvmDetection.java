@@ -1,11 +1,12 @@
 package dev.mallard.evm.account;
 
-import dev.mallard.evm.client.ChainClient;
-import java.io.IOException;
-import java.util.regex.Pattern;
-import java.net.URI;
-import dev.mallard.family.chain.UnrecognizedNodeException;
 import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.family.chain.UnrecognizedNodeException;
+import java.io.IOException;
+import java.net.URI;
+import java.util.regex.Pattern;
+
 /** Tells a URL that serves no JSON-RPC from a failing EVM node. */
 public final class EvmDetection {
   /** A REST API gives one of these responses to a JSON-RPC request. */
@@ -22,9 +23,14 @@ public final class EvmDetection {
     }
   }
 
-  /** Returns the failure, as an {@link UnrecognizedNodeException} if its cause allows for another family. */
+  /**
+   * Returns the failure, as an {@link UnrecognizedNodeException} if its cause allows for another
+   * family.
+   */
   public static IOException classify(IOException failure) {
-    return failure.getCause() instanceof IOException cause && NO_JSON_RPC.matcher(String.valueOf(cause.getMessage())).lookingAt()
-      ? new UnrecognizedNodeException(String.valueOf(failure.getMessage()), cause) : failure;
+    return failure.getCause() instanceof IOException cause
+            && NO_JSON_RPC.matcher(String.valueOf(cause.getMessage())).lookingAt()
+        ? new UnrecognizedNodeException(String.valueOf(failure.getMessage()), cause)
+        : failure;
   }
 }

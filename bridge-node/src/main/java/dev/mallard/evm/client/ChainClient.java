@@ -96,7 +96,7 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
- public static ChainClient connectChecked(ChainFile file) throws IOException {
+  public static ChainClient connectChecked(ChainFile file) throws IOException {
     ChainClient chain = connect(file);
     if (chain.chainId() != file.id().value()) {
       chain.close();
@@ -108,7 +108,7 @@ public final class ChainClient implements AutoCloseable {
               + ": correct it");
     }
     return chain;
-}
+  }
 
   /** Connects to the chain of a chain file, with the file's profile overrides. */
   public static ChainClient connect(ChainFile file) throws IOException {

@@ -1,6 +1,5 @@
 package dev.mallard.evm.deploy;
 
-import dev.mallard.family.deploy.RuleText;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 
@@ -18,6 +17,7 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.CosmosSource;
 import dev.mallard.evm.stake.CustomSource;
 import dev.mallard.evm.stake.Source;
+import dev.mallard.family.deploy.RuleText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -116,7 +116,10 @@ public record ContractDeployment(
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
     if (!deployment.isDeployed(deployment.bridge())) {
-lines.addAll(RuleText.roles(Keys.toChecksumAddress(deployment.wallet().address()), Keys.toChecksumAddress(guardian)));
+      lines.addAll(
+          RuleText.roles(
+              Keys.toChecksumAddress(deployment.wallet().address()),
+              Keys.toChecksumAddress(guardian)));
     }
     if (!deployment.isDeployed(deployment.registry())) {
       lines.addAll(rules.describe());

@@ -1,8 +1,8 @@
 package dev.mallard.evm.deploy;
 
-import dev.mallard.family.deploy.RuleText;
-import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.deploy.DefaultRules;
+import dev.mallard.family.deploy.RuleText;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -130,8 +130,11 @@ public record RegistryRules(
 
   /** Returns the rules as lines of text for the operator. */
   List<String> describe() {
- boolean usesBonds = stakeLocation == StakeLocation.REGISTRY;
- return List.of(RuleText.validators(usesBonds, Amounts.ofWei(bondMin), validatorsMax), RuleText.epochs(epochMin, epochMax), RuleText.trust(usesBonds, trustingPeriod, evidencePeriod));
+    boolean usesBonds = stakeLocation == StakeLocation.REGISTRY;
+    return List.of(
+        RuleText.validators(usesBonds, Amounts.ofWei(bondMin), validatorsMax),
+        RuleText.epochs(epochMin, epochMax),
+        RuleText.trust(usesBonds, trustingPeriod, evidencePeriod));
   }
 
   /**
@@ -148,7 +151,8 @@ public record RegistryRules(
               + RuleText.duration(epochMin)
               + Safeguards.NEEDS_TEST_FLAG);
     }
-    if (location == StakeLocation.REGISTRY && evidence.compareTo(DefaultRules.EVIDENCE_PERIOD) < 0) {
+    if (location == StakeLocation.REGISTRY
+        && evidence.compareTo(DefaultRules.EVIDENCE_PERIOD) < 0) {
       lines.add(
           "a departed validator stays slashable for only "
               + RuleText.duration(evidence)

@@ -1,13 +1,13 @@
 package dev.mallard.evm.deploy;
 
-import java.util.Optional;
-import dev.mallard.family.deploy.RuleText;
-import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.deploy.DefaultRules;
+import dev.mallard.family.deploy.RuleText;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The deployment parameters that protect holders from administrators and from new stake.
@@ -24,8 +24,6 @@ public record Safeguards(
   /** The values that the contracts have unless the deployer sets others. */
   public static final Safeguards DEFAULT =
       new Safeguards(DefaultRules.NOTICE, BigInteger.ZERO, DefaultRules.GROWTH, false);
-
-
 
   /** Ends the warning of a setting that {@code mallard deploy} accepts only with that flag. */
   static final String NEEDS_TEST_FLAG =
@@ -54,7 +52,8 @@ public record Safeguards(
             ? "a stake of " + Amounts.ofWei(stakeFloor) + " native tokens"
             : "a total weight of " + Amounts.ofWei(stakeFloor);
     return (usesBonds ? RuleText.growth(growth) + "; " : "")
-        + RuleText.membership(stakeFloor.signum() == 0 ? Optional.empty() : Optional.of(floor), needsAdmission);
+        + RuleText.membership(
+            stakeFloor.signum() == 0 ? Optional.empty() : Optional.of(floor), needsAdmission);
   }
 
   /**
@@ -79,5 +78,4 @@ public record Safeguards(
   private boolean isGrowthFast() {
     return growth.compareTo(DEFAULT.growth) < 0;
   }
-
 }

@@ -1,6 +1,5 @@
 package dev.mallard.evm.deploy;
 
-import dev.mallard.family.deploy.RuleText;
 import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 
@@ -10,6 +9,7 @@ import dev.mallard.evm.stake.CoverageReader;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.SourceTrial;
 import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.family.deploy.RuleText;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

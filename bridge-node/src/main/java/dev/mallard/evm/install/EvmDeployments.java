@@ -1,33 +1,28 @@
 package dev.mallard.evm.install;
 
-import dev.mallard.family.deploy.Deployments;
-import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.evm.deploy.ChainPreflight;
-import dev.mallard.family.deploy.Feedback;
-import dev.mallard.family.deploy.Assessment;
-import java.util.HashMap;
-import dev.mallard.evm.account.EvmDetection;
-import dev.mallard.family.deploy.DeployTarget;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.account.EvmDetection;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.stake.Sources;
-import dev.mallard.guide.StakeSource;
+import dev.mallard.family.deploy.Assessment;
+import dev.mallard.family.deploy.DeployRequest;
+import dev.mallard.family.deploy.DeployTarget;
+import dev.mallard.family.deploy.Deployments;
+import dev.mallard.family.deploy.Feedback;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-
 
 /** Probes EVM chains, and deploys the contracts on them. */
 public final class EvmDeployments implements Deployments {
@@ -35,11 +30,19 @@ public final class EvmDeployments implements Deployments {
 
   @Override
   public List<String> ownOptions() {
-    return List.of("--finality", "--profile", "--token", "--stake-module", "--validator-contract", "--validator", "--unbonding-days");
+    return List.of(
+        "--finality",
+        "--profile",
+        "--token",
+        "--stake-module",
+        "--validator-contract",
+        "--validator",
+        "--unbonding-days");
   }
 
   @Override
-  public Assessment probe(URI rpc, Map<String, String> profile, Feedback feedback) throws IOException {
+  public Assessment probe(URI rpc, Map<String, String> profile, Feedback feedback)
+      throws IOException {
     EvmNode node = new EvmNode(rpc, override(ChainProfile.NONE, profile, feedback));
     long chainId;
     try {
@@ -58,9 +61,20 @@ public final class EvmDeployments implements Deployments {
   public DeployTarget open(DeployRequest request, Feedback feedback) throws IOException {
     StakeSelection stake = new StakeSelection(request.stake(), feedback);
     stake.validate();
-    Optional<ChainFile> existing = request.existing().filter(ChainFile.class::isInstance).map(ChainFile.class::cast);
-    ChainProfile overrides = override(existing.map(ChainFile::profile).orElse(ChainProfile.NONE), request.profile(), feedback);
-    return new EvmTarget(EvmDetection.connect(request.rpc(), overrides), request, existing, overrides, stake, feedback);
+    Optional<ChainFile> existing =
+        request.existing().filter(ChainFile.class::isInstance).map(ChainFile.class::cast);
+    ChainProfile overrides =
+        override(
+            existing.map(ChainFile::profile).orElse(ChainProfile.NONE),
+            request.profile(),
+            feedback);
+    return new EvmTarget(
+        EvmDetection.connect(request.rpc(), overrides),
+        request,
+        existing,
+        overrides,
+        stake,
+        feedback);
   }
 
   private static IOException probeFailure(EvmNode node, IOException cause) {
@@ -70,25 +84,44 @@ public final class EvmDeployments implements Deployments {
   private static Assessment assess(long chainId, ProbeReport report, Sources.Detection validators) {
     Map<String, Assessment.Setting> profile = new LinkedHashMap<>();
     for (ProfileKey key : ProfileKey.values()) {
-      profile.put(key.toString(), new Assessment.Setting(Optional.ofNullable(report.profile().settings().get(key)), report.evidence().getOrDefault(key, "not set")));
+      profile.put(
+          key.toString(),
+          new Assessment.Setting(
+              Optional.ofNullable(report.profile().settings().get(key)),
+              report.evidence().getOrDefault(key, "not set")));
     }
     return new Assessment(
-      ("Chain " + chainId) + (report.client().isEmpty() ? "" : " (" + report.client() + ")") + (", gas at " + Amounts.format(report.gasPrice(), GWEI_DECIMALS) + " gwei"),
-      Optional.of(chainId), report.client(), Optional.of(report.gasPrice()), profile,
-      new Assessment.ValidatorSource(validators.advise(RegistryRules.UNBONDING_MIN), validators.kind(), validators.failure().map(_ -> validators.describe())),
-      report.warnings(), ChainPreflight.problems(report));
+        ("Chain " + chainId)
+            + (report.client().isEmpty() ? "" : " (" + report.client() + ")")
+            + (", gas at " + Amounts.format(report.gasPrice(), GWEI_DECIMALS) + " gwei"),
+        Optional.of(chainId),
+        report.client(),
+        Optional.of(report.gasPrice()),
+        profile,
+        new Assessment.ValidatorSource(
+            validators.advise(RegistryRules.UNBONDING_MIN),
+            validators.kind(),
+            validators.failure().map(_ -> validators.describe())),
+        report.warnings(),
+        ChainPreflight.problems(report));
   }
 
   /** Returns {@code base} with the overrides applied. An invalid override is a usage error. */
-  private static ChainProfile override(ChainProfile base, Map<String, String> overrides, Feedback feedback) {
+  private static ChainProfile override(
+      ChainProfile base, Map<String, String> overrides, Feedback feedback) {
     Map<ProfileKey, String> values = new HashMap<>(base.settings());
     overrides.forEach((name, value) -> values.put(key(name, feedback), value));
-    return ChainProfile.read(key -> Optional.ofNullable(values.get(key)), (key, remedy) -> {
+    return ChainProfile.read(
+        key -> Optional.ofNullable(values.get(key)),
+        (key, remedy) -> {
           throw feedback.usageError(key + " '" + values.get(key) + "': " + remedy);
         });
   }
 
   private static ProfileKey key(String name, Feedback feedback) {
-    return ProfileKey.find(name).orElseThrow(() -> feedback.usageError("--profile '" + name + "' is not one of " + List.of(ProfileKey.values())));
+    return ProfileKey.find(name)
+        .orElseThrow(() ->
+            feedback.usageError(
+                "--profile '" + name + "' is not one of " + List.of(ProfileKey.values())));
   }
 }

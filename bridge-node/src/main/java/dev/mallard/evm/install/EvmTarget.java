@@ -1,23 +1,18 @@
 package dev.mallard.evm.install;
 
-import dev.mallard.keys.BridgeKey;
-import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.evm.deploy.ChainPreflight;
-import dev.mallard.family.deploy.Feedback;
-import dev.mallard.family.deploy.DefaultRules;
-import dev.mallard.config.input.Eip55;
-import dev.mallard.family.deploy.DeployTarget;
 import static dev.mallard.evm.client.ContractViews.callView;
+
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.config.input.Urls;
+import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.DeployedSettings;
 import dev.mallard.evm.deploy.RegistryRules;
@@ -25,57 +20,63 @@ import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.SourceTrial;
-import dev.mallard.family.chain.PrivateRpcFile;
+import dev.mallard.family.deploy.DefaultRules;
+import dev.mallard.family.deploy.DeployRequest;
+import dev.mallard.family.deploy.DeployTarget;
+import dev.mallard.family.deploy.Feedback;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-
 
 /** Plans the deployment of the contracts and the ERC-7786 gateway on an EVM chain. */
-record EvmTarget(ChainClient chain, DeployRequest request, Optional<ChainFile> existing, ChainProfile overrides, StakeSelection stake, Feedback feedback) implements DeployTarget {
+record EvmTarget(
+    ChainClient chain,
+    DeployRequest request,
+    Optional<ChainFile> existing,
+    ChainProfile overrides,
+    StakeSelection stake,
+    Feedback feedback)
+    implements DeployTarget {
   @Override
   public void requireBridgeable() throws IOException {
     ChainPreflight.require(chain, feedback::println);
-      feedback.println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
-}
+    feedback.println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
+  }
 
   @Override
   public DeployTarget.Draft draft(BridgeKey administrator) throws IOException {
     BigInteger stakeMin = Amounts.toWei(request.rules().bondMin().orElse(DefaultRules.BOND_MIN));
     Safeguards safeguards = safeguards();
-      Wallet admin = Wallet.open(chain, administrator);
-      ChainFile plan = plan(admin);
-      WritableChain here = new WritableChain(plan, chain, admin);
-      Optional<Source> source = stake.source(admin);
-      boolean hasRegistry = here.isDeployed(here.registry());
-      boolean isUnbound = !hasRegistry || isAdapterMissing(here, source);
-      if (isUnbound) {
-        stake.test(source, here, stakeMin);
-      }
-      RegistryRules rules = stake.rules(source, stakeMin, hasRegistry);
-      if (isUnbound && source.isPresent()) {
-        SourceTrial.warnings(
-                source.get(), plan.registry(), rules.weightMax(), safeguards.stakeFloor())
-            .forEach(feedback::warn);
-      }
-      ContractDeployment deployment =
-          new ContractDeployment(
-              here,
-              guardian().map(BridgeAddress::toHex).orElse(admin.address()),
-              rules,
-              safeguards,
-              source);
-      requireUnchangedSettings(new DeployedSettings(here), rules, source);
+    Wallet admin = Wallet.open(chain, administrator);
+    ChainFile plan = plan(admin);
+    WritableChain here = new WritableChain(plan, chain, admin);
+    Optional<Source> source = stake.source(admin);
+    boolean hasRegistry = here.isDeployed(here.registry());
+    boolean isUnbound = !hasRegistry || isAdapterMissing(here, source);
+    if (isUnbound) {
+      stake.test(source, here, stakeMin);
+    }
+    RegistryRules rules = stake.rules(source, stakeMin, hasRegistry);
+    if (isUnbound && source.isPresent()) {
+      SourceTrial.warnings(
+              source.get(), plan.registry(), rules.weightMax(), safeguards.stakeFloor())
+          .forEach(feedback::warn);
+    }
+    ContractDeployment deployment =
+        new ContractDeployment(
+            here,
+            guardian().map(BridgeAddress::toHex).orElse(admin.address()),
+            rules,
+            safeguards,
+            source);
+    requireUnchangedSettings(new DeployedSettings(here), rules, source);
 
     List<String> notes = new ArrayList<>();
     List<Step> steps = new ArrayList<>(deployment.transactionPlan().steps());
@@ -83,15 +84,23 @@ record EvmTarget(ChainClient chain, DeployRequest request, Optional<ChainFile> e
     request.describePrivateRpc(plan.rpc(), plan.publicRpc()).ifPresent(notes::add);
     if (existing.isPresent() && !existing.get().tokens().equals(plan.tokens())) {
       notes.add(
-        request.file()
+          request.file()
               + " lists more tokens now: `mallard connect` registers them, or `mallard token add`"
               + " after the hand-over.");
     }
-return new DeployTarget.Draft(plan.id(), deployment.describePermanent(), deployment.describeSafeguards(), notes, Optional.of(plan), admin.plan(steps));
+    return new DeployTarget.Draft(
+        plan.id(),
+        deployment.describePermanent(),
+        deployment.describeSafeguards(),
+        notes,
+        Optional.of(plan),
+        admin.plan(steps));
   }
 
   @Override
-  public void close() { chain.close(); }
+  public void close() {
+    chain.close();
+  }
 
   /**
    * Returns the step that deploys the ERC-7786 gateway. It must run after the other deployment
@@ -116,12 +125,17 @@ return new DeployTarget.Draft(plan.id(), deployment.describePermanent(), deploym
     return List.of(GatewayContract.installStep(end, installed -> installed.write(file)));
   }
 
-
-  private Optional<BridgeAddress> guardian() { return request.rules().guardian().map(Eip55::parse); }
+  private Optional<BridgeAddress> guardian() {
+    return request.rules().guardian().map(Eip55::parse);
+  }
 
   private Safeguards safeguards() {
     DeployRequest.Rules rules = request.rules();
-    return new Safeguards(rules.notice().orElse(DefaultRules.NOTICE), Amounts.toWei(rules.stakeFloor().orElse(BigDecimal.ZERO)), rules.growth().orElse(DefaultRules.GROWTH), rules.needsAdmission());
+    return new Safeguards(
+        rules.notice().orElse(DefaultRules.NOTICE),
+        Amounts.toWei(rules.stakeFloor().orElse(BigDecimal.ZERO)),
+        rules.growth().orElse(DefaultRules.GROWTH),
+        rules.needsAdmission());
   }
 
   /** Returns whether this run resumes one that deployed the StakeRegistry but not its adapter. */
@@ -142,11 +156,11 @@ return new DeployTarget.Draft(plan.id(), deployment.describePermanent(), deploym
     stake.requireUnchanged(deployed, rules, source);
   }
 
-private ChainFile plan(Wallet admin) throws IOException {
- URI rpc = request.rpc();
+  private ChainFile plan(Wallet admin) throws IOException {
+    URI rpc = request.rpc();
     if (existing.isPresent() && existing.get().id().value() != chain.chainId()) {
       throw new IOException(
-        request.file()
+          request.file()
               + " describes chain "
               + existing.get().id()
               + ", and "

@@ -1,8 +1,5 @@
 package dev.mallard.evm.install;
 
-import dev.mallard.family.deploy.Feedback;
-import dev.mallard.family.deploy.StakeChoice;
-import dev.mallard.family.deploy.StakeChoice.Place;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
@@ -15,6 +12,9 @@ import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.SourceTrial;
 import dev.mallard.evm.stake.Sources;
 import dev.mallard.evm.stake.StakeTrust;
+import dev.mallard.family.deploy.Feedback;
+import dev.mallard.family.deploy.StakeChoice;
+import dev.mallard.family.deploy.StakeChoice.Place;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
@@ -23,11 +23,12 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and tests the chosen source of the validators' weights, and derives the registry's rules. */
+/**
+ * Finds and tests the chosen source of the validators' weights, and derives the registry's rules.
+ */
 final class StakeSelection {
   private final StakeChoice choice;
   private final Feedback feedback;
@@ -37,8 +38,12 @@ final class StakeSelection {
   private final @Nullable Integer unbondingDays;
 
   StakeSelection(StakeChoice choice, Feedback feedback) {
-    this.choice = choice; this.feedback = feedback; this.place = choice.place().orElse(Place.BONDS);
-    this.validatorContract = choice.validatorContract().orElse(null); this.module = choice.module().orElse(null); this.unbondingDays = choice.unbondingDays().orElse(null);
+    this.choice = choice;
+    this.feedback = feedback;
+    this.place = choice.place().orElse(Place.BONDS);
+    this.validatorContract = choice.validatorContract().orElse(null);
+    this.module = choice.module().orElse(null);
+    this.unbondingDays = choice.unbondingDays().orElse(null);
   }
 
   /** Throws a usage error if the choice can work on no chain. */
@@ -47,7 +52,7 @@ final class StakeSelection {
     if (place == Place.STAKING_MODULE) {
       requireUsableUnbondingDays();
     }
-}
+  }
 
   private void requireUsableUnbondingDays() {
     if (unbondingDays != null) {
@@ -103,7 +108,8 @@ final class StakeSelection {
     if (found.failure().isPresent()) {
       feedback.println("Note: " + found.describe() + ".");
     } else if (found.kind().isPresent() && !found.kind().equals(source.map(Source::kind))) {
-      feedback.println("Note: " + found.advise(RegistryRules.UNBONDING_MIN) + ". This choice is permanent.");
+      feedback.println(
+          "Note: " + found.advise(RegistryRules.UNBONDING_MIN) + ". This choice is permanent.");
     }
     if (source.isPresent()) {
       SourceTrial.require(source.get(), planned.file().registry(), stakeMin);
@@ -136,8 +142,8 @@ final class StakeSelection {
     } else {
       rules = rules(source.get(), stakeMin);
     }
-choice.requireEpochWithin(rules.epochMax(), feedback);
-return choice.epochMin().map(rules::withEpochMin).orElse(rules);
+    choice.requireEpochWithin(rules.epochMax(), feedback);
+    return choice.epochMin().map(rules::withEpochMin).orElse(rules);
   }
 
   private RegistryRules rules(Source source, BigInteger stakeMin) throws IOException {

@@ -1,4 +1,6 @@
-/** Probes an EVM chain, and plans the deployment of the contracts and the gateway from the options. */
+/**
+ * Probes an EVM chain, and plans the deployment of the contracts and the gateway from the options.
+ */
 @NullMarked
 package dev.mallard.evm.install;
 

@@ -1,13 +1,14 @@
 package dev.mallard.family.account;
 
+import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
-import java.util.Optional;
 import java.io.IOException;
-import dev.mallard.family.chain.Plan;
-import java.util.function.BiConsumer;
-import java.util.List;
 import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
 /** A connection for reading balances and making payments. Amounts are in the smallest unit. */
 public interface AccountClient extends AutoCloseable {
   /** Returns the chain's id, or empty if only a chain file can tell it. */
@@ -27,7 +28,12 @@ public interface AccountClient extends AutoCloseable {
    *
    * @param onPaid receives the recipient and the transaction id of each confirmed payment
    */
-  Plan planPayments(BridgeKey payer, List<String> recipients, BigInteger amount, BiConsumer<String, String> onPaid) throws IOException;
+  Plan planPayments(
+      BridgeKey payer,
+      List<String> recipients,
+      BigInteger amount,
+      BiConsumer<String, String> onPaid)
+      throws IOException;
 
   @Override
   void close();

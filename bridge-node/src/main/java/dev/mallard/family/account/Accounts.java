@@ -1,9 +1,10 @@
 package dev.mallard.family.account;
 
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
-import dev.mallard.family.chain.ChainDescriptor;
+
 /** A family's operations for balances and payments in the native token. */
 public interface Accounts {
   /** Returns the word that introduces this family's address in the list of a key's addresses. */
@@ -25,6 +26,9 @@ public interface Accounts {
   /** Connects to the chain of a file, and fails if the node serves another chain. */
   AccountClient connect(ChainDescriptor file) throws IOException;
 
-  /** Connects to a chain that has no file. Throws {@code UnrecognizedNodeException} if the node may belong to another family. */
+  /**
+   * Connects to a chain that has no file. Throws {@code UnrecognizedNodeException} if the node may
+   * belong to another family.
+   */
   AccountClient connect(URI rpc) throws IOException;
 }

@@ -1,10 +1,11 @@
 package dev.mallard.family.deploy;
 
-import java.util.Map;
-import java.util.Optional;
-import java.util.List;
 import dev.mallard.guide.StakeSource;
 import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * What a probe has found out about a chain.
  *
@@ -16,7 +17,15 @@ import java.math.BigInteger;
  * @param warnings the conditions that may delay a bridge
  * @param problems the reasons why a bridge cannot run, each with its remedy
  */
-public record Assessment(String headline, Optional<Long> chain, String client, Optional<BigInteger> gasPrice, Map<String, Setting> profile, ValidatorSource validators, List<String> warnings, List<String> problems) {
+public record Assessment(
+    String headline,
+    Optional<Long> chain,
+    String client,
+    Optional<BigInteger> gasPrice,
+    Map<String, Setting> profile,
+    ValidatorSource validators,
+    List<String> warnings,
+    List<String> problems) {
   /** A property, and how it was determined. */
   public record Setting(Optional<String> value, String evidence) {}
 
@@ -26,5 +35,6 @@ public record Assessment(String headline, Optional<Long> chain, String client, O
    * @param kind the chain's own source of validators, if the bridge can use it
    * @param failure why the source could not be detected
    */
-  public record ValidatorSource(String advice, Optional<StakeSource> kind, Optional<String> failure) {}
+  public record ValidatorSource(
+      String advice, Optional<StakeSource> kind, Optional<String> failure) {}
 }

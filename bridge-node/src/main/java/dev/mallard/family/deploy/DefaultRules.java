@@ -1,7 +1,8 @@
 package dev.mallard.family.deploy;
 
-import java.time.Duration;
 import java.math.BigDecimal;
+import java.time.Duration;
+
 /** The production parameters of a deployment with bonds, which are the same in all families. */
 public final class DefaultRules {
   /** The minimum stake of a validator, in whole native tokens. */

@@ -1,27 +1,38 @@
 package dev.mallard.family.deploy;
 
-import java.util.Map;
-import java.util.Optional;
+import dev.mallard.config.input.Urls;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.PrivateRpcFile;
-import java.time.Duration;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import java.net.URI;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.config.input.Urls;
-import java.util.List;
 import java.math.BigDecimal;
-import dev.mallard.family.chain.ChainListing;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /**
- * The options of a deployment. An empty value selects the default, or what an earlier run has deployed.
+ * The options of a deployment. An empty value selects the default, or what an earlier run has
+ * deployed.
  *
  * @param file where the chain file belongs
  * @param existing the content of that file, if it exists
  * @param chain the id for a chain that has none of its own
  * @param profile the settings that override detected ones, by name
  */
-public record DeployRequest(URI rpc, Path file, Optional<ChainDescriptor> existing, Optional<RsmId> chain, ChainListing listing, Map<String, String> profile, List<BridgeAddress> tokens, StakeChoice stake, Rules rules) {
+public record DeployRequest(
+    URI rpc,
+    Path file,
+    Optional<ChainDescriptor> existing,
+    Optional<RsmId> chain,
+    ChainListing listing,
+    Map<String, String> profile,
+    List<BridgeAddress> tokens,
+    StakeChoice stake,
+    Rules rules) {
   /**
    * The contracts' parameters. Amounts are in whole native tokens.
    *
@@ -29,7 +40,14 @@ public record DeployRequest(URI rpc, Path file, Optional<ChainDescriptor> existi
    * @param growth the period in which new bonds may increase the stake by a tenth; zero for no cap
    * @param windowRounds how long an accepted message can be executed
    */
-  public record Rules(Optional<String> guardian, Optional<BigDecimal> bondMin, Optional<BigDecimal> stakeFloor, Optional<Duration> notice, Optional<Duration> growth, boolean needsAdmission, Optional<Long> windowRounds) {}
+  public record Rules(
+      Optional<String> guardian,
+      Optional<BigDecimal> bondMin,
+      Optional<BigDecimal> stakeFloor,
+      Optional<Duration> notice,
+      Optional<Duration> growth,
+      boolean needsAdmission,
+      Optional<Long> windowRounds) {}
 
   /** Returns whether the RPC URL must be kept out of the chain file. */
   public boolean isRpcPrivate() {
@@ -38,11 +56,17 @@ public record DeployRequest(URI rpc, Path file, Optional<ChainDescriptor> existi
 
   /** Returns the note that tells where the private URL is kept, unless it is the public one. */
   public Optional<String> describePrivateRpc(URI used, URI published) {
-    return used.equals(published) ? Optional.empty() : Optional.of(
-      (file + " names the RPC " + published) + "; --public-rpc sets another. Commands here use the private URL in " + (PrivateRpcFile.beside(file).path() + "."));
+    return used.equals(published)
+        ? Optional.empty()
+        : Optional.of(
+            (file + " names the RPC " + published)
+                + "; --public-rpc sets another. Commands here use the private URL in "
+                + (PrivateRpcFile.beside(file).path() + "."));
   }
 
   /** Omits the URL, which may hold secrets. */
   @Override
-  public String toString() { return "DeployRequest[file=" + file + "]"; }
+  public String toString() {
+    return "DeployRequest[file=" + file + "]";
+  }
 }

@@ -1,12 +1,13 @@
 package dev.mallard.family.deploy;
 
-import dev.mallard.keys.BridgeKey;
-import java.util.Optional;
-import java.io.IOException;
-import dev.mallard.family.chain.Plan;
 import dev.mallard.family.chain.ChainDescriptor;
-import java.util.List;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
 /** A connection to the chain on which the contracts are to be deployed. */
 public interface DeployTarget extends AutoCloseable {
   /** Fails if the chain cannot be bridged, and reports any warnings. */
@@ -24,7 +25,14 @@ public interface DeployTarget extends AutoCloseable {
    * @param permanent describes the values that the plan sets permanently
    * @param safeguards describes the protections that the plan sets
    * @param notes further lines for the operator
-   * @param file the chain file to write before the plan runs; empty if the contracts' addresses are not known yet, in which case the plan writes it
+   * @param file the chain file to write before the plan runs; empty if the contracts' addresses are
+   *     not known yet, in which case the plan writes it
    */
-  record Draft(RsmId chain, List<String> permanent, List<String> safeguards, List<String> notes, Optional<ChainDescriptor> file, Plan plan) {}
+  record Draft(
+      RsmId chain,
+      List<String> permanent,
+      List<String> safeguards,
+      List<String> notes,
+      Optional<ChainDescriptor> file,
+      Plan plan) {}
 }

@@ -1,8 +1,9 @@
 package dev.mallard.family.deploy;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+
 /** Describes a deployment's parameters to the operator, in the same words for all families. */
 public final class RuleText {
   /** Follows the description of a value that is unsafe in production. */
@@ -11,12 +12,17 @@ public final class RuleText {
   private RuleText() {}
 
   public static List<String> roles(String administrator, String guardian) {
-    return List.of("the administrator is " + administrator + " until it hands over", "the guardian is " + guardian + " until the administrator names another");
+    return List.of(
+        "the administrator is " + administrator + " until it hands over",
+        "the guardian is " + guardian + " until the administrator names another");
   }
 
   public static String validators(boolean usesBonds, String stakeMin, long validatorsMax) {
-    return (usesBonds ? "validators bond in the StakeRegistry" : "validators have their weight in the chain's consensus")
-      + (", at least " + stakeMin + " each") + (", with at most " + validatorsMax + " validators in a set");
+    return (usesBonds
+            ? "validators bond in the StakeRegistry"
+            : "validators have their weight in the chain's consensus")
+        + (", at least " + stakeMin + " each")
+        + (", with at most " + validatorsMax + " validators in a set");
   }
 
   public static String epochs(Duration min, Duration max) {
@@ -25,24 +31,36 @@ public final class RuleText {
 
   public static String trust(boolean usesBonds, Duration trustingPeriod, Duration evidencePeriod) {
     return ("the trusting period is " + duration(trustingPeriod))
-      + (usesBonds ? ", and a validator stays slashable for " : ", and a validator can be tombstoned for ") + (duration(evidencePeriod) + " more");
+        + (usesBonds
+            ? ", and a validator stays slashable for "
+            : ", and a validator can be tombstoned for ")
+        + (duration(evidencePeriod) + " more");
   }
 
   public static String notice(Duration notice) {
-    return "a remote validator set is replaced only after a notice of " + duration(notice) + (notice.compareTo(DefaultRules.NOTICE) < 0 ? TESTS_ONLY : "");
+    return "a remote validator set is replaced only after a notice of "
+        + duration(notice)
+        + (notice.compareTo(DefaultRules.NOTICE) < 0 ? TESTS_ONLY : "");
   }
 
   public static String growth(Duration growth) {
-    return (growth.isZero() ? "new stake has no cap" : "new bonds may increase the stake by 10 % in " + duration(growth)) + (growth.compareTo(DefaultRules.GROWTH) < 0 ? TESTS_ONLY : "");
+    return (growth.isZero()
+            ? "new stake has no cap"
+            : "new bonds may increase the stake by 10 % in " + duration(growth))
+        + (growth.compareTo(DefaultRules.GROWTH) < 0 ? TESTS_ONLY : "");
   }
 
   /** Describes an epoch's minimum stake, which is empty for the default, and who may join. */
   public static String membership(Optional<String> floor, boolean needsAdmission) {
-    return "an epoch needs " + floor.orElse("half of the first epoch's stake") + (needsAdmission ? "; only admitted owners may join later" : "; any account may join later");
+    return "an epoch needs "
+        + floor.orElse("half of the first epoch's stake")
+        + (needsAdmission
+            ? "; only admitted owners may join later"
+            : "; any account may join later");
   }
 
   /** Formats a duration exactly, in days, hours or seconds. */
-  public  static String duration(Duration time) {
+  public static String duration(Duration time) {
     long days = time.toDays();
     if (days == 0 || !time.equals(Duration.ofDays(days))) {
       boolean isWholeHours = time.toHours() > 1 && time.equals(Duration.ofHours(time.toHours()));

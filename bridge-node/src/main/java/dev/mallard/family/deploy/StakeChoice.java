@@ -1,9 +1,10 @@
 package dev.mallard.family.deploy;
 
 import dev.mallard.stake.BridgeAddress;
-import java.util.Optional;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
+
 /**
  * The chosen source of the validators' weights. An empty value was not given.
  *
@@ -11,9 +12,16 @@ import java.util.Locale;
  * @param module the operator's own adapter
  * @param validator an operator with stake, with which to test that adapter
  */
-public record StakeChoice(Optional<Place> place, Optional<BridgeAddress> validatorContract, Optional<BridgeAddress> module, Optional<BridgeAddress> validator, Optional<Integer> unbondingDays, boolean isTestNetwork, Optional<Duration> epochMin) {
+public record StakeChoice(
+    Optional<Place> place,
+    Optional<BridgeAddress> validatorContract,
+    Optional<BridgeAddress> module,
+    Optional<BridgeAddress> validator,
+    Optional<Integer> unbondingDays,
+    boolean isTestNetwork,
+    Optional<Duration> epochMin) {
   /** Where the validators' stake is held. */
-  public  enum Place {
+  public enum Place {
     BONDS,
     STAKING_MODULE,
     CHAIN;
@@ -24,11 +32,14 @@ public record StakeChoice(Optional<Place> place, Optional<BridgeAddress> validat
     }
   }
 
-
-  public boolean usesBonds() { return place.orElse(Place.BONDS) == Place.BONDS && module.isEmpty(); }
+  public boolean usesBonds() {
+    return place.orElse(Place.BONDS) == Place.BONDS && module.isEmpty();
+  }
 
   /** Throws a usage error if the minimum epoch length exceeds the given maximum. */
   public void requireEpochWithin(Duration epochMax, Feedback feedback) {
-    feedback.require(epochMin.orElse(epochMax).compareTo(epochMax) <= 0, "--epoch-seconds is more than the longest epoch, " + epochMax.toSeconds() + " s");
+    feedback.require(
+        epochMin.orElse(epochMax).compareTo(epochMax) <= 0,
+        "--epoch-seconds is more than the longest epoch, " + epochMax.toSeconds() + " s");
   }
 }

@@ -1,50 +1,28 @@
 package dev.mallard.app.cli.admin;
 
-import dev.mallard.family.deploy.Feedback;
-import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.family.Families;
-import dev.mallard.family.deploy.DefaultRules;
-import dev.mallard.stake.RsmId;
-import dev.mallard.family.deploy.DeployTarget;
-import dev.mallard.family.deploy.DeployRequest;
-import dev.mallard.app.cli.RpcTokenOption;
-import dev.mallard.family.AccountAddress;
-import dev.mallard.family.FamilyDetection;
-import dev.mallard.family.Family;
-import static dev.mallard.evm.client.ContractViews.callView;
-
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.Converters;
-import dev.mallard.app.cli.Preflight;
 import dev.mallard.app.cli.ProfileOptions;
+import dev.mallard.app.cli.RpcTokenOption;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.config.input.Amounts;
-import dev.mallard.config.input.Urls;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.deploy.ContractDeployment;
-import dev.mallard.evm.deploy.DeployedSettings;
-import dev.mallard.evm.deploy.RegistryRules;
-import dev.mallard.evm.deploy.Safeguards;
-import dev.mallard.evm.gateway.GatewayContract;
-import dev.mallard.evm.stake.Source;
-import dev.mallard.evm.stake.SourceTrial;
-import dev.mallard.family.chain.PrivateRpcFile;
+import dev.mallard.family.AccountAddress;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.FamilyDetection;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.deploy.DefaultRules;
+import dev.mallard.family.deploy.DeployRequest;
+import dev.mallard.family.deploy.DeployTarget;
+import dev.mallard.family.deploy.Feedback;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,7 +63,9 @@ public final class DeployCommand extends BaseCommand {
       converter = Converters.Url.class,
       required = true,
       description =
-          "The URL of a node of the chain: EVM JSON-RPC, or algod's REST API. A password, path or" + " query in it is kept out of the chain file and stored in a private .rpc file" + " beside it.")
+          "The URL of a node of the chain: EVM JSON-RPC, or algod's REST API. A password, path or"
+              + " query in it is kept out of the chain file and stored in a private .rpc file"
+              + " beside it.")
   private URI rpc = URI.create("");
 
   @Mixin private RpcTokenOption token = new RpcTokenOption();
@@ -97,10 +77,20 @@ public final class DeployCommand extends BaseCommand {
       description = "The public chain file to write, for example a.toml.")
   private Path file = Path.of("");
 
-  @Option(names = "--chain-id", paramLabel = "N", description = "Required on Algorand: the permanent id by which other chains know this network. Choose" + " one that no EVM chain and no other Algorand network has.")
+  @Option(
+      names = "--chain-id",
+      paramLabel = "N",
+      description =
+          "Required on Algorand: the permanent id by which other chains know this network. Choose"
+              + " one that no EVM chain and no other Algorand network has.")
   private @Nullable Long chainId;
 
-  @Option(names = "--window-rounds", paramLabel = "N", description = "On Algorand: the rounds in which an accepted message must execute, or else it fails" + " (default: 300; at most 1550). Fewer than 110 are for test networks only.")
+  @Option(
+      names = "--window-rounds",
+      paramLabel = "N",
+      description =
+          "On Algorand: the rounds in which an accepted message must execute, or else it fails"
+              + " (default: 300; at most 1550). Fewer than 110 are for test networks only.")
   private @Nullable Long windowRounds;
 
   @Option(
@@ -176,13 +166,13 @@ public final class DeployCommand extends BaseCommand {
 
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-
   @Override
   public Integer call() throws IOException {
     DeployRequest request = request();
     Feedback feedback = new Feedback(this::println, this::warn, this::usageError);
     FamilyDetection detection = new FamilyDetection(this::isGiven);
-    FamilyDetection.Found<DeployTarget> found = detection.detect(family -> family.deployments().open(request, feedback));
+    FamilyDetection.Found<DeployTarget> found =
+        detection.detect(family -> family.deployments().open(request, feedback));
     try (DeployTarget target = found.result()) {
       detection.requireSupportedOptions(found.family(), this::usageError);
       requireSameFamily(found.family(), request.existing());
@@ -191,7 +181,8 @@ public final class DeployCommand extends BaseCommand {
     }
   }
 
-  private int deploy(DeployTarget.Draft draft, Optional<ChainDescriptor> existing) throws IOException {
+  private int deploy(DeployTarget.Draft draft, Optional<ChainDescriptor> existing)
+      throws IOException {
     draft.permanent().forEach(line -> println("Permanent: " + line + "."));
     draft.safeguards().forEach(line -> println("Safeguard: " + line + "."));
     draft.notes().forEach(this::println);
@@ -200,42 +191,68 @@ public final class DeployCommand extends BaseCommand {
       draft.file().get().write(file);
     }
     TransactionOptions.Result end = options.execute(draft.plan());
-      if (end.isDone()) {
-        println(
-            "The contracts are on chain " + draft.chain() + "; " + file + " lists their addresses.");
-        println("Next: give " + file + " to the chain's validators, for `mallard init`.");
-      }
-return end.exitCode();
+    if (end.isDone()) {
+      println(
+          "The contracts are on chain " + draft.chain() + "; " + file + " lists their addresses.");
+      println("Next: give " + file + " to the chain's validators, for `mallard init`.");
+    }
+    return end.exitCode();
   }
 
-  private void requireSameFamily(Family family, Optional<ChainDescriptor> existing) throws IOException {
+  private void requireSameFamily(Family family, Optional<ChainDescriptor> existing)
+      throws IOException {
     if (guardian != null) {
       guardian.requireFamily(family, message -> usageError("--guardian " + message));
     }
     if (existing.isPresent() && !existing.get().family().equals(family.name())) {
-      throw new IOException((file + " describes chain " + existing.get().id()) + (" of the family " + existing.get().family()) + (", and " + HttpEndpoint.name(rpc) + " serves the family " + family.name()) + ": name another file");
+      throw new IOException(
+          (file + " describes chain " + existing.get().id())
+              + (" of the family " + existing.get().family())
+              + (", and " + HttpEndpoint.name(rpc) + " serves the family " + family.name())
+              + ": name another file");
     }
   }
 
   private DeployRequest request() throws IOException {
     stake.validate();
     DeployRequest.Rules rules = rules();
-    require(chainId == null || (chainId > 0 && chainId <= CHAIN_ID_MAX), "--chain-id " + chainId + " is not between 1 and " + CHAIN_ID_MAX);
-    return new DeployRequest(token.applyTo(rpc), file, Files.exists(file) ? Optional.of(Families.read(file)) : Optional.empty(), Optional.ofNullable(chainId).map(RsmId::new), listing.listing(), profile.settings(), tokens, stake.choice(), rules);
+    require(
+        chainId == null || (chainId > 0 && chainId <= CHAIN_ID_MAX),
+        "--chain-id " + chainId + " is not between 1 and " + CHAIN_ID_MAX);
+    return new DeployRequest(
+        token.applyTo(rpc),
+        file,
+        Files.exists(file) ? Optional.of(Families.read(file)) : Optional.empty(),
+        Optional.ofNullable(chainId).map(RsmId::new),
+        listing.listing(),
+        profile.settings(),
+        tokens,
+        stake.choice(),
+        rules);
   }
 
   private DeployRequest.Rules rules() {
     require(
         bondMin.signum() > 0 && bondMin.compareTo(STAKE_MAX) <= 0,
         "--bond-min " + bondMin + " must be greater than 0 and at most " + STAKE_MAX);
-    require(growthDays == null || stake.choice().usesBonds(), "--growth-days requires --stake bonds");
+    require(
+        growthDays == null || stake.choice().usesBonds(), "--growth-days requires --stake bonds");
     require(
         stakeFloor.compareTo(STAKE_MAX) <= 0,
         "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
-return new DeployRequest.Rules(Optional.ofNullable(guardian).map(AccountAddress::text), ifGiven("--bond-min", bondMin), ifGiven("--stake-floor", stakeFloor), Optional.ofNullable(noticeDays).map(days -> days("--notice-days", days)), Optional.ofNullable(growthDays).map(days -> days("--growth-days", days)), admission == Admission.COUNCIL, Optional.ofNullable(windowRounds));
+    return new DeployRequest.Rules(
+        Optional.ofNullable(guardian).map(AccountAddress::text),
+        ifGiven("--bond-min", bondMin),
+        ifGiven("--stake-floor", stakeFloor),
+        Optional.ofNullable(noticeDays).map(days -> days("--notice-days", days)),
+        Optional.ofNullable(growthDays).map(days -> days("--growth-days", days)),
+        admission == Admission.COUNCIL,
+        Optional.ofNullable(windowRounds));
   }
 
-  private Optional<BigDecimal> ifGiven(String option, BigDecimal value) { return isGiven(option) ? Optional.of(value) : Optional.empty(); }
+  private Optional<BigDecimal> ifGiven(String option, BigDecimal value) {
+    return isGiven(option) ? Optional.of(value) : Optional.empty();
+  }
 
   private Duration days(String option, BigDecimal days) {
     require(
@@ -244,5 +261,4 @@ return new DeployRequest.Rules(Optional.ofNullable(guardian).map(AccountAddress:
     return Duration.ofSeconds(
         (long) Math.ceil(days.doubleValue() * Duration.ofDays(1).toSeconds()));
   }
-
 }

@@ -1,30 +1,20 @@
 package dev.mallard.app.cli.admin;
 
-import dev.mallard.family.FamilyDetection;
-import dev.mallard.family.deploy.Feedback;
-import dev.mallard.family.deploy.Assessment;
-import dev.mallard.family.Family;
-import dev.mallard.app.cli.RpcTokenOption;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
-import dev.mallard.app.cli.Preflight;
 import dev.mallard.app.cli.ProfileOptions;
-import dev.mallard.chain.evm.ChainProfile;
-import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.chain.evm.ProbeReport;
-import dev.mallard.chain.evm.ProfileKey;
-import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.deploy.RegistryRules;
-import dev.mallard.evm.stake.Sources;
+import dev.mallard.app.cli.RpcTokenOption;
+import dev.mallard.family.Family;
+import dev.mallard.family.FamilyDetection;
+import dev.mallard.family.deploy.Assessment;
+import dev.mallard.family.deploy.Feedback;
 import dev.mallard.guide.StakeSource;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,8 +45,16 @@ public final class ProbeCommand extends BaseCommand {
   @Mixin private ProfileOptions overrides = new ProfileOptions();
   @Mixin private JsonOption json = new JsonOption();
 
-
-  record Report(boolean ok, String family, Optional<Long> chain, String client, Optional<BigInteger> gasPrice, Map<String, Assessment.Setting> profile, List<String> warnings, List<String> problems, Optional<String> validatorSource) {}
+  record Report(
+      boolean ok,
+      String family,
+      Optional<Long> chain,
+      String client,
+      Optional<BigInteger> gasPrice,
+      Map<String, Assessment.Setting> profile,
+      List<String> warnings,
+      List<String> problems,
+      Optional<String> validatorSource) {}
 
   @Override
   public Integer call() throws IOException {
@@ -64,7 +62,8 @@ public final class ProbeCommand extends BaseCommand {
     Map<String, String> profile = overrides.settings();
     Feedback feedback = new Feedback(json::printText, this::warn, this::usageError);
     FamilyDetection detection = new FamilyDetection(this::isGiven);
-    FamilyDetection.Found<Assessment> found = detection.detect(family -> family.deployments().probe(url, profile, feedback));
+    FamilyDetection.Found<Assessment> found =
+        detection.detect(family -> family.deployments().probe(url, profile, feedback));
     detection.requireSupportedOptions(found.family(), this::usageError);
     return show(found.family(), found.result());
   }
@@ -81,12 +80,28 @@ public final class ProbeCommand extends BaseCommand {
             ? "Verdict: this chain can be bridged. Next: mallard deploy"
             : "Verdict: this chain cannot be bridged as it is.");
     List<String> warnings = new ArrayList<>(report.warnings());
-report.validators().failure().ifPresent(warnings::add);
-    json.print(new Report(problems.isEmpty(), family.name(), report.chain(), report.client(), report.gasPrice(), report.profile(), warnings, problems, report.validators().kind().map(StakeSource::label)));
+    report.validators().failure().ifPresent(warnings::add);
+    json.print(
+        new Report(
+            problems.isEmpty(),
+            family.name(),
+            report.chain(),
+            report.client(),
+            report.gasPrice(),
+            report.profile(),
+            warnings,
+            problems,
+            report.validators().kind().map(StakeSource::label)));
     return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private void printSetting(String name, Assessment.Setting setting) {
-    json.printText(String.format(Locale.ROOT, "  %-21s %-10s %s", name, setting.value().orElse("-"), setting.evidence()));
+    json.printText(
+        String.format(
+            Locale.ROOT,
+            "  %-21s %-10s %s",
+            name,
+            setting.value().orElse("-"),
+            setting.evidence()));
   }
 }

@@ -1,30 +1,11 @@
 package dev.mallard.app.cli.admin;
 
-import dev.mallard.family.deploy.StakeChoice;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.Converters;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.deploy.DeployedSettings;
-import dev.mallard.evm.deploy.RegistryRules;
-import dev.mallard.evm.stake.CosmosSource;
-import dev.mallard.evm.stake.CustomSource;
-import dev.mallard.evm.stake.QbftContractSource;
-import dev.mallard.evm.stake.Source;
-import dev.mallard.evm.stake.SourceTrial;
-import dev.mallard.evm.stake.Sources;
-import dev.mallard.evm.stake.StakeTrust;
-import dev.mallard.guide.StakeCoverage;
-import dev.mallard.guide.StakeSource;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.family.deploy.StakeChoice;
 import dev.mallard.family.deploy.StakeChoice.Place;
-import java.io.IOException;
-import java.math.BigInteger;
+import dev.mallard.stake.BridgeAddress;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -102,9 +83,16 @@ final class StakeOptions extends CommandSupport {
     }
   }
 
-StakeChoice choice() {
- return new StakeChoice(isGiven("--stake") ? Optional.of(place) : Optional.empty(), Optional.ofNullable(validatorContract), Optional.ofNullable(module), Optional.ofNullable(validator), Optional.ofNullable(unbondingDays), isTestNetwork, Optional.ofNullable(epochSeconds).map(Duration::ofSeconds));
-}
+  StakeChoice choice() {
+    return new StakeChoice(
+        isGiven("--stake") ? Optional.of(place) : Optional.empty(),
+        Optional.ofNullable(validatorContract),
+        Optional.ofNullable(module),
+        Optional.ofNullable(validator),
+        Optional.ofNullable(unbondingDays),
+        isTestNetwork,
+        Optional.ofNullable(epochSeconds).map(Duration::ofSeconds));
+  }
 
   /** Throws a usage error if the options contradict each other. It needs no chain. */
   void validate() {
@@ -123,7 +111,5 @@ StakeChoice choice() {
           !choice().usesBonds(),
           "--unbonding-days requires --stake staking-module, --stake chain or --stake-module");
     }
-
   }
-
 }

@@ -1,20 +1,21 @@
 package dev.mallard.app.cli.holder;
 
-import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.CommandSupport;
-import java.io.IOException;
-import dev.mallard.family.FamilyDetection;
-import java.net.URI;
-import dev.mallard.family.chain.ChainDescriptor;
-import picocli.CommandLine.Mixin;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.RpcTokenOption;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
-import picocli.CommandLine.Option;
-import java.util.List;
+import dev.mallard.family.FamilyDetection;
 import dev.mallard.family.account.AccountClient;
-import dev.mallard.app.cli.RpcTokenOption;
+import dev.mallard.family.chain.ChainDescriptor;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 /** The options that name the chains of a {@code key} command, and the connections to them. */
 final class AccountChains extends CommandSupport implements AutoCloseable {
   @Option(
@@ -30,14 +31,15 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
       description = "The JSON-RPC or algod URL of a chain that has no chain file yet. Repeatable.")
   private List<URI> rpcs = List.of();
 
-
   @Mixin private RpcTokenOption token = new RpcTokenOption();
 
   private final List<Chain> opened = new ArrayList<>();
 
   record Chain(Family family, AccountClient client) {}
 
-  boolean isEmpty() { return files.isEmpty() && rpcs.isEmpty(); }
+  boolean isEmpty() {
+    return files.isEmpty() && rpcs.isEmpty();
+  }
 
   /** Connects to all named chains. The caller must close this object, also after a failure. */
   List<Chain> connect() throws IOException {
@@ -51,7 +53,8 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
     FamilyDetection detection = new FamilyDetection(this::isGiven);
     for (URI rpc : rpcs) {
       URI url = token.applyTo(rpc);
-      FamilyDetection.Found<AccountClient> found = detection.detect(family -> family.accounts().connect(url));
+      FamilyDetection.Found<AccountClient> found =
+          detection.detect(family -> family.accounts().connect(url));
       opened.add(new Chain(found.family(), found.result()));
       detection.requireSupportedOptions(found.family(), this::usageError);
     }

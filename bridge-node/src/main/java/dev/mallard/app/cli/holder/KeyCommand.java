@@ -1,25 +1,18 @@
 package dev.mallard.app.cli.holder;
 
-import dev.mallard.family.account.AccountClient;
-import java.util.Map;
-import java.util.Locale;
-import dev.mallard.family.Families;
-import java.util.LinkedHashMap;
-import dev.mallard.family.Family;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.TextFile;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.config.input.PrivateKeys;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.account.AccountClient;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
@@ -28,8 +21,10 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -75,9 +70,14 @@ public final class KeyCommand extends CommandGroup {
     return new CommandLine(this).addSubcommand(new KeySendCommand());
   }
 
-  record Created(String address, Map<String, String> accounts, String keystore, Optional<String> passwordFile) {}
+  record Created(
+      String address,
+      Map<String, String> accounts,
+      String keystore,
+      Optional<String> passwordFile) {}
 
-  record Shown(String address, Map<String, String> accounts, String keystore, List<Balance> balances) {}
+  record Shown(
+      String address, Map<String, String> accounts, String keystore, List<Balance> balances) {}
 
   record Balance(Optional<Long> chain, BigInteger balance, Optional<BigInteger> spendable) {}
 
@@ -153,7 +153,12 @@ public final class KeyCommand extends CommandGroup {
     json.printText(
         "Back up the keystore and its password. For gas, fund the account with `mallard key"
             + " send`.");
-    json.print(new Created(Eip55.checksummed(key.address()), accounts, keystore.file().toString(), password.map(Path::toString)));
+    json.print(
+        new Created(
+            Eip55.checksummed(key.address()),
+            accounts,
+            keystore.file().toString(),
+            password.map(Path::toString)));
     return ExitCode.OK;
   }
 
@@ -186,21 +191,28 @@ public final class KeyCommand extends CommandGroup {
                   "A one-line file with the keystore's password (default: the keystore's name with"
                       + " the extension .password, or else prompt).")
           @Nullable Path passwordFile,
-@Mixin AccountChains chains,
+      @Mixin AccountChains chains,
       @Mixin JsonOption json)
       throws IOException {
     BridgeKey key = TransactionOptions.open(terminal, keystore, passwordFile);
     Map<String, String> accounts = printIdentity(key, keystore, json);
     List<Balance> balances = new ArrayList<>();
-try (chains) {
-  for (AccountChains.Chain chain : chains.connect()) {
-    AccountClient.Balance balance = chain.client().balance(key.address());
-    Currency currency = chain.family().currency();
-    json.printText(("Balance   " + currency.exact(balance.total())) + (" on chain " + chain.client().name()) + balance.spendable().map(part -> "; " + currency.exact(part) + " can be spent").orElse(""));
-    balances.add(new Balance(chain.client().id(), balance.total(), balance.spendable()));
-  }
-}
-    json.print(new Shown(Eip55.checksummed(key.address()), accounts, keystore.toString(), balances));
+    try (chains) {
+      for (AccountChains.Chain chain : chains.connect()) {
+        AccountClient.Balance balance = chain.client().balance(key.address());
+        Currency currency = chain.family().currency();
+        json.printText(
+            ("Balance   " + currency.exact(balance.total()))
+                + (" on chain " + chain.client().name())
+                + balance
+                    .spendable()
+                    .map(part -> "; " + currency.exact(part) + " can be spent")
+                    .orElse(""));
+        balances.add(new Balance(chain.client().id(), balance.total(), balance.spendable()));
+      }
+    }
+    json.print(
+        new Shown(Eip55.checksummed(key.address()), accounts, keystore.toString(), balances));
     return ExitCode.OK;
   }
 }

@@ -1,28 +1,17 @@
 package dev.mallard.app.cli.holder;
 
-import dev.mallard.family.chain.Plan;
-import dev.mallard.family.Families;
-import dev.mallard.family.Family;
-import dev.mallard.family.account.AccountClient;
-import dev.mallard.family.AccountAddress;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
-import dev.mallard.config.input.Amounts;
-import dev.mallard.config.input.Eip55;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.AccountAddress;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.account.AccountClient;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +40,9 @@ final class KeySendCommand extends BaseCommand {
       arity = "1..*",
       paramLabel = "ADDRESS",
       converter = Converters.Account.class,
-      description = "An externally owned account, or an Algorand address; `mallard key show` prints a" + " keystore's addresses.")
+      description =
+          "An externally owned account, or an Algorand address; `mallard key show` prints a"
+              + " keystore's addresses.")
   private List<AccountAddress> recipients = List.of();
 
   @Option(
@@ -69,8 +60,8 @@ final class KeySendCommand extends BaseCommand {
 
   record Report(String from, List<Transfer> transfers) {}
 
-  record Transfer(Optional<Long> chain, String to, BigInteger amount, Optional<String> transaction) {}
-
+  record Transfer(
+      Optional<Long> chain, String to, BigInteger amount, Optional<String> transaction) {}
 
   @Override
   public Integer call() throws IOException {
@@ -95,11 +86,21 @@ final class KeySendCommand extends BaseCommand {
     }
   }
 
-  /** Plans the payments on one chain, and adds them to the report. The plan fills in each transaction id once the payment is confirmed. */
+  /**
+   * Plans the payments on one chain, and adds them to the report. The plan fills in each
+   * transaction id once the payment is confirmed.
+   */
   private Plan plan(AccountClient chain, BridgeKey key, BigInteger units) throws IOException {
     List<String> addresses = recipients.stream().map(AccountAddress::text).toList();
     int first = transfers.size();
     addresses.forEach(to -> transfers.add(new Transfer(chain.id(), to, units, Optional.empty())));
-    return chain.planPayments(key, addresses, units, (to, id) -> transfers.set(first + addresses.indexOf(to), new Transfer(chain.id(), to, units, Optional.of(id))));
+    return chain.planPayments(
+        key,
+        addresses,
+        units,
+        (to, id) ->
+            transfers.set(
+                first + addresses.indexOf(to),
+                new Transfer(chain.id(), to, units, Optional.of(id))));
   }
 }

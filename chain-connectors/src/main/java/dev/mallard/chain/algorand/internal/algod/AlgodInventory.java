@@ -1,10 +1,11 @@
 package dev.mallard.chain.algorand.internal.algod;
 
+import dev.mallard.chain.algorand.internal.codec.Address;
+import java.net.URI;
 import java.time.Duration;
 import java.util.NavigableMap;
-import java.net.URI;
 import java.util.TreeMap;
-import dev.mallard.chain.algorand.internal.codec.Address;
+
 /** Asks an algod what it is and what it holds. Only commands need these requests. */
 public final class AlgodInventory {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -12,25 +13,35 @@ public final class AlgodInventory {
   private final AlgodHttp http;
 
   /** Creates a client without connecting. The URL carries the API token, if one is needed. */
-  public AlgodInventory(URI url) { this.http = new AlgodHttp(url, "", TIMEOUT); }
+  public AlgodInventory(URI url) {
+    this.http = new AlgodHttp(url, "", TIMEOUT);
+  }
 
   /** Returns algod's release, as in "5.0.0". Algod serves it without an API token. */
   public String release() throws AlgodException {
-    return http.get("/versions", body -> {
-      Json build = Json.parse(body).object("build");
-      return build.uint63("major") + "." + build.uint63("minor") + "." + build.uint63("build_number");
-    });
+    return http.get(
+        "/versions",
+        body -> {
+          Json build = Json.parse(body).object("build");
+          return build.uint63("major")
+              + "."
+              + build.uint63("minor")
+              + "."
+              + build.uint63("build_number");
+        });
   }
 
   /** Returns the applications that an account has created, by id, all from the same round. */
   public NavigableMap<Long, Application> createdBy(Address creator) throws AlgodException {
-    return http.get("/v2/accounts/" + creator, body -> {
-      NavigableMap<Long, Application> created = new TreeMap<>();
-      for (Json each : Json.parse(body).objects("created-apps")) {
-        created.put(each.uint63("id"), Application.of(each));
-      }
-      return created;
-    });
+    return http.get(
+        "/v2/accounts/" + creator,
+        body -> {
+          NavigableMap<Long, Application> created = new TreeMap<>();
+          for (Json each : Json.parse(body).objects("created-apps")) {
+            created.put(each.uint63("id"), Application.of(each));
+          }
+          return created;
+        });
   }
 
   /** Returns the oldest round after genesis whose block algod still has, by binary search. */
@@ -39,7 +50,11 @@ public final class AlgodInventory {
     long high = lastRound;
     while (low < high) {
       long middle = low + (high - low) / 2;
-      if (hasBlock(middle)) { high = middle; } else { low = middle + 1; }
+      if (hasBlock(middle)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
     }
     return low;
   }

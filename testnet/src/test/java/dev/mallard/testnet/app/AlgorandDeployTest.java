@@ -1,0 +1,245 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.deploy.AppDeployment;
+import dev.mallard.algorand.deploy.DeploySettings;
+import dev.mallard.chain.algorand.internal.algod.Account;
+import dev.mallard.chain.algorand.internal.algod.AlgodInventory;
+import dev.mallard.chain.algorand.internal.algod.Application;
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.RegistryRules;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
+import dev.mallard.chain.http.TokenUrl;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Families;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/** Runs {@code probe}, {@code deploy} and {@code key} against a real algod. */
+@Tag("clients")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class AlgorandDeployTest {
+  private static final long FUNDS = 20_000_000;
+
+  @AutoClose private DevAlgod algod;
+  private int keys;
+  private String keystore;
+  private BridgeKey key;
+  private Address admin;
+  private Path file;
+  private String url;
+  private String token;
+
+  @BeforeAll
+  void start(@TempDir Path folder) throws IOException {
+    algod = DevAlgod.start(folder);
+    token = " --rpc-token-file " + Files.writeString(folder.resolve("token"), algod.token());
+  }
+
+  @BeforeEach
+  void fundANewKey(@TempDir Path folder) throws IOException {
+    keystore = TestCli.account(folder, "admin", ++keys);
+    key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(keys));
+    admin =
+        Address.parse(
+            JsonReport.of(0, "key", "show", keystore).at("/accounts/algorand").asString());
+    algod.fund(admin, FUNDS);
+    file = folder.resolve("a.toml");
+    url = algod.url().toString();
+  }
+
+  private String[] paying(String line) {
+    return (line + " --yes --key " + keystore).split(" +", -1);
+  }
+
+  private String[] deploy(String options) {
+    return paying("deploy --chain-id 7 --rpc " + url + token + " --out " + file + " " + options);
+  }
+
+  private NavigableMap<Long, Application> created() throws IOException {
+    return new AlgodInventory(TokenUrl.with(algod.url(), algod.token())).createdBy(admin);
+  }
+
+  private AlgorandChain chain() throws IOException {
+    return AlgorandChain.connect((AlgorandChainFile) Families.read(file));
+  }
+
+  private void interruptAfter(int groups, String options) throws IOException {
+    try (FaultyAlgod proxy = new FaultyAlgod(algod.http(), FaultyAlgod.Fault.LOST, groups + 1)) {
+      url = proxy.url();
+      TestCli.runFailing(deploy(options));
+    }
+    url = algod.url().toString();
+  }
+
+  @Test
+  void probeDetectsTheFamilyFromTheUrl() throws IOException {
+    assertContains(TestCli.runFailing("probe", "--rpc", url), "missing or wrong", "algod.token");
+    JsonReport.assertHas(
+        JsonReport.of(0, "probe", "--rpc=" + TokenUrl.with(algod.url(), algod.token())),
+        "/ok=true",
+        "/family='algorand'",
+        "/profile/v42-features/value='true'");
+  }
+
+  @Test
+  void thePlanStatesTheCostAndASecondRunChangesNothing() throws IOException {
+    String plan = TestCli.run(deploy("--dry-run"));
+    assertContains(plan, "a notice of 30 days.", "at least 1 ALGO each", "within 300 rounds.");
+    assertFalse(plan.contains("test networks") || Files.exists(file), plan);
+    assertEquals(Map.of(), created());
+
+    long before = algod.client().account(admin).spendable();
+    String output = TestCli.run(deploy(""));
+    Account after = algod.client().account(admin);
+    assertContains(
+        plan,
+        "for about " + AlgorandChain.ALGO.rounded(BigInteger.valueOf(before - after.spendable())));
+    assertEquals(
+        DeploySettings.defaults(new RsmId(7), admin), chain().reader().globals().settings());
+    String text = Files.readString(file);
+    assertFalse((output + text).contains(algod.token()));
+
+    TestCli.run(deploy(""));
+    assertContains(TestCli.runFailing(deploy("--bond-min 2")), "at least 1 ALGO each");
+    assertContains(TestCli.runFailing(deploy("--window-rounds 200")), "within 300 rounds");
+    assertEquals(text, Files.readString(file));
+    assertEquals(after, algod.client().account(admin));
+  }
+
+  @Test
+  void optionsReachTheApplications() throws IOException {
+    Address guardian = algod.newAccount(0).address();
+    String output =
+        TestCli.run(
+            deploy(
+                "--guardian "
+                    + guardian
+                    + " --window-rounds 20 --bond-min 2.5 --stake-floor 3 --notice-days 0.5"
+                    + " --growth-days 0 --test-network --epoch-seconds 5 --name One"));
+    assertContains(output, "20 rounds (for test networks only)");
+    RegistryRules rules =
+        new RegistryRules(2_500_000, 100, 5, 604_800, 2_592_000, 604_800, 0, 3_000_000);
+    assertEquals(
+        new Deployer.Settings(new RsmId(7), guardian, 43_200, 20, rules),
+        chain().reader().globals().settings());
+    TestCli.run(deploy(""));
+    assertEquals("One", chain().file().name());
+  }
+
+  static Stream<Arguments> interruptions() {
+    return Stream.of(FaultyAlgod.Fault.values())
+        .flatMap(fault -> Stream.of(1, 2, 3, 4).map(group -> Arguments.of(fault, group)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("interruptions")
+  void anInterruptedRunCreatesNothingTwice(FaultyAlgod.Fault fault, int group) throws IOException {
+    try (FaultyAlgod proxy = new FaultyAlgod(algod.http(), fault, group)) {
+      url = proxy.url();
+      assertContains(TestCli.runFailing(deploy("")), "repeat the command to resume");
+      // In the same round, the second run would send the very same transaction.
+      algod.makeBlock();
+      TestCli.run(deploy(""));
+      assertEquals(3, created().size());
+      assertTrue(chain().reader().registryState().isPresent());
+    }
+  }
+
+  @Test
+  void aRegistryThatAnotherAccountInitializedIsCompleted() throws IOException {
+    interruptAfter(3, "");
+    BridgeApps apps = ((AlgorandChainFile) Families.read(file)).apps();
+    Ed25519Signer other = algod.newAccount(FUNDS);
+    apps.execute(
+        algod.client(),
+        other,
+        apps.registry().initialize(other, DeploySettings.defaults(new RsmId(7), admin).rules()));
+    TestCli.run(deploy(""));
+    assertEquals(apps, chain().apps());
+  }
+
+  @Test
+  void otherDeploymentsAreNotAdopted() throws IOException {
+    interruptAfter(1, "--notice-days 0");
+    assertContains(TestCli.run(deploy("")), "with other settings");
+    Deployer.Settings settings = chain().reader().globals().settings();
+    assertEquals(Duration.ofDays(30).toSeconds(), settings.noticeSeconds());
+
+    AlgorandChainFile second =
+        AppDeployment.run(chain().file().rpc(), key, settings, file.resolveSibling("b.toml"));
+    assertEquals(7, created().size());
+
+    String mixed =
+        Files.readString(file)
+            .replaceFirst("inbox-app = \\d+", "inbox-app = " + second.apps().inbox().id());
+    Files.writeString(file, mixed);
+    assertContains(TestCli.runFailing(deploy("--name Two")), "not one deployment");
+    assertEquals(mixed, Files.readString(file));
+  }
+
+  @Test
+  void keySendPaysOnceAndKeepsMinimumBalances() throws IOException {
+    TestCli.run(deploy(""));
+    Address to = algod.newAccount(0).address();
+    String options = " --chain " + file + " --amount ";
+    String send = "key send " + to + options;
+    assertContains(TestCli.runFailing(paying(send + "0.099999")), "at least 0.1 ALGO");
+    assertContains(TestCli.runFailing(paying(send + "17")), "and needs about");
+    assertContains(TestCli.runFailing(paying(send + "1 --rpc " + url + token)), "named twice");
+    Address outbox = Address.ofApplication(chain().apps().outbox().id());
+    assertContains(TestCli.runFailing(paying("key send " + outbox + options + 1)), "would be lost");
+
+    JsonNode report = JsonReport.of(0, paying(send + "0.1"));
+    JsonReport.assertHas(
+        report, "/from='" + admin + "'", "/transfers/0/chain=7", "/transfers/0/amount='100000'");
+    assertEquals(
+        algod
+            .client()
+            .block(algod.client().status().lastRound())
+            .transactions()
+            .getFirst()
+            .id()
+            .toString(),
+        report.at("/transfers/0/transaction").asString());
+    try (FaultyAlgod proxy = new FaultyAlgod(algod.http(), FaultyAlgod.Fault.UNANSWERED, 1)) {
+      assertContains(
+          TestCli.runFailing(paying("key send " + to + " --amount 1 --rpc " + proxy.url() + token)),
+          "is unconfirmed",
+          "until round");
+    }
+    assertEquals(1_100_000, algod.client().account(to).amount());
+    JsonReport.assertHas(
+        JsonReport.of(0, "key", "show", keystore, "--chain=" + file),
+        "/balances/0/spendable='" + algod.client().account(admin).spendable() + "'");
+  }
+}
