@@ -7,6 +7,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.setup.NodeFolder;
@@ -139,9 +140,9 @@ final class BareDeployment {
     }
 
     /** Writes the node's configuration and chain files, replacing any existing ones. */
-    Home configure(ChainFile local, ChainFile remote) throws IOException {
+    Home configure(ChainDescriptor local, ChainFile remote) throws IOException {
       NodeFolder node = new NodeFolder(folder, new SecureRandom());
-      for (ChainFile file : List.of(local, remote)) {
+      for (ChainDescriptor file : List.of(local, remote)) {
         Files.writeString(folder.resolve("chain-" + file.id() + ".toml"), file.toToml());
       }
       Endpoint endpoint = new Endpoint("127.0.0.1", 700);

@@ -200,6 +200,18 @@ final class ValidatorFeesTest {
   }
 
   @Test
+  void aValidatorOfAlgorandClaimsItsFees() throws IOException {
+    connect(2);
+    node.configure(
+        AlgorandSetupCommandsTest.algorand(LOCAL.value(), closedPort()),
+        remote.file(REMOTE, chain.rpcUrl()));
+    credit(1, coins(4));
+
+    assertContains(claim(), "Claimed 1 native tokens");
+    assertEquals(COIN, client.balance(node.key()));
+  }
+
+  @Test
   void claimsOnVersion1AndSkipsFeesNotWorthTheGas() throws IOException {
     connect(1);
     credit(1, coins(4));

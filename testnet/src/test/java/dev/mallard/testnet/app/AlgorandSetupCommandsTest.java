@@ -1,0 +1,144 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.http.TokenUrl;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.ConfiguredChains;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.process.CommandResult;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes32;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the parts of {@code init} and {@code validator} for Algorand that need no algod. */
+final class AlgorandSetupCommandsTest {
+  private static final String TOKEN = "a-secret-token";
+  private static final URI RPC = URI.create("http://127.0.0.1:1");
+
+  @TempDir private Path folder = Path.of("");
+  private BridgeAddress key = BridgeAddress.ZERO;
+
+  static AlgorandChainFile algorand(long id, URI rpc) {
+    return new AlgorandChainFile(
+        new RsmId(id), rpc, Bytes32.ZERO, BridgeApps.of(1001, 1003, 1002), 7, ChainListing.NONE);
+  }
+
+  @BeforeEach
+  void writeFiles() throws IOException {
+    algorand(4160, RPC).write(folder.resolve("a"));
+    // This chain's id equals that of its Inbox, as a chain without contracts has it.
+    algorand(1003, TokenUrl.with(RPC, TOKEN)).write(folder.resolve("b"));
+    BridgeAddress contract = new RsmId(5).asAddress();
+    new ChainFile(
+            new RsmId(1), RPC, contract, new RsmId(6).asAddress(), contract, contract, 1, List.of())
+        .write(folder.resolve("evm"));
+    Files.writeString(folder.resolve("token"), TOKEN + "\n");
+    key =
+        new NodeFolder(folder, new SecureRandom())
+            .makeKey(SignatureSchemes.fastest(), 16)
+            .address();
+  }
+
+  /** Splits a command, in which "@" stands for the test's folder. */
+  private String[] words(String command) {
+    return Stream.of(command.split(" "))
+        .map(word -> word.replace("@", folder + "/"))
+        .toArray(String[]::new);
+  }
+
+  private String[] init(String options) {
+    return words("init --dir=@ --endpoint=127.0.0.1:7001 " + options);
+  }
+
+  private NodeConfig config() {
+    ConfigResult read = ConfigFile.read(folder.resolve("node.toml"), Map.of(), Map.of());
+    assertTrue(read instanceof ConfigResult.Valid, read::toString);
+    return ((ConfigResult.Valid) read).config();
+  }
+
+  static void assertUsageError(String[] command, String message) {
+    assertEquals(2, TestCli.execute(command));
+    assertContains(CommandResult.mallard((Object[]) command).output(), message);
+  }
+
+  @Test
+  void initConfiguresANodeBesideAlgorandWithRemotesOfBothFamilies() throws IOException {
+    URI own = URI.create("http://127.0.0.1:2");
+    String output =
+        TestCli.run(
+            init("--chain=@a --remote=@evm --remote=@b --rpc-token-file=@token --rpc=" + own));
+
+    assertContains(output, BridgeKeyAccount.address(key).toString());
+    assertEquals(
+        List.of(algorand(4160, TokenUrl.with(own, TOKEN))), AlgorandChainFile.of(config().chain()));
+    assertEquals(
+        List.of("evm", "algorand"),
+        config().remotes().stream().map(NodeConfig.Remote::family).toList());
+    ChainDescriptor copy = ConfiguredChains.read(config()).getFirst();
+    assertEquals(List.of(RPC, TokenUrl.with(own, TOKEN)), List.of(copy.publicRpc(), copy.rpc()));
+    assertFalse((output + Files.readString(folder.resolve("chain-4160.toml"))).contains(TOKEN));
+  }
+
+  @Test
+  void initShowsAMissingRemoteWithTheSameApplicationIdsButNotItsToken() {
+    TestCli.run(init("--chain=@evm --remote=@a"));
+
+    String output = TestCli.run(init("--chain=@evm --remote=@a --remote=@b"));
+
+    assertContains(output, "To serve chain 1003", "token:TOKEN@");
+    assertFalse(output.contains("To serve chain 4160") || output.contains(TOKEN), output);
+  }
+
+  @Test
+  void initRefusesATokenThatItCannotUse() {
+    assertUsageError(init("--chain=@a --remote=@evm --rpc-token-file=@token"), "requires --rpc");
+    assertUsageError(
+        init("--chain=@evm --remote=@a --rpc-token-file=@token --rpc=" + RPC), "take no API token");
+    assertFalse(Files.exists(folder.resolve("node.toml")));
+  }
+
+  @Test
+  void operationsThatAlgorandLacksAreUsageErrors() {
+    TestCli.run(init("--chain=@a --remote=@b"));
+    Map.of(
+            "rotate-key --new-key=@bridge-key.json",
+            "the new key's node.toml and a new bond",
+            "join --authorization=@token",
+            "takes no authorizations",
+            "join --unused-key",
+            "omit the option",
+            "fees --to-epoch=1",
+            "keeps no fees by epoch")
+        .forEach((command, error) ->
+            assertUsageError(words("validator " + command + " --config=@node.toml"), error));
+    assertUsageError(
+        words(
+            "validator authorize @a --key=@bridge-key.json --out=@out --owner="
+                + BridgeKeyAccount.address(key)),
+        "takes no authorizations");
+  }
+}
