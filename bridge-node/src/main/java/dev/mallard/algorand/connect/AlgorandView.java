@@ -1,17 +1,15 @@
 package dev.mallard.algorand.connect;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.message.EventSearch;
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.algod.Block;
-import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.Deployer;
-import dev.mallard.chain.algorand.internal.app.EventDecoder;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
@@ -31,6 +29,7 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -43,9 +42,6 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
   private static final int DESTINATIONS_MAX = 14;
   private static final long BACKLOG_MESSAGES_MAX = 4_000;
   private static final Duration USUAL_CAP = Duration.ofDays(31);
-
-  /** How many of the newest blocks are searched for an entry that a destination has accepted. */
-  private static final int SEARCH_ROUNDS_MAX = 300;
 
   @Override
   public ChainDescriptor descriptor() {
@@ -88,6 +84,9 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
                 + (" and StakeRegistry " + apps.registry().id() + " have this release's programs;")
                 + (" their administrator is " + globals.admin()),
             ""));
+    for (String shortened : ShortenedDelays.describe(globals.settings())) {
+      findings.add(new Finding(Severity.WARNING, part, shortened, "do not bridge assets of value"));
+    }
     return findings;
   }
 
@@ -195,31 +194,8 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
 
   @Override
   public Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException {
-    Optional<Hash32> found = chain.reader().accumulator(destination, count).map(At::value);
-    long last = chain.algod().status().lastRound();
-    long first = Math.max(chain.file().deploymentBlock(), last - SEARCH_ROUNDS_MAX + 1);
-    try {
-      for (long round = last; found.isEmpty() && round >= first; round--) {
-        found = accumulatorIn(chain.algod().block(round), destination, count);
-      }
-      return found;
-    } catch (AlgodException.NotFound pruned) {
-      return Optional.empty();
-    }
-  }
-
-  private Optional<Hash32> accumulatorIn(Block block, RsmId destination, long count)
-      throws IOException {
-    for (Block.Entry entry : block.transactions()) {
-      for (AppEvent event : EventDecoder.events(chain.apps(), entry.transaction())) {
-        if (event instanceof AppEvent.Sent sent
-            && sent.destination().equals(destination)
-            && sent.entry().index() == count) {
-          return Optional.of(sent.acc());
-        }
-      }
-    }
-    return Optional.empty();
+    MessageId entry = new MessageId(new StreamId(id(), destination), count);
+    return new EventSearch(chain).sent(entry, Optional.empty(), (_, sent) -> sent.acc()).found();
   }
 
   @Override

@@ -19,7 +19,7 @@ final class SourceRules {
   private static final int PAGE_ENTRIES = 64;
   private static final int PAGES_MAX = 63;
 
-  /** The fewest pages that a new stream gets. Pages bound its throughput, and cannot be added. */
+  /** The fewest pages that a new stream gets. Pages bound its throughput. */
   private static final int PAGES_USUAL = 16;
 
   /** A window grows by one round for each 16 pending entries ([AVM-4]). */
@@ -98,7 +98,7 @@ final class SourceRules {
   }
 
   private void refuse(String detail, String remedy) {
-    findings.add(new Finding(Severity.ERROR, stream, detail, remedy));
+    findings.add(Finding.error(stream, detail, remedy));
   }
 
   /**

@@ -3,12 +3,9 @@ package dev.mallard.algorand.node;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
-import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.node.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -45,7 +42,7 @@ final class ChainAccess {
   /** Finds the deployment by its Inbox or StakeRegistry, on whichever network the algod serves. */
   ChainAccess(RsmId id, URI url, BridgeAddress application) {
     this.algod = new Algod(url, "", TIMEOUT);
-    this.locator = () -> locate(id, url, application);
+    this.locator = () -> AlgorandChainFile.locate(id, url, algod, application);
   }
 
   /** Tries each algod until one succeeds. */
@@ -95,22 +92,5 @@ final class ChainAccess {
       head = new Head(round, algod.block(round).timestamp());
     }
     return head.time();
-  }
-
-  private AlgorandChainFile locate(RsmId id, URI url, BridgeAddress address) throws IOException {
-    long application =
-        ShortAddresses.applicationId(address)
-            .orElseThrow(() -> new IOException(address + " is no application's address"));
-    Optional<Long> outbox = algod.application(application).uint64("outbox");
-    Optional<BridgeApps> found =
-        outbox.isEmpty() ? Optional.empty() : BridgeReader.find(algod, outbox.get());
-    BridgeApps apps =
-        found
-            .filter(all -> all.program(application).isPresent())
-            .orElseThrow(() ->
-                new IOException(
-                    ("application " + application + " at " + algod.name())
-                        + " is no Inbox or StakeRegistry of this release"));
-    return new AlgorandChainFile(id, url, algod.genesisHash(), apps, 0, ChainListing.NONE);
   }
 }

@@ -1,9 +1,17 @@
 package dev.mallard.family.connect;
 
 /**
- * The result of one comparison.
+ * The result of one check or comparison.
  *
- * @param part the stream, contracts or files that were compared
+ * @param part the stream, contracts, files or endpoint that it concerns
  * @param remedy the action that resolves the finding; empty if the severity is {@code OK}
  */
-public record Finding(Severity severity, String part, String detail, String remedy) {}
+public record Finding(Severity severity, String part, String detail, String remedy) {
+  public static Finding ok(String part, String detail) {
+    return new Finding(Severity.OK, part, detail, "");
+  }
+
+  public static Finding error(String part, String detail, String remedy) {
+    return new Finding(Severity.ERROR, part, detail, remedy);
+  }
+}

@@ -278,7 +278,7 @@ final class ConnectCommandTest {
         config,
         text.substring(0, remote)
             + text.substring(remote)
-                .replaceAll("(?m)^registry.*$", "contacts = [\"127.0.0.1:1\"]")
+                .replaceAll("(?m)^registry.*$", "contacts = [\"" + b.endpoint() + "\"]")
                 .replaceAll("(?m)^rpc-urls.*$", ""));
     assertChecked(config, "WARN  connection to chain 31432: could not compare the two sides");
   }

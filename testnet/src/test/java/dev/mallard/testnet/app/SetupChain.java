@@ -76,7 +76,7 @@ final class SetupChain implements AutoCloseable {
     }
     TestCli.run(deployCommand(options));
     new Registration(file().registry(), admin(), validator.address())
-        .planJoin(validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN.pow(18))
+        .planJoin(validator, endpoint(), BigInteger.TEN.pow(18))
         .remaining()
         .execute(step -> {});
   }
@@ -109,6 +109,11 @@ final class SetupChain implements AutoCloseable {
     RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
     ReleasedContracts.deploy(
         ReleasedContracts.VERSION_2_0, plan(), client, admin(), rules, contracts);
+  }
+
+  /** Returns the validator's endpoint: anvil's own port, where a probe finds no bridge node. */
+  Endpoint endpoint() {
+    return new Endpoint("127.0.0.1", anvil.rpcUrl().getPort());
   }
 
   ChainFile file() throws IOException {

@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.mallard.family.connect.Finding;
 import java.io.IOException;
 
 /**
@@ -21,6 +22,14 @@ record CheckRow(
     OK,
     WARNING,
     FAILURE
+  }
+
+  static CheckRow of(Finding finding) {
+    return switch (finding.severity()) {
+      case OK -> ok(finding.part(), finding.detail());
+      case WARNING -> warning(finding.part(), finding.detail(), finding.remedy());
+      case INCOMPLETE, ERROR -> fail(finding.part(), finding.detail(), finding.remedy());
+    };
   }
 
   static CheckRow ok(String name, String detail) {

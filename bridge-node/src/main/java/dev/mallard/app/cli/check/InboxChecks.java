@@ -5,7 +5,10 @@ import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.provider.EvmChain;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.check.Checks;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -35,7 +38,7 @@ record InboxChecks(NodeConfig config, NodeDependencies dependencies) {
         rows.addAll(run(chain, remote.id()));
       }
     } catch (IOException unreachable) {
-      rows.add(CheckRow.fail("contracts", unreachable, "see the rpc checks above"));
+      rows.add(CheckRow.fail("contracts", unreachable, seeEndpoints()));
     }
     return rows;
   }
@@ -63,19 +66,30 @@ record InboxChecks(NodeConfig config, NodeDependencies dependencies) {
           CheckRow.fail(
               part,
               unknown,
-              EvmChain.of(config.chain()).isEmpty()
+              checks().isEmpty()
                   ? "fix the reported error, or the id of its [[remote]]"
-                  : "see the rpc checks above; if they are ok, the Inbox does not know chain "
+                  : seeEndpoints()
+                      + "; if they are ok, the Inbox does not know chain "
                       + source
-                      + ": correct chain.inbox or the id of its [[remote]], or wait until the"
+                      + (": correct " + checks().orElseThrow().configKey("inbox"))
+                      + " or the id of its [[remote]], or wait until the"
                       + " administrators have run `mallard connect`"));
     }
     return rows;
   }
 
-  private static CheckRow checkBalance(Funds funds, String payee) {
+  private CheckRow checkBalance(Funds funds, String payee) {
+    String unit = Families.of(config.chain()).map(Family::currency).orElse(Currency.EVM).label();
     return funds.isEnoughFor(Funds.DELIVERIES_MIN)
-        ? CheckRow.ok("coins", funds.describe(payee))
-        : CheckRow.fail("coins", funds.describe(payee), funds.remedy(payee));
+        ? CheckRow.ok("coins", funds.describe(payee, unit))
+        : CheckRow.fail("coins", funds.describe(payee, unit), funds.remedy(payee, unit));
+  }
+
+  private String seeEndpoints() {
+    return "see the " + checks().map(Checks::endpointName).orElse("rpc") + " checks above";
+  }
+
+  private Optional<Checks> checks() {
+    return Families.of(config.chain()).map(Family::checks);
   }
 }

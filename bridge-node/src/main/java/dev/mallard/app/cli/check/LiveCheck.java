@@ -1,15 +1,15 @@
 package dev.mallard.app.cli.check;
 
-import dev.mallard.chain.evm.NoEpochException;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.validator.LostStake;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.check.Checks;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.net.PeerProbe;
-import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Stake;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -30,14 +30,18 @@ final class LiveCheck {
 
   private final List<CheckRow> rows = new ArrayList<>();
 
+  /** The local family's checks; empty for a chain without contracts. */
+  private final Optional<Checks> checks;
+
   LiveCheck(NodeConfig config, NodeDependencies dependencies) {
     this.config = config;
+    this.checks = Families.of(config.chain()).map(Family::checks);
     this.dependencies = dependencies;
   }
 
   List<CheckRow> run() throws InterruptedException {
-    EvmChain.of(config.chain())
-        .ifPresent(contracts -> rows.addAll(new RpcChecks(config.chain(), contracts).run()));
+    checks.ifPresent(family ->
+        family.checkEndpoints(config.chain()).forEach(found -> rows.add(CheckRow.of(found))));
     for (HealthCheck check : config.chain().familyConfig().liveChecks()) {
       rows.add(
           check.ok()
@@ -78,10 +82,14 @@ final class LiveCheck {
 
   private CheckRow membership(Registry registry, BridgeAddress own) {
     OptionalInt index = registry.table().indexOf(own);
-    if (index.isEmpty() && hasLostStake(own)) {
+    Optional<String> lostStake =
+        index.isPresent()
+            ? Optional.empty()
+            : checks.flatMap(family -> family.lostStake(config.chain(), own));
+    if (lostStake.isPresent()) {
       return CheckRow.fail(
           "registry",
-          own + " is not in the StakeRegistry's validator set: " + LostStake.REASON,
+          own + " is not in the StakeRegistry's validator set: " + lostStake.get(),
           "become an active validator of the chain again, then see `mallard validator status`");
     }
     return index.isPresent()
@@ -91,26 +99,18 @@ final class LiveCheck {
                 Locale.ROOT,
                 "this node is validator %d with stake %s, endpoint %s",
                 index.getAsInt(),
-                registry.table().stakeOf(index.getAsInt()),
+                format(registry.table().stakeOf(index.getAsInt())),
                 registry.entry(index.getAsInt()).endpoint()))
         : CheckRow.fail(
             "registry",
             own + " is not in the StakeRegistry's validator set",
-            "`mallard validator join` and wait for the next epoch, or correct identity.keystore or"
-                + " chain.registry. A key that has left or was replaced may still run its node");
+            "`mallard validator join` and wait for the next epoch, or correct identity.keystore or "
+                + checks.map(family -> family.configKey("registry")).orElse("chain.registry")
+                + ". A key that has left or was replaced may still run its node");
   }
 
-  private boolean hasLostStake(BridgeAddress own) {
-    Optional<EvmChain> contracts = EvmChain.of(config.chain());
-    if (contracts.isEmpty()) {
-      return false;
-    }
-    EvmChain evm = contracts.get();
-    try (ChainClient chain = ChainClient.connect(evm.rpcUrls().getFirst(), evm.profile())) {
-      return LostStake.affects(chain, evm.registry(), own);
-    } catch (IOException unreadable) {
-      return false; // The rpc checks report a failing endpoint.
-    }
+  private String format(Stake stake) {
+    return checks.map(family -> family.format(stake)).orElseGet(stake::toString);
   }
 
   /**
@@ -180,24 +180,34 @@ final class LiveCheck {
                   Locale.ROOT,
                   "%d validators, total stake %s",
                   registry.entries().size(),
-                  registry.table().total())));
+                  format(registry.table().total()))));
       return Optional.of(registry);
     } catch (IOException unreadable) {
       rows.add(
           CheckRow.fail(
               "registry",
               unreadable,
-              remedy(
-                  unreadable,
-                  EvmChain.of(config.chain()).isEmpty()
-                      ? "fix the reported error, or the settings in [chain]"
-                      : "see the rpc checks above; if they are ok, correct chain.registry")));
+              checks
+                  .map(family -> localRemedy(family, unreadable))
+                  .orElse("fix the reported error, or the settings in [chain]")));
       return Optional.empty();
     }
   }
 
-  private static String remedy(IOException unreadable, String defaultRemedy) {
-    return unreadable instanceof NoEpochException ? NoEpochException.REMEDY : defaultRemedy;
+  private static String localRemedy(Checks family, IOException unreadable) {
+    return family.registryRemedy(
+        unreadable,
+        ("see the " + family.endpointName() + " checks above;")
+            + (" if they are ok, correct " + family.configKey("registry")));
+  }
+
+  private static String remoteRemedy(NodeConfig.Remote remote, IOException unreadable) {
+    String correction =
+        "correct registry or rpc-urls of its [[remote]], or write contacts ="
+            + " [\"host:port\"] of one of its nodes";
+    return Families.named(remote.family())
+        .map(family -> family.checks().registryRemedy(unreadable, correction))
+        .orElse(correction);
   }
 
   /**
@@ -212,12 +222,7 @@ final class LiveCheck {
     } catch (IOException unreadable) {
       rows.add(
           CheckRow.fail(
-              "registry of chain " + remote.id(),
-              unreadable,
-              remedy(
-                  unreadable,
-                  "correct registry or rpc-urls of its [[remote]], or write contacts ="
-                      + " [\"host:port\"] of one of its nodes")));
+              "registry of chain " + remote.id(), unreadable, remoteRemedy(remote, unreadable)));
       return Optional.empty();
     }
   }

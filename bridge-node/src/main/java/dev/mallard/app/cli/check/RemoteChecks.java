@@ -1,21 +1,16 @@
 package dev.mallard.app.cli.check;
 
-import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.deploy.ConnectionComparison;
-import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.family.ConfiguredChains;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.check.Checks;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.keys.SigningDomain;
-import dev.mallard.provider.EvmChain;
-import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.net.URI;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +37,12 @@ final class RemoteChecks {
     for (NodeConfig.Remote remote : config.remotes()) {
       try {
         compare(remote);
+      } catch (Checks.Mismatch wrong) {
+        rows.add(
+            CheckRow.fail(
+                "contracts of chain " + remote.id(),
+                wrong,
+                "correct its [[remote]] or its chain file"));
       } catch (IOException unknown) {
         notCompared(remote, String.valueOf(unknown.getMessage()), CHAIN_FILES_REMEDY);
       }
@@ -50,126 +51,32 @@ final class RemoteChecks {
   }
 
   private void compare(NodeConfig.Remote remote) throws IOException {
-    Optional<EvmChain> own = EvmChain.of(config.chain());
-    boolean isLedger = remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox());
+    Optional<Family> own = Families.of(config.chain());
+    // An Algorand application whose id equals the chain id has the address of a ledger's Inbox.
+    boolean isLedger =
+        remote.family().equals(NodeConfig.Remote.DEFAULT_FAMILY)
+            && remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox());
     String manualRemedy = "confirm its validator set with its operators";
     if (own.isEmpty()) {
       notCompared(remote, "this chain has no contracts", manualRemedy);
       return;
     }
-    List<ChainFile> files = ChainFile.among(ConfiguredChains.read(config));
-    DeployedChain localChain = local(own.get(), ChainFile.find(files, config.chain().id()));
-    try (ChainClient _ = localChain.chain()) {
-      add(DeploymentCheck.run(localChain));
-      if (isLedger) {
+    List<ChainDescriptor> files = ConfiguredChains.read(config);
+    try (ChainView local = own.get().checks().viewLocal(config.chain(), files)) {
+      add(local.checkDeployment());
+      Optional<Family> family = Families.named(remote.family());
+      if (isLedger || family.isEmpty()) {
         notCompared(remote, "that chain has no contracts", manualRemedy);
         return;
       }
-      DeployedChain remoteChain = remote(remote, ChainFile.find(files, remote.id()));
-      try (ChainClient _ = remoteChain.chain()) {
-        add(ConnectionComparison.compare(localChain, remoteChain));
+      try (ChainView other = family.get().checks().viewRemote(remote, files)) {
+        add(Comparison.compare(local, other));
       }
     }
-  }
-
-  /**
-   * Connects to the local deployment. The addresses in the node's configuration take precedence
-   * over the chain file, because the node runs with them.
-   */
-  private DeployedChain local(EvmChain own, Optional<ChainFile> file) throws IOException {
-    BridgeAddress bridge = bridge(own.bridge(), file, config.chain().id());
-    return open(
-        own.rpcUrls(),
-        own.profile(),
-        (rpc, chain) ->
-            new ChainFile(
-                    config.chain().id(),
-                    rpc,
-                    own.outbox(),
-                    own.inbox(),
-                    own.registry(),
-                    bridge,
-                    own.deploymentBlock(),
-                    List.of())
-                .with(own.profile()));
-  }
-
-  private static DeployedChain remote(NodeConfig.Remote remote, Optional<ChainFile> file)
-      throws IOException {
-    List<URI> rpcs = new ArrayList<>();
-    remote.registry().ifPresent(registry -> rpcs.addAll(registry.rpcUrls()));
-    file.ifPresent(known -> rpcs.add(known.rpc()));
-    if (file.isPresent()) {
-      return open(rpcs, file.get().profile(), (rpc, chain) -> file.get().withRpc(rpc));
-    }
-    BridgeAddress registry =
-        remote
-            .registry()
-            .orElseThrow(() -> new IOException("no RPC endpoint is configured for that chain"))
-            .address();
-    BridgeAddress bridge = bridge(remote.bridge(), file, remote.id());
-    return open(
-        rpcs,
-        ChainProfile.NONE,
-        (rpc, chain) ->
-            new ChainFile(
-                remote.id(),
-                rpc,
-                DeployedChain.outboxOf(registry, chain),
-                remote.inbox(),
-                registry,
-                bridge,
-                1,
-                List.of()));
-  }
-
-  private static BridgeAddress bridge(
-      Optional<BridgeAddress> configured, Optional<ChainFile> file, RsmId chain)
-      throws IOException {
-    return configured
-        .or(() -> file.map(ChainFile::bridge))
-        .orElseThrow(() -> new IOException("no TokenBridge is configured for chain " + chain));
-  }
-
-  /**
-   * Builds the {@link ChainFile} that describes a chain's contracts, given the URL of a working RPC
-   * endpoint and a client connected to it.
-   */
-  @FunctionalInterface
-  private interface ChainFileFactory {
-    ChainFile create(URI rpc, ChainClient chain) throws IOException;
-  }
-
-  /** Connects through the first RPC endpoint that responds. The caller must close the client. */
-  private static DeployedChain open(List<URI> rpcs, ChainProfile profile, ChainFileFactory factory)
-      throws IOException {
-    IOException last = new IOException("no RPC node is configured");
-    for (URI rpc : rpcs) {
-      try {
-        ChainClient chain = ChainClient.connect(rpc, profile);
-        try {
-          return new DeployedChain(factory.create(rpc, chain), chain);
-        } catch (IOException unreadable) {
-          chain.close();
-          throw unreadable;
-        }
-      } catch (IOException unreachable) {
-        last = unreachable;
-      }
-    }
-    throw last;
   }
 
   private void add(List<Finding> findings) {
-    for (Finding finding : findings) {
-      rows.add(
-          switch (finding.severity()) {
-            case OK -> CheckRow.ok(finding.part(), finding.detail());
-            case WARNING -> CheckRow.warning(finding.part(), finding.detail(), finding.remedy());
-            case INCOMPLETE, ERROR ->
-                CheckRow.fail(finding.part(), finding.detail(), finding.remedy());
-          });
-    }
+    findings.forEach(finding -> rows.add(CheckRow.of(finding)));
   }
 
   private void notCompared(NodeConfig.Remote remote, String reason, String remedy) {

@@ -1,11 +1,12 @@
-package dev.mallard.app.cli.check;
+package dev.mallard.evm.check;
 
-import dev.mallard.app.cli.Preflight;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.deploy.ChainPreflight;
+import dev.mallard.family.connect.Finding;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -22,15 +23,15 @@ import java.util.Optional;
  */
 record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
 
-  List<CheckRow> run() {
-    List<CheckRow> rows = new ArrayList<>();
+  List<Finding> run() {
+    List<Finding> rows = new ArrayList<>();
     for (URI url : contracts.rpcUrls()) {
       check(new EvmNode(url, contracts.profile()), rows);
     }
     return rows;
   }
 
-  private void check(EvmNode node, List<CheckRow> rows) {
+  private void check(EvmNode node, List<Finding> rows) {
     String component = "rpc " + node.name();
     try {
       rows.add(chainId(component, node.chainId()));
@@ -48,7 +49,7 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
       }
     } catch (IOException unusable) {
       rows.add(
-          CheckRow.fail(
+          Finding.error(
               component,
               "does not respond as expected: " + unusable.getMessage(),
               "check that the chain's node runs and serves its RPC to this machine, or correct"
@@ -56,57 +57,57 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
     }
   }
 
-  private CheckRow chainId(String component, long found) {
+  private Finding chainId(String component, long found) {
     return found == chain.id().value()
-        ? CheckRow.ok(component, "reachable, chain " + found)
-        : CheckRow.fail(
+        ? Finding.ok(component, "reachable, chain " + found)
+        : Finding.error(
             component,
             "serves chain " + found + ", not " + chain.id(),
             "correct chain.rpc-urls or chain.id");
   }
 
-  private static List<CheckRow> profile(String component, ProbeReport report) {
-    List<CheckRow> rows = new ArrayList<>();
-    Preflight.problems(report)
-        .forEach(problem -> rows.add(CheckRow.fail(component, "fails the probe", problem)));
+  private static List<Finding> profile(String component, ProbeReport report) {
+    List<Finding> rows = new ArrayList<>();
+    ChainPreflight.problems(report)
+        .forEach(problem -> rows.add(Finding.error(component, "fails the probe", problem)));
     if (rows.isEmpty()) {
-      rows.add(CheckRow.ok(component, "passes the probe"));
+      rows.add(Finding.ok(component, "passes the probe"));
     }
-    report.warnings().forEach(warning -> rows.add(CheckRow.ok(component, "warning: " + warning)));
+    report.warnings().forEach(warning -> rows.add(Finding.ok(component, "warning: " + warning)));
     return rows;
   }
 
-  private CheckRow head(String component, Optional<BlockHead> head, ProbeReport report) {
+  private Finding head(String component, Optional<BlockHead> head, ProbeReport report) {
     if (head.isEmpty()) {
-      return CheckRow.fail(
+      return Finding.error(
           component, "returned no latest block", "wait until the chain's node has synchronised");
     }
     long age = Math.max(0, Instant.now().getEpochSecond() - head.get().timestampSeconds());
     String detail =
         String.format(Locale.ROOT, "newest block %d is %d s old", head.get().ref().number(), age);
     if (!report.profile().hasEmptyBlocks().orElse(true)) {
-      return CheckRow.ok(component, detail + "; the chain builds no empty blocks");
+      return Finding.ok(component, detail + "; the chain builds no empty blocks");
     }
     return age <= chain.headAgeSecondsMax()
-        ? CheckRow.ok(component, detail)
-        : CheckRow.fail(
+        ? Finding.ok(component, detail)
+        : Finding.error(
             component,
             detail + ", more than chain.head-age-seconds-max = " + chain.headAgeSecondsMax(),
             "check that the chain's node is synchronised and this machine's clock is right; if the"
                 + " chain builds blocks only for transactions, set chain.empty-blocks = false");
   }
 
-  private static CheckRow finalized(String component, Optional<BlockHead> finalized) {
+  private static Finding finalized(String component, Optional<BlockHead> finalized) {
     return finalized
-        .map(block -> CheckRow.ok(component, "finalized block " + block.ref().number()))
+        .map(block -> Finding.ok(component, "finalized block " + block.ref().number()))
         .orElse(
-            CheckRow.fail(
+            Finding.error(
                 component,
                 "returned no finalized block",
                 "use a node that serves the block tag \"finalized\", or wait for its first one"));
   }
 
-  private CheckRow outbox(String component, EvmNode node) throws IOException {
+  private Finding outbox(String component, EvmNode node) throws IOException {
     BridgeAddress outbox = contracts.outbox();
     if (!node.hasCode(outbox)) {
       return code(component, "outbox", outbox, node);
@@ -115,15 +116,15 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
     String detail = "contract outbox at " + outbox.toHex() + ", contracts version " + version;
     return version
         .problem()
-        .map(remedy -> CheckRow.fail(component, detail, remedy))
-        .orElse(CheckRow.ok(component, detail));
+        .map(remedy -> Finding.error(component, detail, remedy))
+        .orElse(Finding.ok(component, detail));
   }
 
-  private static CheckRow code(String component, String name, BridgeAddress address, EvmNode node)
+  private static Finding code(String component, String name, BridgeAddress address, EvmNode node)
       throws IOException {
     return node.hasCode(address)
-        ? CheckRow.ok(component, "contract " + name + " at " + address.toHex())
-        : CheckRow.fail(
+        ? Finding.ok(component, "contract " + name + " at " + address.toHex())
+        : Finding.error(
             component,
             "no contract at " + address.toHex(),
             "correct chain." + name + ", or deploy it on this chain");

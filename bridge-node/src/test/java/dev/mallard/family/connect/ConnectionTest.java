@@ -1,0 +1,119 @@
+package dev.mallard.family.connect;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.family.chain.Currency;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the connection of two unlike chains, between which no tokens cross. */
+final class ConnectionTest {
+  private static final Optional<BigDecimal> RATE = Optional.of(BigDecimal.TEN);
+  private static final ConnectionTerms USUAL = ConnectionTerms.atCoinValue(BigDecimal.TEN);
+  private static final ConnectionTerms HAND_OVER =
+      new ConnectionTerms(RATE, Optional.empty(), Set.of(), Optional.empty(), true);
+
+  private final FakeChain evm = new FakeChain(101);
+  private final FakeChain algorand = new FakeChain(102);
+
+  ConnectionTest() {
+    algorand.currency = new Currency("ALGO", 6);
+    algorand.costs = new GasCosts(BigInteger.valueOf(2_000), BigInteger.valueOf(1_000), 1);
+    algorand.hasCouncil = false;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 200, 2000", "300, 300, 3000"})
+  void bothPricesCoverTheMoreExpensiveChain(
+      BigInteger evmCost, BigInteger onEvm, BigInteger onAlgorand) throws IOException {
+    evm.costs = new GasCosts(evmCost, BigInteger.ZERO, 1);
+    assertTrue(run(USUAL).contains("one native token of chain 101 is worth 10 ALGO of chain 102"));
+    assertEquals(Optional.of(onEvm), evm.price);
+    assertEquals(Optional.of(onAlgorand), algorand.price);
+  }
+
+  @Test
+  void twoAdministratorsRegisterTheSetOfTheStreamsFirstEpoch() throws IOException {
+    assertThrows(IOException.class, () -> runAs(algorand, USUAL));
+    algorand.epoch = 2;
+    assertTrue(runAs(evm, HAND_OVER).contains("Chain 101 waits for chain 102"));
+    assertEquals(List.of("begin", "open", "register"), evm.steps);
+    assertEquals(BigInteger.ONE, evm.held.orElseThrow().epoch());
+
+    assertTrue(runAs(algorand, USUAL).contains("the administrator there runs this command too"));
+    assertTrue(Comparison.compare(evm, algorand).toString().contains("has no price"));
+    assertTrue(runAs(evm, HAND_OVER).contains("The chains are connected"));
+    assertFalse(evm.isAdmin);
+  }
+
+  @Test
+  void onlyAChainWithACouncilIsHandedOver() throws IOException {
+    assertTrue(run(HAND_OVER).contains("--hand-over applies only to chain 101"));
+    assertFalse(evm.isAdmin);
+    assertTrue(algorand.isAdmin);
+    assertThrows(ConnectionTerms.Unsuitable.class, () -> run(HAND_OVER));
+  }
+
+  @Test
+  void refusalsComeBeforeTheFirstStep() {
+    assertRefused(priced(Optional.empty(), 100), "give --coin-value");
+    assertRefused(priced(RATE, 0), "give at least 100");
+    assertRefused(priced(RATE, 99), "give at least 100");
+    assertRefused(priced(RATE, 1L << 55), "ALGO, more than the Outbox can charge");
+    assertRefused(priced(RATE, 1L << 56), "native tokens, more than the Outbox can charge");
+    assertRefused(
+        new ConnectionTerms(
+            RATE, Optional.empty(), Set.of(), Optional.of(TokenLink.Limits.DEFAULT), false),
+        "no tokens cross");
+    algorand.isAdmin = false;
+    algorand.objections = List.of(Finding.error("stream", "it could be blocked", "deploy again"));
+    assertRefused(USUAL, "it could be blocked");
+  }
+
+  @Test
+  void aDeletedSetIsForeignUnlessItHasExpired() throws IOException {
+    run(USUAL);
+    algorand.epoch = 2;
+    algorand.oldestStoredEpoch = 2;
+    assertEquals(TrustedSet.State.FOREIGN, TrustedSet.read(algorand, evm).state());
+    algorand.now = FakeChain.TRUSTING_SECONDS + 1;
+    evm.now = algorand.now;
+    assertEquals(TrustedSet.State.EXPIRED, TrustedSet.read(algorand, evm).state());
+  }
+
+  private static ConnectionTerms priced(Optional<BigDecimal> rate, long weiPerGas) {
+    return new ConnectionTerms(
+        rate, Optional.of(BigInteger.valueOf(weiPerGas)), Set.of(), Optional.empty(), false);
+  }
+
+  private void assertRefused(ConnectionTerms terms, String reason) {
+    String error = assertThrows(IOException.class, () -> run(terms)).toString();
+    assertTrue(error.contains(reason), error);
+    assertEquals(List.of(), evm.steps);
+    assertEquals(List.of(), algorand.steps);
+  }
+
+  private String runAs(FakeChain admin, ConnectionTerms terms) throws IOException {
+    evm.isAdmin = admin.equals(evm);
+    algorand.isAdmin = !evm.isAdmin;
+    return run(terms);
+  }
+
+  private String run(ConnectionTerms terms) throws IOException {
+    StringBuilder output = new StringBuilder();
+    assertEquals(
+        Dialog.Result.DONE,
+        new Connection(evm, algorand, terms, Dialog.unattended(output::append)).run());
+    return output.toString();
+  }
+}
