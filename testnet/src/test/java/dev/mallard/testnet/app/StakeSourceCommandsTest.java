@@ -37,7 +37,6 @@ import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import io.vertx.core.json.JsonArray;
@@ -463,7 +462,7 @@ final class StakeSourceCommandsTest {
 
   private List<String> stepsToJoin(Registration registration) throws IOException {
     return registration
-        .planJoin(chain.validator, new Endpoint("127.0.0.1", 1), ZERO)
+        .planJoin(chain.validator, chain.endpoint(), ZERO)
         .remaining()
         .steps()
         .stream()
