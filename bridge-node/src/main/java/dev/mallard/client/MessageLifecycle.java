@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The lifecycle of one message, merged from the reports of several nodes. */
 public final class MessageLifecycle {
@@ -30,6 +31,8 @@ public final class MessageLifecycle {
           "sourceTransaction",
           "deliveryTransaction",
           "receiptTransaction",
+          "sourceFamily",
+          "destinationFamily",
           "deadlineAt",
           "bundle",
           "epoch");
@@ -43,6 +46,7 @@ public final class MessageLifecycle {
   private final Map<String, String> display = new TreeMap<>();
 
   private final List<String> waits = new ArrayList<>();
+  private long payloadBytes;
   private boolean receiptWanted;
   private boolean isReportedDelayed;
   private boolean isPaid;
@@ -99,7 +103,9 @@ public final class MessageLifecycle {
     JsonNode text = response.path("display").path(field);
     if (text.isString()) {
       display.put(field, Printable.of(text.asString()));
-      values.put("display", JsonMapper.shared().valueToTree(display));
+      ObjectNode all = JsonMapper.shared().createObjectNode();
+      display.forEach(all::put);
+      values.put("display", all);
     }
   }
 
@@ -131,6 +137,7 @@ public final class MessageLifecycle {
     if (message.has("untakenAnswer")) {
       untakenAnswer = Optional.of(message.path("untakenAnswer").asString(""));
     }
+    payloadBytes = Math.max(payloadBytes, message.path("payloadBytes").asLong(0));
     receiptWanted |= message.path("wantsReceipt").asBoolean(false);
     if (message.has("waitsOn")) {
       waits.add(message.path("waitsOn").asString(""));
@@ -215,6 +222,10 @@ public final class MessageLifecycle {
     return Optional.ofNullable(fields.get(name));
   }
 
+  public long payloadBytes() {
+    return payloadBytes;
+  }
+
   /** Returns the message's lifecycle as human-readable lines. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
@@ -231,9 +242,9 @@ public final class MessageLifecycle {
     lines.addAll(table.lines());
     fields.forEach(
         (name, value) -> lines.add("  " + name + ": " + display.getOrDefault(name, value)));
-    // The command supports only pairs of EVM chains, whose fields need no other notation.
+    // The command supports only pairs of EVM chains, for which nodes name no family.
     String retry =
-        display.isEmpty()
+        !fields.containsKey("sourceFamily") && !fields.containsKey("destinationFamily")
             ? "`mallard retry " + id + "`"
             : "the method `retry` of the source's Inbox";
     untakenAnswer.ifPresent(answer ->

@@ -16,6 +16,22 @@ final class MessageLifecycleTest {
   }
 
   @Test
+  void textUsesTheChainsNotationAndJsonKeepsHex() {
+    add(
+        "a",
+        """
+        {"stages": [{"stage": "sent", "millis": 1}], "recipient": "0x03e9", "untakenAnswer": "2-1-3",
+         "destinationFamily": "algorand", "display": {"recipient": "1001"}}
+        """);
+    List<String> lines = lifecycle.lines();
+    assertTrue(lines.contains("  recipient: 1001"), lines::toString);
+    assertFalse(lines.toString().contains("mallard retry"), lines::toString);
+    assertEquals(
+        "{destinationFamily=\"algorand\", display={\"recipient\":\"1001\"}, recipient=\"0x03e9\"}",
+        lifecycle.summary().fields().toString());
+  }
+
+  @Test
   void heldAndQuackedAreNotExecuted() {
     add(
         "a",

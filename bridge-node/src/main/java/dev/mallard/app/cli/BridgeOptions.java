@@ -200,7 +200,9 @@ public final class BridgeOptions extends CommandSupport {
     requireEvm(id);
     List<ChainFile> chains = findChains();
     if (chains.isEmpty()) {
-      refuseSkipped(_ -> true);
+      refuseSkipped(_ -> id == null);
+    }
+    if (findDescriptors().isEmpty()) {
       refuseLocalNetwork("a chain");
       throw new IOException("no chain file was found: name one with --chain");
     }
@@ -211,7 +213,7 @@ public final class BridgeOptions extends CommandSupport {
           "--at "
               + id
               + " is not one of the known chains: "
-              + chains.stream()
+              + findDescriptors().stream()
                   .map(chain -> chain.id().toString())
                   .collect(Collectors.joining(", ")));
     }

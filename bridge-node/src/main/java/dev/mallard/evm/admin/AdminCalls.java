@@ -2,7 +2,6 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.BundleLimits;
@@ -24,7 +23,13 @@ import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.TrustedSet;
+import dev.mallard.family.replace.ReplacementCheck;
+import dev.mallard.family.replace.Replacements;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -49,7 +54,7 @@ public final class AdminCalls {
   private static final long CALL_GAS = 1_500_000;
 
   private final DeployedChain local;
-  private final IoFunction<String, ChainFile> chains;
+  private final IoFunction<String, ChainDescriptor> chains;
   private final Consumer<String> warnings;
 
   /**
@@ -59,7 +64,7 @@ public final class AdminCalls {
    * @param warnings receives warnings about calls that are allowed but unusual
    */
   public AdminCalls(
-      DeployedChain local, IoFunction<String, ChainFile> chains, Consumer<String> warnings) {
+      DeployedChain local, IoFunction<String, ChainDescriptor> chains, Consumer<String> warnings) {
     this.warnings = warnings;
     this.local = local;
     this.chains = chains;
@@ -95,25 +100,60 @@ public final class AdminCalls {
   }
 
   private String encodeWithRemoteData(CouncilCall call, List<String> arguments) throws IOException {
-    try (DeployedChain remote = DeployedChain.connect(chains.apply(arguments.getFirst()))) {
+    try (ChainView remote = view(arguments.getFirst())) {
       if (call.name().equals(OPEN)) {
         return call.encode(
             call.needsCompletion(arguments) ? openArguments(remote) : arguments, new byte[0]);
       }
-      BigInteger first =
-          call.name().equals(ADD_SOURCE) ? remote.firstEpoch(local.number()) : BigInteger.ZERO;
-      byte[] table = remote.tableUpdate(first.signum() > 0 ? first : remote.finalEpoch());
+      BigInteger first = call.name().equals(ADD_SOURCE) ? firstEpoch(remote) : BigInteger.ZERO;
+      BigInteger epoch =
+          first.signum() > 0 ? first : BigInteger.valueOf(remote.finalSet().epoch().number());
+      byte[] table =
+          remote
+              .validatorSet(epoch)
+              .orElseThrow(() ->
+                  new IOException(
+                      "chain " + remote.id() + " has no validator set of epoch " + epoch))
+              .toUpdate()
+              .toArray();
       return call.encode(
           call.needsCompletion(arguments)
-              ? reanchorArguments(Divergence.read(remote, local))
+              ? reanchorArguments(Divergence.read(rewindable(remote), local))
               : arguments,
           table);
     }
   }
 
-  private List<String> openArguments(DeployedChain remote) throws IOException {
-    BridgeAddress outbox = ChainConnection.remoteOutboxForOpening(local, new EvmChainView(remote));
-    return List.of(remote.id().toString(), outbox.toHex(), remote.file().inbox().toHex());
+  private ChainView view(String id) throws IOException {
+    ChainDescriptor file = chains.apply(id);
+    return Families.of(file).connections().view(file);
+  }
+
+  private BigInteger firstEpoch(ChainView remote) throws IOException {
+    return remote.opening(local.id()).map(ChainView.Opening::firstEpoch).orElse(BigInteger.ZERO);
+  }
+
+  /** A rewind needs the whole history of the stream, which is read from EVM logs. */
+  private static DeployedChain rewindable(ChainView remote) throws IOException {
+    if (remote instanceof EvmChainView evm) {
+      return evm.deployment();
+    }
+    throw onlyEvm(REANCHOR, remote.descriptor());
+  }
+
+  private static IOException onlyEvm(String call, ChainDescriptor remote) {
+    return new IOException(
+        (call + " supports only EVM chains, and chain " + remote.id())
+            + (" is of the family \"" + remote.family() + "\""));
+  }
+
+  private static BigInteger number(ChainView chain) {
+    return BigInteger.valueOf(chain.id().value());
+  }
+
+  private List<String> openArguments(ChainView remote) throws IOException {
+    BridgeAddress outbox = ChainConnection.remoteOutboxForOpening(local, remote);
+    return List.of(remote.id().toString(), outbox.toHex(), remote.descriptor().inbox().toHex());
   }
 
   private static List<String> reanchorArguments(Divergence divergence) {
@@ -142,11 +182,10 @@ public final class AdminCalls {
     if (!namesRemote(call)) {
       return;
     }
-    try (DeployedChain remote =
-        DeployedChain.connect(chains.apply(invocation.arguments().getFirst()))) {
+    try (ChainView remote = view(invocation.arguments().getFirst())) {
       if (call.name().equals(OPEN)) {
         requireSame(invocation, openArguments(remote), subject);
-        ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
+        Comparison.requireNoError(Comparison.compare(new EvmChainView(local), remote));
       } else {
         requireGenuineSet(invocation, remote, subject);
       }
@@ -169,15 +208,18 @@ public final class AdminCalls {
    */
   private void verifyBinding(Invocation invocation, String subject, boolean isByCouncil)
       throws IOException {
-    ChainFile file;
+    ChainDescriptor descriptor;
     try {
-      file = chains.apply(invocation.arguments().getFirst());
+      descriptor = chains.apply(invocation.arguments().getFirst());
     } catch (IOException missing) {
       if (!isByCouncil) {
         throw missing;
       }
       warnings.accept(subject + " is permanent, and was not verified: " + missing.getMessage());
       return;
+    }
+    if (!(descriptor instanceof ChainFile file)) {
+      throw onlyEvm(invocation.call().name(), descriptor);
     }
     try (DeployedChain remote = DeployedChain.connect(file)) {
       if (invocation.call().name().equals(REGISTER_WRAPPED)) {
@@ -226,12 +268,12 @@ public final class AdminCalls {
    * Throws unless the call names a validator set from the remote registry. The set of a past epoch
    * also passes, because the remote epoch may end while the council votes.
    */
-  private static void requireGenuineSet(Invocation invocation, DeployedChain remote, String subject)
+  private static void requireGenuineSet(Invocation invocation, ChainView remote, String subject)
       throws IOException {
-    BigInteger epoch = invocation.epoch();
-    boolean isEpoch =
-        epoch.signum() > 0 && epoch.compareTo(callView(remote.registry().epoch())) <= 0;
-    if (!isEpoch || !Numeric.toHexString(remote.tableUpdate(epoch)).equals(invocation.table())) {
+    if (remote
+        .validatorSet(invocation.epoch())
+        .filter(set -> set.toUpdate().toHexString().equals(invocation.table()))
+        .isEmpty()) {
       throw new IOException(
           subject
               + " names a validator set that does not belong to chain "
@@ -246,22 +288,20 @@ public final class AdminCalls {
    * the opening of that stream must be finalized. Checks nothing if the local contracts are version
    * 1.
    */
-  private void requireFirstSet(Invocation invocation, DeployedChain remote, String subject)
+  private void requireFirstSet(Invocation invocation, ChainView remote, String subject)
       throws IOException {
     if (!local.version().has(OPENING)) {
       return;
     }
-    if (local.firstEpoch(remote.number()).signum() == 0) {
+    if (local.firstEpoch(number(remote)).signum() == 0) {
       throw new IOException("first execute `" + OPEN + " " + remote.id() + "` on this chain");
     }
-    BigInteger first = remote.firstEpoch(local.number());
-    if (!remote.isOpenInFinalBlock(local.number())) {
-      String missing = remote.version().has(OPENING) ? OPEN : ADD_SOURCE;
+    BigInteger first = firstEpoch(remote);
+    if (!remote.isOpenInFinalBlock(local.id())) {
+      String opening = (remote.hasOpening() ? OPEN : ADD_SOURCE) + " " + local.id();
       throw new IOException(
           "first execute `"
-              + missing
-              + " "
-              + local.id()
+              + (remote instanceof EvmChainView ? opening : "mallard connect")
               + "` on chain "
               + remote.id()
               + ", and wait until that is final");
@@ -278,13 +318,25 @@ public final class AdminCalls {
     }
   }
 
-  private void verifyReplacement(Invocation invocation, DeployedChain remote, String subject)
+  private void verifyReplacement(Invocation invocation, ChainView remote, String subject)
       throws IOException {
-    ReplacementNotice notice = ReplacementNotice.read(local, local.version(), remote.number());
+    ReplacementNotice notice = ReplacementNotice.read(local, local.version(), number(remote));
     if (notice.isLapsed(ChainTime.now(local.chain()))) {
       throw new IOException(
           notice.describeLapse() + ": start the notice again with Outbox.announceReplacement");
     }
+    if (remote instanceof EvmChainView || invocation.call().name().equals(REANCHOR)) {
+      verifyAgainstHistory(invocation, rewindable(remote), subject);
+    } else {
+      Replacements family = Families.of(remote.descriptor()).replacements();
+      var _ =
+          new ReplacementCheck(new EvmChainView(local), remote, family, warnings)
+              .verify(invocation.epoch());
+    }
+  }
+
+  private void verifyAgainstHistory(Invocation invocation, DeployedChain remote, String subject)
+      throws IOException {
     Divergence divergence = Divergence.read(remote, local);
     if (invocation.call().name().equals(REANCHOR)) {
       if (!divergence.hasDiverged() && !divergence.hasForgedSet()) {
@@ -329,12 +381,12 @@ public final class AdminCalls {
    * Throws if the local chain's bundle limits are too high for a transaction on the remote chain,
    * or if the remote chain cannot choose limits that fit a local transaction ([OUT-3]).
    */
-  private void checkBundleLimits(DeployedChain remote) throws IOException {
-    var _ =
-        ChainCapacity.chooseLimits(
-            remote, new EvmChainView(local)); // Receipts travel from the remote chain.
-    Optional<ChainCapacity.Choice> choice =
-        ChainCapacity.chooseLimits(local, new EvmChainView(remote));
+  private void checkBundleLimits(ChainView remote) throws IOException {
+    if (remote.heldSet(local.id()).isEmpty()) {
+      // Receipts travel from the remote chain.
+      var _ = new EvmChainView(local).fit(remote.limitsTo(local.id()));
+    }
+    Optional<ChainCapacity.Choice> choice = ChainCapacity.chooseLimits(local, remote);
     if (choice.isPresent() && !choice.get().fitsAsRecorded()) {
       BundleLimits limits = choice.get().fitting();
       throw new IOException(

@@ -39,6 +39,10 @@ import org.web3j.utils.Numeric;
  */
 public record CouncilCall(
     String contract, String function, List<String> parameters, String meaning) {
+  public static final String ANNOUNCE_REPLACEMENT = "Outbox.announceReplacement";
+  public static final String WITHDRAW_REPLACEMENT = "Outbox.withdrawReplacement";
+  public static final String RENEW_TABLE = "Inbox.renewTable";
+
   /** The length of a function selector in hex: {@code 0x} and four bytes. */
   private static final int SELECTOR_CHARS = 10;
 
@@ -87,10 +91,10 @@ public record CouncilCall(
   private static final Set<String> SINCE_VERSION_2 =
       Set.of(
           "Inbox.reanchor",
-          "Outbox.announceReplacement",
+          ANNOUNCE_REPLACEMENT,
           "Outbox.open",
           "Outbox.setBridge",
-          "Outbox.withdrawReplacement",
+          WITHDRAW_REPLACEMENT,
           "StakeRegistry.admit",
           "TokenBridge.cancelRange");
 

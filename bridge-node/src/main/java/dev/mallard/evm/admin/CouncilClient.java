@@ -7,7 +7,6 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFunction;
@@ -15,6 +14,7 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -236,7 +236,8 @@ public final class CouncilClient {
    * @throws IOException if the validator set differs, or another check of {@link AdminCalls} fails
    */
   public void verifyProposal(
-      long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings) throws IOException {
+      long id, IoFunction<String, ChainDescriptor> chains, Consumer<String> warnings)
+      throws IOException {
     Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
     String contract = CouncilCall.nameOf(deployment.file(), stored.target);
     Optional<CouncilCall> call = CouncilCall.bySelector(contract, stored.data);
@@ -262,7 +263,8 @@ public final class CouncilClient {
    * proposal without that check.
    */
   public void verifyTokenProposal(
-      long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings) throws IOException {
+      long id, IoFunction<String, ChainDescriptor> chains, Consumer<String> warnings)
+      throws IOException {
     Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
     if (CouncilCall.bySelector(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
         .filter(call -> call.name().equals(AdminCalls.REGISTER_WRAPPED))

@@ -117,7 +117,7 @@ public final class FalseCertificates {
     BigInteger faulty = BigInteger.ZERO;
     for (StakeRegistry.Validator validator : table.component1()) {
       BridgeAddress key = BridgeAddress.fromHex(validator.bridgeKey);
-      if (signers.contains(key) || isSlashed(key)) {
+      if (signers.contains(key) || isSlashed(registry, version, key)) {
         faulty = faulty.add(validator.stake);
       }
     }
@@ -137,14 +137,17 @@ public final class FalseCertificates {
     BigInteger now = ChainTime.now(source.chain());
     List<BridgeAddress> keys = new ArrayList<>();
     for (BridgeAddress key : forgery.signatures().keySet()) {
-      if (!isSlashed(key) && callView(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
+      if (!isSlashed(registry, version, key)
+          && callView(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
         keys.add(key);
       }
     }
     return keys;
   }
 
-  private boolean isSlashed(BridgeAddress key) throws IOException {
+  /** Returns whether a registry of the given version has slashed a key. */
+  public static boolean isSlashed(
+      StakeRegistry registry, ContractsVersion version, BridgeAddress key) throws IOException {
     return version.has(STAKE_LIMITS)
         ? callView(registry.isSlashed(key.toHex()))
         : callAddressView(registry.ownerOf(key.toHex())).equals(RegistryReader.NOBODY);

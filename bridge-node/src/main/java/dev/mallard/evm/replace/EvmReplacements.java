@@ -1,6 +1,73 @@
 package dev.mallard.evm.replace;
 
+import dev.mallard.evm.admin.AdminCalls;
+import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.replace.Replacements;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
 
-/** The EVM operations for replacing a remote validator set after notice. */
-public final class EvmReplacements implements Replacements {}
+/**
+ * The EVM operations for replacing a remote validator set. They make the same checks as a council's
+ * proposal.
+ */
+public final class EvmReplacements implements Replacements {
+  @Override
+  public Plan planAnnouncement(ChainView local, BridgeKey caller, RsmId remote) throws IOException {
+    return plan(local, caller, CouncilCall.ANNOUNCE_REPLACEMENT, remote, withoutRemote(local));
+  }
+
+  @Override
+  public Plan planWithdrawal(ChainView local, BridgeKey caller, RsmId remote) throws IOException {
+    return plan(local, caller, CouncilCall.WITHDRAW_REPLACEMENT, remote, withoutRemote(local));
+  }
+
+  @Override
+  public Plan planRenewal(
+      ChainView local, BridgeKey caller, ChainDescriptor remote, Consumer<String> warnings)
+      throws IOException {
+    return plan(
+        local,
+        caller,
+        CouncilCall.RENEW_TABLE,
+        remote.id(),
+        new AdminCalls(deployment(local), _ -> remote, warnings));
+  }
+
+  @Override
+  public boolean isSlashed(ChainView local, BridgeAddress key) throws IOException {
+    DeployedChain deployment = deployment(local);
+    return FalseCertificates.isSlashed(deployment.registry(), deployment.version(), key);
+  }
+
+  private static Plan plan(
+      ChainView local, BridgeKey caller, String name, RsmId remote, AdminCalls calls)
+      throws IOException {
+    CouncilCall call = CouncilCall.named(name).orElseThrow();
+    String data = calls.encode(call, List.of(remote.toString()), /* isByCouncil= */ false);
+    return calls.planCall(Wallet.open(deployment(local).chain(), caller), call, data);
+  }
+
+  private static AdminCalls withoutRemote(ChainView local) {
+    return new AdminCalls(
+        deployment(local),
+        id -> {
+          throw new IllegalStateException("a notice needs no file of chain " + id);
+        },
+        _ -> {});
+  }
+
+  private static DeployedChain deployment(ChainView view) {
+    return ((EvmChainView) view).deployment();
+  }
+}

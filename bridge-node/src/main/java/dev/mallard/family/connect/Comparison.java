@@ -53,6 +53,14 @@ public final class Comparison {
     return compare(one, other, false);
   }
 
+  /** Compares only the entries that an Inbox has accepted with those that the source has sent. */
+  public static List<Finding> compareAccumulators(ChainView source, ChainView destination)
+      throws IOException {
+    List<Finding> findings = new ArrayList<>();
+    new Comparison(source, destination, findings).compareAccumulator();
+    return List.copyOf(findings);
+  }
+
   private static List<Finding> compare(ChainView one, ChainView other, boolean withAccumulators)
       throws IOException {
     List<Finding> findings = new ArrayList<>(one.checkDeployment());

@@ -1,4 +1,35 @@
 package dev.mallard.family.replace;
 
-/** A family's operations for replacing a remote validator set after notice. */
-public interface Replacements {}
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/**
+ * A family's operations for replacing a remote validator set after notice ([EPOCH-8]). Each takes a
+ * view of one of the family's own chains, which must stay open while a plan runs. Planning fails
+ * with a reason if the chain would refuse the call.
+ */
+public interface Replacements {
+  /** Plans the administrator's announcement, which starts the notice. */
+  Plan planAnnouncement(ChainView local, BridgeKey caller, RsmId remote) throws IOException;
+
+  /** Plans the end of a notice without a replacement. */
+  Plan planWithdrawal(ChainView local, BridgeKey caller, RsmId remote) throws IOException;
+
+  /**
+   * Plans the replacement by the current set of the remote chain, which may be of any family.
+   *
+   * @param warnings receives the checks that could not be made
+   */
+  Plan planRenewal(
+      ChainView local, BridgeKey caller, ChainDescriptor remote, Consumer<String> warnings)
+      throws IOException;
+
+  /** Returns whether the chain has slashed one of its own validators. */
+  boolean isSlashed(ChainView local, BridgeAddress key) throws IOException;
+}

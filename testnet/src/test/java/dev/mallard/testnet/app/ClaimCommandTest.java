@@ -8,17 +8,23 @@ import static dev.mallard.testnet.app.HolderChains.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.bundle.EntriesCodec;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +33,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.abi.EventEncoder;
@@ -82,6 +90,35 @@ final class ClaimCommandTest extends HolderTestBase {
     v2.run("claim").expect(0, first + " is refunded");
     assertEquals(BigInteger.ZERO, escrow());
     v2.run("claim").expect(0, "no open claim");
+  }
+
+  @Test
+  void theEvmPairWorksBesideAnUnreachableAlgorandChain(@TempDir Path folder) throws Exception {
+    Path file = folder.resolve("algorand.toml");
+    URI unusedPort = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+    new AlgorandChainFile(
+            new RsmId(9),
+            unusedPort,
+            Bytes32.repeat((byte) 1),
+            BridgeApps.of(1001, 1002, 1003),
+            1,
+            ChainListing.NONE)
+        .write(file);
+    String third = " --chain " + file;
+    pause(v2.b, v2.a, true);
+    String id = v2.transfer("--amount 1" + third);
+    v2.deliver(id + third).expect(0, "executed");
+    cancelLast(v2.b);
+    v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
+    v2.run("claim" + third).expect(0, id + " is refunded", "it skips that chain");
+    v2.run("retry " + id + third).expect(0, "nothing to retry");
+    for (String command :
+        List.of("audit", "token list", "price", "release --list", "recover status")) {
+      TestCli.assertContains(
+          TestCli.run(v2.readOnlyCommand((command + third).split(" "))), "it skips that chain");
+    }
+    TestCli.assertContains(
+        TestCli.run(v2.readOnlyCommand(("message " + id + third).split(" "))), id + ": executed");
   }
 
   @Test

@@ -14,11 +14,20 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.replace.Replacements;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,24 +53,55 @@ import picocli.CommandLine.Parameters;
       "during the delay can stop it."
     })
 public final class CouncilCommand extends CommandGroup {
+  /** The calls that chains of every family have. */
+  private static final List<String> REPLACEMENT_CALLS =
+      List.of(
+          CouncilCall.ANNOUNCE_REPLACEMENT,
+          CouncilCall.WITHDRAW_REPLACEMENT,
+          CouncilCall.RENEW_TABLE);
 
   /** The options that select the chain whose council a subcommand addresses. */
   static final class ChainSelection {
     @Option(
         names = "--at",
         paramLabel = "CHAIN",
-        description = "The ID of the council's chain (default: the first one found).")
+        description = "The ID of the council's chain (default: the first EVM chain found).")
     private @Nullable Long at;
 
     @Mixin private BridgeOptions bridge = new BridgeOptions();
 
     ChainFile chain() throws IOException {
-      return bridge.at(at).getFirst();
+      ChainDescriptor chain = descriptor();
+      if (chain instanceof ChainFile file) {
+        return file;
+      }
+      throw new IOException(
+          ("chain "
+                  + chain.id()
+                  + " is of the family \""
+                  + chain.family()
+                  + "\", which has no council:")
+              + (" its administrator can use `mallard council call` with "
+                  + String.join(", ", REPLACEMENT_CALLS)));
+    }
+
+    /** Returns the selected chain, of any family. Without {@code --at}, EVM chains come first. */
+    ChainDescriptor descriptor() throws IOException {
+      Long id = at;
+      List<ChainFile> evmChains = bridge.findChains();
+      if (id == null && !evmChains.isEmpty()) {
+        return evmChains.getFirst();
+      }
+      Optional<ChainDescriptor> found =
+          bridge.findDescriptors().stream()
+              .filter(chain -> id == null || chain.id().value() == id)
+              .findFirst();
+      return found.isPresent() ? found.get() : bridge.at(id).getFirst();
     }
 
     /** Returns the file of another chain of the bridge, given its ID. */
-    ChainFile other(String id) throws IOException {
-      return bridge.findChains().stream()
+    ChainDescriptor other(String id) throws IOException {
+      return bridge.findDescriptors().stream()
           .filter(chain -> chain.id().toString().equals(id))
           .findFirst()
           .orElseThrow(() ->
@@ -172,7 +212,8 @@ public final class CouncilCommand extends CommandGroup {
       footer = {
         "",
         "It takes the same calls as `mallard council propose`, with the same checks.",
-        "Any account may call Outbox.withdrawReplacement once an announcement has lapsed."
+        "Any account may call Outbox.withdrawReplacement once an announcement has lapsed.",
+        "Algorand has only that call, Outbox.announceReplacement and Inbox.renewTable."
       })
   int call(
       @Parameters(
@@ -186,11 +227,38 @@ public final class CouncilCommand extends CommandGroup {
       @Mixin TransactionOptions options)
       throws IOException {
     CouncilCall call = named(what);
-
+    if (REPLACEMENT_CALLS.contains(call.name())) {
+      return callReplacement(call.name(), what.getLast(), at, options);
+    }
     try (DeployedChain chain = DeployedChain.connect(at.chain())) {
       AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
       String data = calls.encode(call, arguments(what), false);
       TransactionPlan plan = calls.planCall(Wallet.open(chain.chain(), options.open()), call, data);
+      return options.execute(plan).exitCode();
+    }
+  }
+
+  private int callReplacement(
+      String call, String remote, ChainSelection at, TransactionOptions options)
+      throws IOException {
+    ChainDescriptor file = at.descriptor();
+    long number = Long.parseUnsignedLong(remote);
+    if (number <= 0 || number == file.id().value()) {
+      throw new IOException(
+          ("chain " + file.id() + " is not connected to chain " + remote)
+              + ": name the remote chain in the call, and the administered one with --at");
+    }
+    RsmId id = new RsmId(number);
+    Family family = Families.of(file);
+    Replacements replacements = family.replacements();
+    try (ChainView local = family.connections().view(file)) {
+      BridgeKey key = options.open();
+      Plan plan =
+          switch (call) {
+            case CouncilCall.ANNOUNCE_REPLACEMENT -> replacements.planAnnouncement(local, key, id);
+            case CouncilCall.WITHDRAW_REPLACEMENT -> replacements.planWithdrawal(local, key, id);
+            default -> replacements.planRenewal(local, key, at.other(id.toString()), this::warn);
+          };
       return options.execute(plan).exitCode();
     }
   }

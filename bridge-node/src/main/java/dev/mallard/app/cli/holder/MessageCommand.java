@@ -107,7 +107,7 @@ public final class MessageCommand extends BaseCommand {
       return Settlement.NONE;
     }
     try {
-      return Settlement.read(id, bridge.findDescriptors(), outcome.isEmpty());
+      return Settlement.read(id, bridge.findDescriptors(), lifecycle);
     } catch (IOException unusable) {
       warn(String.valueOf(unusable.getMessage()));
       return Settlement.NONE;

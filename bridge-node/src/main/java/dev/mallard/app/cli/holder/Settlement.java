@@ -1,7 +1,9 @@
 package dev.mallard.app.cli.holder;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.client.MessageLifecycle;
 import dev.mallard.family.Families;
+import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.MessageReader;
@@ -25,17 +27,32 @@ record Settlement(
       new Settlement(Optional.empty(), Optional.empty(), Optional.empty());
 
   /**
-   * Reads the chains, unless the destination's file is missing or its family settles entries at
+   * Completes the nodes' report. It reads no chain if the destination's family settles entries at
    * once.
    */
-  static Settlement read(MessageId id, List<ChainDescriptor> chains, boolean mayBePending) {
+  static Settlement read(MessageId id, List<ChainDescriptor> chains, MessageLifecycle reported) {
+    Optional<ChainDescriptor> source = ChainDescriptor.find(chains, id.stream().source());
     Optional<ChainDescriptor> destination = ChainDescriptor.find(chains, id.stream().destination());
-    if (destination.isEmpty()) {
+    Optional<Family> family =
+        destination
+            .map(Families::of)
+            .or(() -> reported.field("destinationFamily").flatMap(Families::named));
+    if (family.isEmpty()) {
       return NONE;
     }
-    Messages messages = Families.of(destination.get()).messages();
-    Optional<ChainDescriptor> source = ChainDescriptor.find(chains, id.stream().source());
-    if (!mayBePending || !messages.defersExecution()) {
+    Messages messages = family.get().messages();
+    if (source.isEmpty()
+        && reported.payloadBytes() > messages.answeredBytesMax().orElse(Integer.MAX_VALUE)) {
+      String unchecked =
+          ("its payload is too long for an answer, so its sender may need `mallard claim " + id)
+              + ("`: to check that, give the file of chain "
+                  + id.stream().source()
+                  + " with --chain");
+      return new Settlement(Optional.empty(), Optional.empty(), Optional.of(unchecked));
+    }
+    if (destination.isEmpty()
+        || reported.field("outcome").isPresent()
+        || !messages.defersExecution()) {
       return withClaim(id, Optional.empty(), source, messages);
     }
     try (MessageReader reader = messages.open(destination.get())) {

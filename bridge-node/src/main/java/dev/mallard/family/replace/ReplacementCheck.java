@@ -1,0 +1,92 @@
+package dev.mallard.family.replace;
+
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.Comparison;
+import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.HeldSet;
+import dev.mallard.family.connect.Severity;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.Validator;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Verifies a validator set against its own chain before it replaces the one in another chain's
+ * Inbox. No contract can do that.
+ *
+ * @param remoteFamily the operations of the remote chain's family
+ */
+public record ReplacementCheck(
+    ChainView local, ChainView remote, Replacements remoteFamily, Consumer<String> warnings) {
+  /** Returns the remote set of an epoch, and fails unless it is safe and repairs the stream. */
+  public NamedTable verify(BigInteger epoch) throws IOException {
+    HeldSet held =
+        local
+            .heldSet(remote.id())
+            .orElseThrow(() ->
+                new IOException(
+                    "chain " + local.id() + " is not connected to chain " + remote.id()));
+    requireBound(local, remote);
+    requireBound(remote, local);
+    String name = "the validator set of epoch " + epoch + " of chain " + remote.id();
+    String later = ": its validators must run their nodes until a later epoch is final";
+    if (epoch.compareTo(held.epoch()) <= 0) {
+      throw new IOException(
+          name + " is not later than the registered one, of epoch " + held.epoch() + later);
+    }
+    Optional<NamedTable> set = remote.validatorSet(epoch);
+    if (set.isEmpty()
+        || BigInteger.valueOf(set.get().endSeconds()).compareTo(local.now().max(remote.now()))
+            < 0) {
+      throw new IOException(name + " has expired" + later);
+    }
+    StakeTable table = set.get().table();
+    if (slashedStake(table).compareTo(table.faultModel().r().units()) > 0) {
+      throw new IOException(
+          "a third or more of "
+              + name
+              + " is slashed: that chain must finalize an epoch with new validators first");
+    }
+    requireGenuineStream();
+    return set.get();
+  }
+
+  private static void requireBound(ChainView one, ChainView other) throws IOException {
+    ChainDescriptor file = other.descriptor();
+    if (one.opening(other.id())
+        .filter(opening ->
+            opening.remoteOutbox().equals(file.outbox())
+                && opening.remoteInbox().equals(file.inbox()))
+        .isEmpty()) {
+      throw new IOException(
+          ("chain " + one.id() + " is not connected to the deployment in the file of chain ")
+              + (other.id() + ": check both chain files"));
+    }
+  }
+
+  private BigInteger slashedStake(StakeTable table) throws IOException {
+    BigInteger slashed = BigInteger.ZERO;
+    for (Validator validator : table.validators()) {
+      if (remoteFamily.isSlashed(remote, validator.key())) {
+        slashed = slashed.add(validator.stake().units());
+      }
+    }
+    return slashed;
+  }
+
+  private void requireGenuineStream() throws IOException {
+    for (Finding finding : Comparison.compareAccumulators(remote, local)) {
+      if (finding.severity() == Severity.ERROR) {
+        throw new IOException(
+            finding.detail() + ", which a new set does not repair: " + finding.remedy());
+      }
+      if (finding.severity() == Severity.WARNING) {
+        warnings.accept(finding.detail() + ", so an earlier forgery would go unnoticed");
+      }
+    }
+  }
+}

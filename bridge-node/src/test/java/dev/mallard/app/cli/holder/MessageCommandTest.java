@@ -1,0 +1,74 @@
+package dev.mallard.app.cli.holder;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.app.cli.CommandRun;
+import dev.mallard.config.ConfigFolder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code mallard message} with a node and no chain files. */
+final class MessageCommandTest {
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void anOversizedMessageToAlgorandNamesTheClaim() throws IOException {
+    String fields = "'outcome': 'failed', 'destinationFamily': 'algorand', 'payloadBytes': ";
+    assertTrue(show(fields + 3_963).contains("`mallard claim 1-2-7`"));
+    assertFalse(show(fields + 3_962).contains("claim"));
+    assertFalse(show("'outcome': 'failed', 'payloadBytes': 8192").contains("claim"));
+  }
+
+  @Test
+  void aSendingAccountsAddressComesFromTheDetails() throws IOException {
+    String text =
+        show(
+            "'sender': '0xab', 'sourceTransaction': '0xcd', 'display': {'sourceTransaction': 'ID'}");
+    assertTrue(text.contains("sender: ACCOUNT") && text.contains("sourceTransaction: ID"), text);
+  }
+
+  private String show(String fields) throws IOException {
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/v1/messages/1-2-7",
+        exchange -> {
+          String json =
+              exchange.getRequestURI().getPath().endsWith("/details")
+                  ? "{'display': {'sender': 'ACCOUNT'}}"
+                  : "{'stages': [{'stage': 'sent', 'millis': 1}], " + fields + "}";
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            exchange
+                .getResponseBody()
+                .write(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+          }
+        });
+    node.start();
+    try {
+      Path home = Files.createTempDirectory(folder, "node");
+      Path config = ConfigFolder.withApiPort(home, node.getAddress().getPort());
+      CommandRun run =
+          CommandRun.of(
+              new MessageCommand(),
+              "1-2-7",
+              "--config",
+              config.toString(),
+              "--dir",
+              folder.toString());
+      assertEquals(0, run.exitCode(), run.err());
+      return run.out();
+    } finally {
+      node.stop(0);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.mallard.app.cli.holder;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.api.json.Json;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.spi.Notation;
+import dev.mallard.family.message.Arrival;
+import dev.mallard.family.message.ChainLocation;
+import dev.mallard.family.message.ClaimState;
+import dev.mallard.family.message.Lookup;
+import dev.mallard.family.message.MessageTrace;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class TraceReportTest {
+  private static final MessageId ID = MessageId.parse("1-2-7").orElseThrow();
+  private static final String HEX = "0x" + "00".repeat(32);
+  private static final String BASE32 = "A".repeat(52);
+  private static final ChainLocation MARK = new ChainLocation(Instant.EPOCH, 9, HEX);
+
+  @Test
+  void releasedFieldsStayInHex() {
+    TraceReport report =
+        report(
+            new Lookup.Found<>(MARK), new Lookup.Found<>(new Arrival(MARK, Outcome.FAILED, "no")));
+    assertTrue(report.lines().get(1).endsWith("transaction " + HEX));
+    assertTrue(report.lines().get(2).endsWith("transaction " + BASE32));
+    assertEquals(Optional.of(HEX), report.toJson().deliveryTransaction());
+    assertEquals(Map.of("deliveryTransaction", BASE32), report.toJson().display());
+  }
+
+  @Test
+  void aPrunedOutcomeIsNeitherInFlightNorExecuted() {
+    TraceReport report = report(new Lookup.Unavailable<>("a"), new Lookup.Unavailable<>("b"));
+    assertEquals(
+        List.of(
+            "message 1-2-7: arrived",
+            "  it was sent, but its transaction is unknown: a",
+            "  it may have been executed, or have failed or expired: b"),
+        report.lines());
+    assertEquals(
+        "{'state':'arrived','stages':[],'unavailable':{'sent':'a','executed':'b'}}",
+        Json.write(report.toJson()).replace('"', '\''));
+  }
+
+  @Test
+  void aPendingMessageNamesItsComingClaim() {
+    List<String> inFlight = report(new Lookup.Found<>(MARK), new Lookup.NotYet<>()).lines();
+    Settlement settlement =
+        new Settlement(Optional.of("waits"), Optional.of(ClaimState.EXPECTED), Optional.empty());
+    List<String> lines = settlement.addTo(ID, inFlight);
+    assertEquals("message 1-2-7: pending", lines.getFirst());
+    assertTrue(lines.getLast().contains("`mallard claim 1-2-7`"), lines::toString);
+    assertEquals("{\"pending\":\"waits\",\"claim\":\"expected\"}", Json.write(settlement));
+  }
+
+  private static TraceReport report(Lookup<ChainLocation> departure, Lookup<Arrival> arrival) {
+    return new TraceReport(
+        ID,
+        new MessageTrace(departure, Optional.empty(), arrival),
+        Notation.HEX,
+        new AlgorandNotation());
+  }
+}

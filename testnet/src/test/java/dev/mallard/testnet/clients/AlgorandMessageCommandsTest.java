@@ -1,0 +1,109 @@
+package dev.mallard.testnet.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Tests {@code mallard status}, {@code message} and {@code claim} on Algorand and anvil, without
+ * nodes.
+ */
+@Tag("clients")
+@Tag("AVM-4")
+final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
+  @Test
+  void theSenderOfAnOversizedMessageLearnsOfItsFailureOnce() throws IOException {
+    Correspondent sender = Correspondent.deploy(bridge.evmChain(), ManualBridge.ALGORAND, temp);
+    List<OutboxEntry> entries = new ArrayList<>();
+    for (int bytes : List.of(8_192, 3_963, 3_962)) {
+      entries.add(
+          sender
+              .send(
+                  ShortAddresses.ofApplication(999_999),
+                  OutboxEntry.RECEIPT,
+                  Bytes.repeat((byte) 1, bytes))
+              .entry());
+    }
+    cli.expect(0, "message 31337-4160-2", ": in flight", "`mallard claim 31337-4160-2`");
+    assertFalse(cli.expect(0, "message 31337-4160-3").contains("claim"));
+    cli.expect(1, "message 31337-4160-4", "was not found");
+    bridge.accept(entries.getFirst());
+    bridge.deliverToAlgorand();
+    cli.expect(0, "message 31337-4160-1", ": pending", "its window ends with round");
+    cli.expect(0, "status", "chain 4160 has accepted, but not yet executed, 1 of");
+    assertEquals(
+        "{'source':31337,'destination':4160,'sent':3,'arrived':2,'inFlight':1,'pending':1}",
+        json("status").at("/streams/1").toString().replace('"', '\''));
+    cli.expect(0, "claim 31337-4160-1" + bridge.asAdmin, "has no open claim");
+
+    bridge.passRounds(2 * ManualBridge.WINDOW_ROUNDS);
+    bridge.giveUp(entries.getFirst());
+    bridge.deliverToEvm();
+    cli.expect(
+        0, "message 31337-4160-2", ": failed", "the payload is too long", "has not been told");
+    String asOther = cli.keyOptions(1);
+    cli.expect(
+        0, "claim" + asOther, "`mallard claim 31337-4160-1`", "`mallard claim 31337-4160-2`");
+    assertEquals(1, sender.reported().size());
+    cli.expect(0, "claim 31337-4160-2" + asOther, "done: tell the sender");
+    cli.expect(0, "claim 31337-4160-1" + asOther, "done: tell the sender");
+    cli.expect(0, "claim 31337-4160-1" + asOther, "has told its sender");
+    cli.expect(0, "claim" + asOther, "no open claim and no delayed payout on the EVM chains");
+    assertEquals("settled", json("message 31337-4160-1").path("claim").asString());
+    assertEquals(
+        entries.reversed().stream().map(entry -> List.of(Outcome.FAILED, entry.payload())).toList(),
+        sender.reported().stream()
+            .map(report -> List.of(report.outcome(), report.payload()))
+            .toList());
+  }
+
+  @Test
+  void aMessageStaysKnownAfterAlgodHasPrunedItsBlock() throws IOException {
+    cli.expect(1, "message 4160-31337-1", "was not found");
+    cli.expect(0, "council call Outbox.announceReplacement 31337 --at 4160" + bridge.asAdmin);
+    cli.expect(0, "council call Outbox.announceReplacement 4160 --at 31337" + bridge.asAdmin);
+    bridge.deliverToEvm();
+    bridge.deliverToAlgorand();
+    JsonNode message = json("message 4160-31337-1");
+    TransactionId id = TransactionId.parse(message.at("/display/sourceTransaction").asString());
+    assertEquals(id.bytes().toHexString(), message.path("sourceTransaction").asString());
+    assertEquals(
+        algod.client().pendingTransaction(id).confirmedRound(),
+        message.at("/stages/0/block").asLong());
+    cli.expect(0, "message 4160-31337-1", ": executed", "transaction " + id);
+    cli.expect(0, "deliver 4160-31337-1" + bridge.asAdmin, "was already delivered: executed");
+
+    long last = algod.client().status().lastRound();
+    for (int made = 0; made < 10_000 && hasBlock(last); made += 100) {
+      bridge.passRounds(100);
+    }
+    cli.expect(
+        0, "message 4160-31337-1", ": executed", "it was sent, but", "has pruned the blocks");
+    cli.expect(0, "message 31337-4160-1", ": arrived", "has pruned the blocks");
+  }
+
+  private boolean hasBlock(long round) throws IOException {
+    try {
+      return algod.client().block(round).round() == round;
+    } catch (AlgodException.NotFound pruned) {
+      return false;
+    }
+  }
+
+  private JsonNode json(String command) {
+    return JsonMapper.shared().readTree(cli.expect(0, command + " --json"));
+  }
+}

@@ -1,0 +1,145 @@
+package dev.mallard.testnet.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.client.WritableChain;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Replaces validator sets between Algorand and the EVM contracts with {@code mallard council}. */
+@Tag("clients")
+@Tag("EPOCH-8")
+final class AlgorandReplacementTest extends ManualBridgeTestBase {
+  private static final String ANNOUNCE = "council call Outbox.announceReplacement";
+  private static final String WITHDRAW = "council call Outbox.withdrawReplacement";
+  private static final String RENEW = "council call Inbox.renewTable";
+  private static final String ON_EVM = " 4160 --at 31337";
+  private static final String ON_ALGORAND = " 31337 --at 4160";
+
+  @Test
+  void bothExpiredSetsAreReplacedAfterNoticeAndTheStreamsContinue() throws IOException {
+    bridge.advanceTime(Duration.ofDays(32));
+    asAdmin(1, RENEW + ON_ALGORAND, "no replacement", ANNOUNCE + ON_ALGORAND);
+    cli.expect(1, ANNOUNCE + ON_ALGORAND + cli.keyOptions(1), "is " + bridge.admin.address());
+    asAdmin(0, ANNOUNCE + ON_ALGORAND);
+    asAdmin(1, ANNOUNCE + ON_ALGORAND, "already announced");
+    asAdmin(0, ANNOUNCE + ON_EVM);
+    asAdmin(1, RENEW + ON_ALGORAND, "the notice has not passed");
+    assertTrue(
+        assertThrows(IOException.class, bridge::deliverToEvm).toString().contains("expired"));
+    assertTrue(
+        assertThrows(IOException.class, bridge::deliverToAlgorand).toString().contains("expired"));
+
+    bridge.advanceTime(Duration.ofDays(1));
+    asAdmin(1, RENEW + ON_ALGORAND, "is not later than the registered one");
+    asAdmin(1, RENEW + ON_EVM, "is not later than the registered one");
+    bridge.beginEpochs();
+    asAdmin(0, RENEW + ON_ALGORAND + " --dry-run", "by that of epoch 2");
+    assertEquals(1, bridge.source().epoch());
+    asAdmin(0, RENEW + ON_ALGORAND);
+    asAdmin(0, RENEW + ON_EVM);
+
+    bridge.deliverToEvm();
+    bridge.deliverToAlgorand();
+    assertEquals(2, bridge.evm.confirmedEpoch());
+    assertEquals(
+        2,
+        bridge.algorand.reader().stream(ManualBridge.EVM).orElseThrow().value().confirmedEpoch());
+  }
+
+  @Test
+  void aCouncilReplacesAlgorandsSetButApprovesNoOtherSet() throws IOException {
+    WritableChain evm = bridge.evmChain();
+    CouncilClient.handOver(evm).execute(_ -> {});
+    bridge.advanceTime(Duration.ofDays(32));
+    bridge.beginEpochs();
+    decide("Outbox.announceReplacement", 1);
+    bridge.advanceTime(Duration.ofDays(1));
+
+    CouncilCall renew = CouncilCall.named(CouncilCall.RENEW_TABLE).orElseThrow();
+    String substituted = renew.encode(List.of("4160"), evm.tableUpdate(BigInteger.TWO));
+    CouncilClient.open(evm)
+        .planProposal(bridge.evmChain().wallet(), renew, substituted)
+        .execute(_ -> {});
+    asAdmin(0, "council approve 2 --not");
+    asAdmin(1, "council approve 2", "does not belong to chain 4160");
+    asAdmin(1, "council propose Inbox.reanchor 4160", "only EVM chains");
+    asAdmin(
+        1,
+        "council propose TokenBridge.bindPeer 4160 " + evm.file().bridge().toHex(),
+        "only EVM chains");
+
+    decide("Inbox.renewTable", 3);
+    bridge.deliverToEvm();
+    assertEquals(1, bridge.evm.executed().size());
+  }
+
+  @Test
+  void aPauseOnEitherChainRestartsTheOtherChainsNotice() throws IOException {
+    asAdmin(0, ANNOUNCE + ON_EVM);
+    bridge.advanceTime(Duration.ofHours(23));
+    bridge.run(List.of(bridge.apps.inbox().pause(bridge.admin, ManualBridge.EVM)));
+    bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
+    bridge.deliverToEvm();
+    // The pause counts as one notice, and then a whole notice must pass.
+    bridge.advanceTime(Duration.ofHours(47));
+    bridge.beginEpochs();
+    asAdmin(1, RENEW + ON_EVM, "would fail", "notice");
+    bridge.advanceTime(Duration.ofHours(1));
+    asAdmin(0, RENEW + ON_EVM);
+
+    bridge.deliverToAlgorand();
+    asAdmin(0, ANNOUNCE + ON_ALGORAND);
+    asAdmin(0, "pause --contract Outbox", "is paused for chain 4160", "it skips that chain");
+    bridge.deliverToAlgorand();
+    bridge.advanceTime(Duration.ofHours(47));
+    bridge.beginEpochs();
+    asAdmin(1, RENEW + ON_ALGORAND, "the notice has not passed");
+    bridge.advanceTime(Duration.ofHours(1));
+    asAdmin(0, RENEW + ON_ALGORAND);
+  }
+
+  @Test
+  void aForgedStreamASlashedOrExpiredSetAndALapsedNoticeAreRefused() throws IOException {
+    Bytes account = Bytes.repeat((byte) 1, 20);
+    OutboxEntry forged =
+        new OutboxEntry(1, account, account, 100_000, 0, 0, BigInteger.ZERO, account);
+    bridge.accept(forged);
+    asAdmin(0, ANNOUNCE + ON_ALGORAND);
+    bridge.advanceTime(Duration.ofDays(2));
+    bridge.beginEpochs();
+    asAdmin(1, RENEW + ON_ALGORAND, "does not match the source chain");
+    bridge.slashOnAlgorand(forged.at(99, 0));
+    asAdmin(1, RENEW + ON_EVM, "is slashed");
+
+    String asOther = cli.keyOptions(1);
+    algod.fund(BridgeKeyAccount.address(FolderCli.key(1).address()), 1_000_000);
+    cli.expect(1, WITHDRAW + ON_ALGORAND + asOther, "the administrator of chain 4160");
+    bridge.advanceTime(Duration.ofDays(31));
+    asAdmin(1, RENEW + ON_EVM, "has expired");
+    asAdmin(1, RENEW + ON_ALGORAND, "lapsed at");
+    cli.expect(0, WITHDRAW + ON_ALGORAND + asOther);
+    asAdmin(1, WITHDRAW + ON_ALGORAND, "no replacement");
+  }
+
+  private void decide(String call, int proposal) throws IOException {
+    asAdmin(0, "council propose " + call + ON_EVM);
+    bridge.advanceTime(Duration.ofMinutes(1));
+    asAdmin(0, "council approve " + proposal, "done: execute " + call);
+  }
+
+  private void asAdmin(int exitCode, String command, String... parts) {
+    cli.expect(exitCode, command + bridge.asAdmin, parts);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.mallard.testnet.clients;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.chain.ChainListing;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes32;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that commands for EVM chains refuse an Algorand chain before they contact any chain. */
+final class EvmOnlyCommandsTest {
+  private static final String REFUSAL = "\"algorand\", but this command supports only EVM chains";
+  private static final String TOKEN = "0x00000000000000000000000000000000000000aa";
+
+  @TempDir private Path temp = Path.of("");
+  private URI unusedPort = URI.create("");
+
+  @BeforeEach
+  void writeFiles() throws IOException {
+    unusedPort = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+    new AlgorandChainFile(
+            new RsmId(9),
+            unusedPort,
+            Bytes32.repeat((byte) 1),
+            BridgeApps.of(1001, 1002, 1003),
+            1,
+            ChainListing.NONE)
+        .write(temp.resolve("9.toml"));
+    writeEvmChain(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "transfer",
+        "token list",
+        "price",
+        "gateway status",
+        "recover status",
+        "claim --chain ./9.toml",
+        "pause --chain ./9.toml"
+      })
+  void refusesABridgeWithoutEnoughEvmChains(String command) {
+    new FolderCli(temp).expect(1, command, REFUSAL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "transfer --to 9",
+        "transfer --from 9",
+        "token add " + TOKEN + " --to 9",
+        "token limit native --none --from 9",
+        "price --from 9",
+        "price ./1.toml ./9.toml",
+        "pause --at 9",
+        "resume --at 9",
+        "deliver 1-9-1",
+        "retry 1-9-1",
+        "retry 9-1-1",
+        "release --at 9",
+        "release 1-9-1",
+        "claim 9-1-1",
+        "migrate --successor ./1.toml --successor ./9.toml --dir ./",
+        "gateway retry 1-9-1",
+        "gateway link ./1.toml ./9.toml",
+        "recover status --from 9"
+      })
+  void refusesANamedAlgorandChain(String command) throws IOException {
+    writeEvmChain(2);
+    String output = new FolderCli(temp).expect(1, command);
+    assertTrue(output.strip().endsWith(REFUSAL), output);
+  }
+
+  @Test
+  void auditSaysThatNothingWasAudited() {
+    new FolderCli(temp).expect(69, "audit", "nothing was audited", REFUSAL);
+  }
+
+  @Test
+  void councilNamesTheCallsThatAlgorandHas() {
+    new FolderCli(temp)
+        .expect(1, "council propose Inbox.renewTable 1 --at 9", "has no council", "council call");
+    new FolderCli(temp).expect(1, "council show --at 5", "not one of the known chains: 1, 9");
+  }
+
+  private void writeEvmChain(long id) throws IOException {
+    BridgeAddress any = BridgeAddress.fromHex(TOKEN);
+    new ChainFile(new RsmId(id), unusedPort, any, any, any, any, 1, List.of())
+        .write(temp.resolve(id + ".toml"));
+  }
+}

@@ -1,0 +1,265 @@
+package dev.mallard.testnet.clients;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.chain.AttestationText;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.SignedStatement;
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.app.RegistryRules;
+import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.http.TokenUrl;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+
+/**
+ * A bridge between a dev-mode algod and anvil, without nodes: the test delivers entries and moves
+ * both clocks. One key is the administrator, the guardian and the only validator of both chains.
+ */
+final class ManualBridge {
+  static final RsmId ALGORAND = new RsmId(4160);
+  static final RsmId EVM = AnvilSide.CHAIN;
+  static final int WINDOW_ROUNDS = 5;
+
+  private static final long ALGO = 1_000_000;
+  private static final long DAY = Duration.ofDays(1).toSeconds();
+  private static final BridgeKey KEY = FolderCli.key(0);
+  private static final StreamId TO_EVM = new StreamId(ALGORAND, EVM);
+
+  final FolderCli cli;
+  final String asAdmin;
+  final AnvilSide evm;
+  final AlgorandChain algorand;
+  final BridgeApps apps;
+  final Signer admin;
+
+  private final DevAlgod algod;
+  private final AnvilChain anvil;
+
+  /** Deploys both sides with a notice of one day, and connects them. */
+  ManualBridge(DevAlgod algod, AnvilChain anvil, ChainClient client, Path folder)
+      throws IOException {
+    this.algod = algod;
+    this.anvil = anvil;
+    cli = new FolderCli(folder);
+    asAdmin = cli.keyOptions(0);
+    evm = new AnvilSide(anvil, client, ALGORAND);
+    evm.register(KEY, new Endpoint("127.0.0.1", 1), 10);
+    evm.activate();
+    anvil.makeFinal();
+    evm.chain().file().write(folder.resolve("evm.toml"));
+
+    Bytes32 genesis = algod.client().genesisHash();
+    admin = AlgorandWallet.of(algod.client(), genesis, KEY).signer();
+    algod.fund(admin.address(), 1_000 * ALGO);
+    Deployer deployer = new Deployer(algod.client(), admin);
+    RegistryRules rules = new RegistryRules(ALGO, 10, 10, DAY, 30 * DAY, DAY, 0, 0);
+    apps =
+        deployer.deploy(
+            new Deployer.Settings(ALGORAND, admin.address(), DAY, WINDOW_ROUNDS, rules));
+    algorand =
+        AlgorandChain.connect(
+            new AlgorandChainFile(
+                ALGORAND,
+                TokenUrl.with(algod.url(), algod.token()),
+                genesis,
+                apps,
+                1,
+                ChainListing.NONE));
+    algorand.file().write(folder.resolve("algorand.toml"));
+    Bytes proof =
+        KEY.sign(apps.registry().keyProofText(ALGORAND, admin.address(), KEY.address())).compact();
+    run(apps.registry().register(admin, KEY.address(), 10 * ALGO, "127.0.0.1:2", proof));
+    run(List.of(apps.registry().admit(admin, KEY.address())));
+    run(apps.registry().activate(admin, 1, 10 * ALGO));
+    connect(deployer);
+  }
+
+  /** The EVM side makes the calls that a council would propose. */
+  private void connect(Deployer deployer) throws IOException {
+    ChainFile file = evm.chain().file();
+    cli.expect(0, "council call Outbox.open 4160" + asAdmin);
+    cli.expect(1, "council call Inbox.addSource 4160" + asAdmin, "`mallard connect` on chain 4160");
+    deployer.connect(
+        apps,
+        new OutboxClient.Route(EVM, file.outbox(), file.inbox(), BundleLimits.V1, 600_000, 200_000),
+        4,
+        Bytes.wrap(evm.chain().tableUpdate(BigInteger.ONE)));
+    cli.expect(0, "council call Inbox.addSource 4160" + asAdmin);
+    cli.expect(0, "council call Outbox.setPrice 4160 1000000000 600000" + asAdmin);
+  }
+
+  /**
+   * Returns the EVM side with a new wallet, because commands use up the nonce that an older one
+   * holds.
+   */
+  WritableChain evmChain() throws IOException {
+    ChainClient client = evm.chain().chain();
+    return new WritableChain(evm.chain().file(), client, Wallet.open(client, KEY));
+  }
+
+  void run(List<Transaction> calls) throws IOException {
+    algorand.wallet(KEY).execute(apps, calls);
+  }
+
+  void advanceTime(Duration time) throws IOException {
+    algod.advanceTime(time);
+    new EvmNode(anvil.rpcUrl()).order("evm_increaseTime", time.toSeconds());
+    anvil.makeFinal();
+  }
+
+  void passRounds(int rounds) throws IOException {
+    for (int round = 0; round < rounds; round++) {
+      algod.makeBlock();
+    }
+  }
+
+  void beginEpochs() throws IOException {
+    run(List.of(apps.registry().awake(admin, KEY.address())));
+    run(apps.registry().endEpoch(admin, 1));
+    WritableChain chain = evmChain();
+    chain.transaction(chain.registry(), chain.registry().awake()).execute();
+    chain.transaction(chain.registry(), chain.registry().endEpoch()).execute();
+    anvil.makeFinal();
+  }
+
+  /**
+   * Delivers Algorand's new entries, each with a certificate of the epoch that the Inbox trusts.
+   */
+  void deliverToEvm() throws IOException {
+    WritableChain chain = evmChain();
+    long count = algorand.reader().stream(EVM).orElseThrow().value().count();
+    for (long index = evm.executed().size() + 1L; index <= count; index++) {
+      var state = callView(chain.inbox().stream(BigInteger.valueOf(ALGORAND.value())));
+      OutboxEntry entry =
+          new EventSearch(algorand)
+              .sent(new MessageId(TO_EVM, index), Optional.empty(), (_, sent) -> sent.entry())
+              .found()
+              .orElseThrow();
+      Delivery delivery =
+          certify(
+              algorand.file(),
+              chain.file(),
+              entry,
+              Hash32.of(state.component4()),
+              state.component3().longValueExact());
+      chain
+          .chain()
+          .transact(
+              chain.wallet(),
+              chain.file().inbox().toHex(),
+              BigInteger.ZERO,
+              InboxCalls.deliver(delivery));
+    }
+  }
+
+  /** Has Algorand accept and execute the EVM chain's new entries. */
+  void deliverToAlgorand() throws IOException {
+    for (Sent sent : evm.sent()) {
+      if (sent.entry().index() > source().count()) {
+        accept(sent.entry());
+        execute(sent.entry());
+      }
+    }
+  }
+
+  void accept(OutboxEntry entry) throws IOException {
+    SourceBox state = source();
+    ChainFile file = evm.chain().file();
+    StakeTable table = algorand.reader().trustedTable(EVM, state).orElseThrow().table();
+    run(
+        apps.inbox()
+            .accept(
+                admin,
+                certify(file, algorand.file(), entry, state.acc(), state.epoch()),
+                table,
+                file.outbox()));
+  }
+
+  void execute(OutboxEntry entry) throws IOException {
+    run(List.of(apps.inbox().execute(admin, EVM, KEY.address(), entry, Bytes.EMPTY)));
+  }
+
+  void giveUp(OutboxEntry entry) throws IOException {
+    run(List.of(apps.inbox().giveUp(admin, EVM, KEY.address(), entry, Bytes.EMPTY)));
+  }
+
+  /** Slashes Algorand's validator for attesting to an entry that was never sent. */
+  void slashOnAlgorand(OutboxEntry unsent) throws IOException {
+    Delivery forged = certify(algorand.file(), evm.chain().file(), unsent, Hash32.ZERO, 1);
+    Hash32 acc = new KeccakAccumulator().extend(TO_EVM, Hash32.ZERO, unsent);
+    run(
+        List.of(
+            apps.registry()
+                .report(
+                    admin,
+                    new SignedStatement(
+                        TO_EVM,
+                        forged.epoch(),
+                        forged.sequence(),
+                        unsent.index(),
+                        acc,
+                        forged.header(),
+                        forged.signatures()))));
+  }
+
+  SourceBox source() throws IOException {
+    return algorand.reader().source(EVM).orElseThrow().value();
+  }
+
+  private static Delivery certify(
+      ChainDescriptor from, ChainDescriptor to, OutboxEntry entry, Hash32 before, long epoch) {
+    StreamId stream = new StreamId(from.id(), to.id());
+    long index = entry.index();
+    Hash32 acc = new KeccakAccumulator().extend(stream, before, entry);
+    byte[] text =
+        new AttestationText(to.id(), to.inbox(), Optional.of(from.outbox()))
+            .of(stream, new Epoch(epoch), index, index, acc, Hash32.ZERO);
+    return new Delivery(
+        stream,
+        index - 1,
+        before,
+        List.of(entry),
+        new Epoch(epoch),
+        index,
+        Hash32.ZERO,
+        Bytes.of(1),
+        KEY.sign(text).compact());
+  }
+}

@@ -1,0 +1,35 @@
+package dev.mallard.testnet.clients;
+
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Gives each test a {@link ManualBridge} on new chains. */
+@SuppressWarnings("NullAway.Init")
+abstract class ManualBridgeTestBase {
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path temp;
+
+  @AutoClose DevAlgod algod;
+  ManualBridge bridge;
+  FolderCli cli;
+
+  @AutoClose private AnvilChain anvil;
+  @AutoClose private ChainClient client;
+
+  @BeforeEach
+  void connect() throws IOException {
+    algod = DevAlgod.start(Files.createDirectory(temp.resolve("algod")));
+    anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 1, 2, temp);
+    client = anvil.client();
+    bridge = new ManualBridge(algod, anvil, client, temp);
+    cli = bridge.cli;
+  }
+}
