@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.certify.Attestations;
 import dev.mallard.certify.RenewedCertificate;
@@ -29,9 +30,11 @@ import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.wire.PeerMessage;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -116,11 +119,41 @@ class PendingEntriesTest {
   }
 
   private void receive(int sequence) {
+    offer(sequence);
+    pass(1_000);
+  }
+
+  private void offer(int sequence) {
     BuiltBundle bundle = BUNDLES.get(sequence - 1);
     OfferedBundle offered =
         new OfferedBundle(bundle.header(), bundle.body(), sources.certificate(bundle, 0));
     node.receive(sources.replica(0), new PeerMessage.BundleMessage(offered, 3, 0));
-    pass(1_000);
+  }
+
+  /** Responds to requests for new attestations, at the rate that a source allows. */
+  private void reSignFor(int seconds) {
+    ServeBudget budget = new ServeBudget(1, 250, 0);
+    for (int tick = 0; tick < 10 * seconds; tick++) {
+      List<PeerMessage.RenewMessage> requests = node.sent(PeerMessage.RenewMessage.class);
+      node.sent.clear();
+      for (PeerMessage.RenewMessage request : requests) {
+        if (budget.tryAcquireRequest(0, now)) {
+          var header = BUNDLES.get((int) request.sequence() - 1).header();
+          var signed = sources.attest(0, Attestations.of(header).withEpoch(request.epoch()));
+          node.receive(sources.replica(0), new PeerMessage.AttestationMessage(signed));
+        }
+      }
+      pass(100);
+    }
+  }
+
+  /** Lets the Inbox accept bundles, and adopt a set that has expired this long ago. */
+  private void acceptAndExpire(int bundles, long millisAgo) {
+    chain.accepted = bundles;
+    chain.epoch = Epoch.FIRST.next();
+    chain.trustedUntil = Optional.of(Instant.ofEpochMilli(now));
+    pass(millisAgo);
+    nextBlock();
   }
 
   private DestinationStatus status() {
@@ -251,6 +284,57 @@ class PendingEntriesTest {
     assertTrue(
         node.sent(PeerMessage.RenewMessage.class)
             .contains(new PeerMessage.RenewMessage(INCOMING, chain.epoch, 33)));
+  }
+
+  @Test
+  @Tag("EPOCH-8")
+  void pendingBundlesAreRenewedAtTheSourcesRateWithoutAResend() {
+    chain.accepted = 33;
+    chain.epoch = Epoch.FIRST.next();
+    nextBlock();
+    IntStream.rangeClosed(1, 33).forEach(this::offer);
+
+    reSignFor(9);
+
+    assertEquals(33, status().held());
+    assertEquals(List.of(), node.faults);
+  }
+
+  @Test
+  @Tag("EPOCH-5")
+  void aSetThatHasJustExpiredIsTrustedUntilThePendingBundlesAreHeld() {
+    acceptAndExpire(3, HOUR_MILLIS);
+    List.of(1, 2, 3).forEach(this::offer);
+    reSignFor(2);
+    assertEquals(3, status().held());
+
+    receive(4);
+    assertEquals(List.of(), node.sent(PeerMessage.RenewMessage.class));
+    assertEquals(3, status().held());
+  }
+
+  @Test
+  @Tag("EPOCH-5")
+  void aSetThatExpiredHoursAgoCertifiesNoPendingBundle() {
+    acceptAndExpire(3, 3 * HOUR_MILLIS);
+    receive(1);
+
+    assertEquals(List.of(), node.sent(PeerMessage.RenewMessage.class));
+    assertEquals(0, status().held());
+  }
+
+  @Test
+  @Tag("EPOCH-8")
+  void aBundleThatTheSourceDoesNotReSignIsDropped() {
+    chain.accepted = 3;
+    chain.epoch = Epoch.FIRST.next();
+    nextBlock();
+    receive(1);
+    assertEquals(1, node.replica.destination().core().pendingBundles());
+
+    pass(5_000);
+    assertEquals(0, node.replica.destination().core().pendingBundles());
+    assertEquals(List.of(), node.faults);
   }
 
   @Test

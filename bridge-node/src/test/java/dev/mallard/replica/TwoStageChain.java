@@ -21,6 +21,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,7 @@ final class TwoStageChain implements ChainConnector {
   int accepted;
   int settled;
   Epoch epoch = Epoch.FIRST;
+  Optional<Instant> trustedUntil = Optional.empty();
   List<Warning> warnings = List.of();
   Optional<Hash32> forgedAcc = Optional.empty();
 
@@ -90,6 +92,11 @@ final class TwoStageChain implements ChainConnector {
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch wanted) {
     return sources.inEpoch(wanted);
+  }
+
+  @Override
+  public Optional<Instant> believesUntil(RsmId source, BlockRef at) {
+    return trustedUntil;
   }
 
   @Override

@@ -43,6 +43,7 @@ import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The destination side of a stream: receives, verifies, journals, broadcasts, acknowledges and
@@ -50,6 +51,13 @@ import java.util.Optional;
  * effects; signature and disk work runs on workers and the journal's thread.
  */
 public final class DestinationStream implements AutoCloseable, StreamLoop.Handler {
+  /**
+   * How long an expired validator set stays trusted while this replica lacks a bundle that the
+   * Inbox has accepted. It covers the longest window ([AVM-4]); the set's stake stays bonded for
+   * the evidence period ([EPOCH-5]).
+   */
+  private static final long PENDING_GRACE_MILLIS = TimeUnit.HOURS.toMillis(2);
+
   private final StreamId stream;
   private final StreamReceiver core;
   private final StreamLoop loop;
@@ -76,6 +84,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
   private final SharedBytes.Account memory;
   private final RollbackDetector rollbackDetector = new RollbackDetector();
   private final VerificationQueue unverified = new VerificationQueue(this::verify);
+  private final RenewalQueue renewing =
+      new RenewalQueue(this::tryRenew, verify -> refuse(verify, Optional.empty()));
   private boolean isCheckingForgery;
   private long crossed;
   private long finalCount;
@@ -174,6 +184,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
           long bytes = message.bundle().body().sizeBytes();
           if (memory.hasCapacity(bytes)
               && journal.hasCapacity(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
+            if (!renewing.isEmpty()
+                && verifier.hasTrustedSigners(message.bundle().proof().attestation())) {
+              renewing.drop(message.bundle().header().sequence());
+            }
             step(new Input.BundleOffered(from, message.bundle()));
           }
         },
@@ -249,6 +263,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
 
   /** A bundle needs no new certificate once it is executed, or both held and accepted. */
   private void dropRenewals() {
+    renewing.dropUpTo(executed());
     renewal.dropUpTo(Math.max(executed(), Math.min(core.held(), delivery.executed())));
   }
 
@@ -289,7 +304,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
 
   @Override
   public void onTick(long nowMillis) {
-    topology.remotes().onTime(loop.wallMillis());
+    long grace = core.held() < core.accepted() ? PENDING_GRACE_MILLIS : 0;
+    topology.remotes().onTime(loop.wallMillis() - grace);
+    renewing.onTick(nowMillis);
     pollValidatorSets(nowMillis);
     long unheld = status.announced() > core.held() ? status.announced() : 0;
     if (rollbackDetector.poll(topology.remoteTable(), unheld, nowMillis).isPresent()) {
@@ -353,24 +370,30 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
 
   /**
    * Handles a bundle whose certifying validator set is no longer trusted, which is no peer's fault.
-   * If the Inbox has not executed the bundle, requests a renewed certificate, and verifies the
-   * bundle again if one is already available. In all other cases the bundle is dropped, and is
-   * resent if it is still needed ([LOSS-1]).
+   * A bundle with pending entries waits for a renewed certificate, and has precedence. Any other is
+   * dropped unless that certificate is already available, and is resent if it is still needed
+   * ([LOSS-1]).
    */
   private void renew(Effect.VerifyBundle verify) {
-    OfferedBundle old = verify.bundle();
-    long sequence = old.header().sequence();
-    if (sequence <= executed()) {
+    long sequence = verify.bundle().header().sequence();
+    boolean isNeeded = sequence > executed();
+    if (isNeeded && sequence > core.held() && sequence <= core.accepted()) {
+      renewing.add(verify, loop.nowMillis());
+    } else if (!isNeeded || !renewing.isEmpty() || !tryRenew(verify)) {
       refuse(verify, Optional.empty());
-      return;
     }
-    renewal
-        .certificate(topology.remoteTable().epoch(), sequence)
-        .filter(renewed -> !renewed.equals(old.proof()))
-        .map(renewed -> new OfferedBundle(old.header(), old.body(), renewed))
-        .ifPresentOrElse(
-            bundle -> unverified.add(new Effect.VerifyBundle(verify.from(), bundle)),
-            () -> refuse(verify, Optional.empty()));
+  }
+
+  /** Verifies a bundle with its renewed certificate, or requests that and returns false. */
+  private boolean tryRenew(Effect.VerifyBundle verify) {
+    OfferedBundle old = verify.bundle();
+    Optional<OfferedBundle> renewed =
+        renewal
+            .certificate(topology.remoteTable().epoch(), old.header().sequence())
+            .filter(certificate -> !certificate.equals(old.proof()))
+            .map(certificate -> new OfferedBundle(old.header(), old.body(), certificate));
+    renewed.ifPresent(bundle -> unverified.add(new Effect.VerifyBundle(verify.from(), bundle)));
+    return renewed.isPresent();
   }
 
   private void verify(Effect.VerifyBundle verify) {
