@@ -14,6 +14,9 @@ import org.apache.tuweni.bytes.Bytes;
 final class AlgodProxy implements AutoCloseable {
   volatile boolean isDown;
 
+  /** Whether all groups are refused for their fee. */
+  volatile boolean isCongested;
+
   /** Selects the groups that are acknowledged and discarded, as if algod had lost its pool. */
   volatile Predicate<Bytes> loses = _ -> false;
 
@@ -41,6 +44,11 @@ final class AlgodProxy implements AutoCloseable {
       try {
         if (isDown) {
           respond(exchange, 503, "down".getBytes(StandardCharsets.UTF_8));
+        } else if (path.equals("/v2/transactions") && isCongested) {
+          respond(
+              exchange,
+              400,
+              "{\"message\":\"fee {0} below threshold 250\"}".getBytes(StandardCharsets.UTF_8));
         } else if (path.equals("/v2/transactions") && loses.test(Bytes.wrap(body))) {
           respond(exchange, 200, "{}".getBytes(StandardCharsets.UTF_8));
         } else if (exchange.getRequestMethod().equals("POST")) {

@@ -12,8 +12,15 @@ import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Congestion;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.CertificateVerifier;
+import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.kit.Eventually;
 import dev.mallard.chain.kit.Submissions;
 import java.nio.file.Path;
@@ -21,6 +28,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +50,66 @@ final class ConnectorConsensusTest {
       try (AlgorandConnector connector =
           Deployment.open(deployment.options(algod.token(), algod.url()), InstantSource.system())) {
         run(deployment, connector, process);
+      }
+    }
+  }
+
+  @Test
+  @Tag("AVM-2")
+  void messagesAreAcceptedAndExecutedThroughACongestedPool(@TempDir Path folder) throws Exception {
+    try (DevAlgod algod = Congestion.startAlgod(folder, 1)) {
+      TestBridge bridge = Deployment.deploy(algod);
+      Deployment deployment = Deployment.connect(bridge);
+      Congestion.cause(algod, bridge.user());
+      Transaction free = Transaction.pay(bridge.user(), bridge.user().address(), 0);
+      assertThrows(
+          AlgodException.Unreachable.class,
+          () -> algod.send(free, free.withFee(TestBridge.ALGO)),
+          "each transaction must pay for itself");
+      RemoteStream remote = new RemoteStream(deployment.inbox());
+      try (AlgorandConnector connector =
+          Deployment.open(deployment.options(algod.token(), algod.url()), InstantSource.system())) {
+        connector.useStoredEntries(remote);
+        connector.onHeadHint(() -> {});
+        Submissions submissions = new Submissions(connector.submitter(INCOMING));
+        Views views = new Views(connector);
+
+        for (int i = 0; i < 2; i++) {
+          long index = remote.message(deployment.recipientAddress(), SUCCEED);
+          assertTrue(submissions.mined(remote.delivery(index, index)).success());
+          Eventually.is("the entry is settled", TIMEOUT, () -> views.settled().count() == index);
+        }
+
+        assertEquals(
+            Map.of(1L, Outcome.EXECUTED, 2L, Outcome.EXECUTED),
+            views.outcomesAfter(deployment.round()));
+        assertEquals(1, algod.client().transactionParams().feePerByte());
+        assertEquals(Deposits.ACCOUNT, bridge.balance(CertificateVerifier.ADDRESS));
+      }
+    }
+  }
+
+  @Test
+  void aNodeNoticesTheEndOfCongestionOnAnIdleNetwork(@TempDir Path folder) throws Exception {
+    try (DevAlgod algod = Congestion.startAlgod(folder, 2)) {
+      Algod client = algod.client();
+      Signer payer = algod.newAccount(10_000 * TestBridge.ALGO);
+      Eventually.is(
+          "congestion",
+          TIMEOUT,
+          () -> {
+            Congestion.flood(client, payer);
+            return client.transactionParams().feePerByte() > 0;
+          });
+      // Planning reads the price even without applications, and without a balance.
+      Deployment absent = new Deployment(client.genesisHash(), 1_001, 1_002, 1_003, 1, 1_004);
+      try (AlgorandConnector connector =
+          Deployment.open(absent.options(algod.token(), algod.url()), InstantSource.system())) {
+        for (int round = 0; client.transactionParams().feePerByte() > 0; round++) {
+          assertTrue(round < 10, "algod still reports the former price");
+          client.waitForBlockAfter(client.status().lastRound());
+          boolean _ = connector.submitter(INCOMING).hasRecovered();
+        }
       }
     }
   }

@@ -4,6 +4,7 @@ import static dev.mallard.chain.algorand.RemoteStream.INCOMING;
 import static dev.mallard.chain.algorand.RemoteStream.OUTGOING;
 import static dev.mallard.chain.algorand.internal.app.TestRecipient.FAIL;
 import static dev.mallard.chain.algorand.internal.app.TestRecipient.SUCCEED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -17,18 +18,23 @@ import dev.mallard.chain.LieReport;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.StoredEntries;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.TypedData;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.app.SharedAlgod;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.SystemPayloads;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
 import dev.mallard.chain.algorand.internal.app.TestKey;
 import dev.mallard.chain.algorand.internal.app.TestRecipient;
 import dev.mallard.chain.kit.Submissions;
+import dev.mallard.stake.Epoch;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -70,8 +76,12 @@ final class ConnectorFaultsTest {
   }
 
   private void restart() {
+    restart(remote);
+  }
+
+  private void restart(StoredEntries stored) {
     connector = Deployment.open(deployment.options("", proxy.url()), InstantSource.system());
-    connector.useStoredEntries(remote);
+    connector.useStoredEntries(stored);
     submitter = connector.submitter(INCOMING);
     views = new Views(connector);
   }
@@ -97,11 +107,29 @@ final class ConnectorFaultsTest {
   }
 
   @Test
+  void aDeliveryIsLoggedUnderTheIdThatAlgodKnows() throws Exception {
+    Submission.Sent sent = new Submissions(submitter).sent(remote.delivery(1, message(SUCCEED)));
+    String path = "/v2/transactions/pending/" + submitter.transactionId(sent.transaction());
+
+    assertTrue(
+        new String(bridge.algod().http().getOrThrow(path), UTF_8).contains("confirmed-round"));
+  }
+
+  @Test
   void aLostDeliveryIsSentAgain() throws Exception {
     Submission.Sent sent = sendAndLose(remote.delivery(1, message(SUCCEED)));
     assertEquals(0, views.accepted().count());
     assertTrue(new Submissions(submitter).mined(sent).success());
     assertEquals(Map.of(1L, Outcome.EXECUTED), outcomes());
+  }
+
+  @Test
+  void aLostDeliveryWhoseFeeHasBecomeTooLowIsDroppedWhenItExpires() throws Exception {
+    Submission.Sent sent = sendAndLose(remote.delivery(1, message(SUCCEED)));
+    proxy.isCongested = true;
+    bridge.passRounds(11);
+
+    assertEquals(new SubmissionStatus.Dropped(), submitter.check(sent));
   }
 
   @Test
@@ -210,6 +238,70 @@ final class ConnectorFaultsTest {
   }
 
   @Test
+  @Tag("AVM-4")
+  void aNodeSettlesEveryKindOfUndeliverableEntryAndTheStreamGoesOn() throws Exception {
+    long failing = message(FAIL);
+    long missing = remote.message(ShortAddresses.ofApplication(Long.MAX_VALUE), SUCCEED);
+    long oversized = message(Bytes.wrap(new byte[8_192]));
+    long receipt = remote.receipt(SystemPayloads.receipt(1, 0, Bytes.repeat((byte) 1, 5_000)));
+    assertTrue(new Submissions(submitter).mined(remote.delivery(1, receipt)).success());
+    long later = message(SUCCEED);
+    assertTrue(new Submissions(submitter).mined(remote.delivery(later, later)).success());
+    assertEquals(Map.of(missing, Outcome.FAILED, later, Outcome.EXECUTED), outcomes());
+
+    for (int i = 0; i < 3; i++) {
+      settleAfter(Deployment.WINDOW_ROUNDS);
+    }
+
+    assertEquals(Outcome.FAILED, outcomes().get(failing));
+    assertEquals(Outcome.FAILED, outcomes().get(oversized));
+    assertEquals(later, views.settled().count());
+  }
+
+  @Test
+  @Tag("EPOCH-8")
+  void pendingEntriesExecuteAfterTheirSetHasExpiredAndAfterItIsReplaced() throws Exception {
+    message(SUCCEED);
+    remote.acceptOnly(bridge, 1, message(SUCCEED));
+    bridge.passSeconds(366 * TestBridge.DAY);
+    restart((stream, sequence) -> sequence == 1 ? remote.read(stream, sequence) : List.of());
+    settleAfter(Deployment.WINDOW_ROUNDS);
+    assertEquals(Map.of(1L, Outcome.EXECUTED), outcomes());
+
+    bridge.run(bridge.outbox().announceReplacement(bridge.admin(), RemoteStream.CHAIN));
+    bridge.passSeconds(TestBridge.NOTICE_SECONDS);
+    Bytes next = TableUpdate.write(RemoteStream.table(new Epoch(5)), bridge.now() + TestBridge.DAY);
+    bridge.run(bridge.inbox().renewTable(bridge.admin(), RemoteStream.CHAIN, next));
+    restart();
+    assertEquals(1, connector.believed(RemoteStream.CHAIN, views.accepted()).start().bundle());
+    connector.settle();
+    assertEquals(Map.of(1L, Outcome.EXECUTED, 2L, Outcome.EXECUTED), outcomes());
+
+    // The update that the replacement has overtaken is still in the stream.
+    long update = remote.system(TableUpdate.write(RemoteStream.table(new Epoch(2)), 1));
+    for (long index : List.of(update, message(SUCCEED))) {
+      assertTrue(
+          new Submissions(submitter).mined(remote.delivery(index, index, new Epoch(5))).success());
+      assertEquals(Outcome.EXECUTED, outcomes().get(index));
+    }
+  }
+
+  @Test
+  @Tag("AVM-3")
+  void anEntryIsExecutedAfterAlgodHasPrunedTheBlockThatAcceptedIt() throws Exception {
+    remote.acceptOnly(bridge, 1, message(SUCCEED));
+    passUntilPruned(bridge.round());
+    restart();
+    long round = views.round();
+    assertEquals(0, views.settled().count());
+
+    connector.settle();
+
+    assertEquals(Map.of(1L, Outcome.EXECUTED), views.outcomesAfter(round));
+    assertEquals(1, views.readAll().entries().size(), "its receipt");
+  }
+
+  @Test
   @Tag("EPOCH-7")
   void aFalseAccumulatorFarBackIsProvedInSeveralSteps() throws Exception {
     for (int i = 0; i < 140; i++) {
@@ -232,10 +324,7 @@ final class ConnectorFaultsTest {
     OutboxCursor first = views.readAll().end();
     Deployment.send(bridge, Bytes.of(2));
     OutboxCursor second = views.read(first).end();
-    bridge.passRounds(1_000);
-    while (isKept(second.block().number() + 1)) {
-      bridge.passRounds(10);
-    }
+    passUntilPruned(second.block().number() + 1);
     restart();
     assertEquals(new OutboxCursor(views.head().ref(), 2, second.acc()), views.read(second).end());
     assertEquals(
@@ -263,6 +352,13 @@ final class ConnectorFaultsTest {
             assertThrows(ChainUnavailableException.class, () -> views.read(first)).getMessage());
     assertTrue(problem.contains("pruned the block of entry 2. Add an archival algod"), problem);
     assertThrows(ChainUnavailableException.class, views::readAll);
+  }
+
+  private void passUntilPruned(long round) throws IOException {
+    bridge.passRounds(1_000);
+    while (isKept(round)) {
+      bridge.passRounds(10);
+    }
   }
 
   private boolean isKept(long round) throws IOException {

@@ -51,11 +51,15 @@ final class RemoteStream implements StoredEntries {
   }
 
   static StakeTable table() {
+    return table(Epoch.FIRST);
+  }
+
+  static StakeTable table(Epoch epoch) {
     List<Validator> rows =
         IntStream.range(0, KEYS.size())
             .mapToObj(i -> new Validator(i, KEYS.get(i).address(), Stake.of(10)))
             .toList();
-    return new StakeTable(CHAIN, Epoch.FIRST, rows, FaultModel.bft(Stake.of(40)));
+    return new StakeTable(CHAIN, epoch, rows, FaultModel.bft(Stake.of(40)));
   }
 
   /** Appends a message with a fee, and returns its index. */
@@ -67,24 +71,32 @@ final class RemoteStream implements StoredEntries {
     return message(recipient, GAS, 0, payload);
   }
 
+  long receipt(Bytes payload) {
+    return append(TestRemote.SUBMITTER, 0, OutboxEntry.SYSTEM, BigInteger.ZERO, payload);
+  }
+
   long system(Bytes payload) {
     return append(BridgeAddress.ZERO, 0, OutboxEntry.SYSTEM, BigInteger.ZERO, payload);
   }
 
   /** Returns a delivery that three validators have signed. */
   Delivery delivery(long first, long last) {
+    return delivery(first, last, Epoch.FIRST);
+  }
+
+  Delivery delivery(long first, long last, Epoch epoch) {
     List<Hash32> accs =
         new KeccakAccumulator()
             .chain(INCOMING, Hash32.ZERO, List.copyOf(entries).subList(0, (int) last));
     byte[] text =
         new AttestationText(TestBridge.CHAIN, inbox, Optional.of(TestRemote.OUTBOX))
-            .of(INCOMING, Epoch.FIRST, last, last, accs.getLast(), HEADER);
+            .of(INCOMING, epoch, last, last, accs.getLast(), HEADER);
     return new Delivery(
         INCOMING,
         first - 1,
         accs.get((int) first - 1),
         List.copyOf(entries).subList((int) first - 1, (int) last),
-        Epoch.FIRST,
+        epoch,
         last,
         HEADER,
         Bytes.of(0b111),

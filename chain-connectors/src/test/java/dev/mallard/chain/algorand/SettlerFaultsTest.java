@@ -6,11 +6,15 @@ import static dev.mallard.chain.algorand.internal.app.TestRecipient.SUCCEED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.Submission;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
@@ -270,10 +274,75 @@ final class SettlerFaultsTest {
   @Test
   void noGroupIsPlannedWithMoreThanTheLargestFee() throws Exception {
     // Three times a fee that passes is still below the planner's own limit of 1 ALGO.
-    editsJson = json -> json.replace("\"fee\":0", "\"fee\":200");
+    showPrice(200);
     assertTrue(submitter.hasRecovered());
-    editsJson = json -> json.replace("\"fee\":0", "\"fee\":600");
+    showPrice(600);
     assertFalse(submitter.hasRecovered());
+  }
+
+  @Test
+  void aCongestedPoolIsPaidOnlyUpToAPriceWhichIsLowerForDeliveries() throws Exception {
+    long index = remote.message(deployment.recipientAddress(), 10_000, 0, SUCCEED);
+    long balance = bridge.balance(Deployment.NODE.account().address());
+    Submissions submissions = new Submissions(submitter);
+    showPrice(17);
+    String problem =
+        assertThrows(
+                ChainUnavailableException.class, () -> submitter.submit(remote.delivery(1, index)))
+            .toString();
+    assertTrue(problem.contains("congested"), problem);
+    assertEquals(balance, bridge.balance(Deployment.NODE.account().address()));
+    showPrice(16);
+    assertTrue(submissions.mined(remote.delivery(1, index)).success());
+
+    showPrice(65);
+    settleAfter(2 * Deployment.WINDOW_ROUNDS);
+    assertEquals(Map.of(), outcomes());
+    showPrice(64);
+    settleAfter(3);
+    assertEquals(Map.of(1L, Outcome.EXECUTED), outcomes());
+  }
+
+  @Test
+  void aDeliveryIsPlannedAgainIfAnExecutionDeletesItsPage() throws Exception {
+    showPrice(1);
+    remote.acceptOnly(bridge, 1, message(SUCCEED));
+    String accept = InboxClient.ACCEPT.selector().toUnprefixedHexString();
+    fault =
+        (path, body) -> {
+          if (path.equals(SEND_PATH) && Bytes.wrap(body).toHexString().contains(accept)) {
+            fault = (_, _) -> false;
+            bridge.run(
+                bridge
+                    .inbox()
+                    .execute(
+                        bridge.user(),
+                        RemoteStream.CHAIN,
+                        Deployment.NODE.address(),
+                        remote.read(INCOMING, 1).getFirst(),
+                        Bytes.EMPTY));
+          }
+          return false;
+        };
+
+    assertInstanceOf(
+        Submission.NotYet.class, submitter.submit(remote.delivery(2, message(SUCCEED))));
+    assertTrue(new Submissions(submitter).mined(remote.delivery(2, 2)).success());
+  }
+
+  @Test
+  void congestionBuysARecipientNoMoreBudget() throws Exception {
+    remote.message(deployment.recipientAddress(), 10_000, 0, TestRecipient.burn(5));
+    remote.acceptOnly(bridge, 1, remote.message(deployment.recipientAddress(), 10_000, 0, SUCCEED));
+    showPrice(16);
+    connector.settle();
+    settleAfter(3);
+
+    assertEquals(Map.of(2L, Outcome.EXECUTED), outcomes());
+  }
+
+  private void showPrice(long feePerByte) {
+    editsJson = json -> json.replace("\"fee\":0", "\"fee\":" + feePerByte);
   }
 
   @Test

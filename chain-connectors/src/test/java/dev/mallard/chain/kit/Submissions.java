@@ -21,7 +21,8 @@ public final class Submissions {
 
   /** Submits a delivery, and asserts that its transaction was sent. */
   public Submission.Sent sent(Delivery delivery) throws Exception {
-    return assertInstanceOf(Submission.Sent.class, submitter.submit(delivery));
+    Submission submission = submitter.submit(delivery);
+    return assertInstanceOf(Submission.Sent.class, submission, submission::toString);
   }
 
   /** Submits a delivery, and waits until a block includes it. */

@@ -19,7 +19,7 @@ enum PoolRefusal {
       Pattern.compile(
           PREFIX
               + "(transaction pool has reached capacity|transaction pool is shutting down"
-              + "|no pending block evaluator|fee \\d+ below threshold)");
+              + "|no pending block evaluator|fee \\{?\\d+}? below threshold)");
 
   private static final Pattern REPEATED_REASON =
       Pattern.compile(

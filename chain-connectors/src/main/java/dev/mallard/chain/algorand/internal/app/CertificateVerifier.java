@@ -6,7 +6,8 @@ import dev.mallard.chain.algorand.internal.tx.Signer;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The logic signature that recovers the signers of a certificate ([AVM-2]). It needs no balance.
+ * The logic signature that recovers the signers of a certificate ([AVM-2]). It needs a balance only
+ * to pay the fee of a congested pool.
  */
 public final class CertificateVerifier {
   private static final Bytes PROGRAM = CompiledApp.logicSignature("certificateVerifier");

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
@@ -22,15 +23,24 @@ final class Draft {
   private final Signer payer;
   private final Optional<IntFunction<Transaction>> filler;
   private final TransactionParams params;
+  private final OptionalLong sponsoredDeposit;
   private final List<References> references = new ArrayList<>();
   private int fillers;
   private int innerCalls;
 
+  /**
+   * Creates a draft without additions.
+   *
+   * @param sponsoredDeposit present if the first call's sender gets its fee by a payment just
+   *     before that call; what its account lacks of the minimum balance, which that payment adds
+   */
   Draft(
       List<Transaction> calls,
       Signer payer,
       Optional<IntFunction<Transaction>> filler,
-      TransactionParams params) {
+      TransactionParams params,
+      OptionalLong sponsoredDeposit) {
+    this.sponsoredDeposit = sponsoredDeposit;
     this.calls = calls.stream().map(call -> call.withFee(0)).toList();
     this.payer = payer;
     this.filler = filler;
@@ -38,12 +48,12 @@ final class Draft {
   }
 
   Draft withoutAdditions() {
-    return new Draft(calls, payer, filler, params);
+    return new Draft(calls, payer, filler, params, sponsoredDeposit);
   }
 
   /** A filler that issues inner calls comes first, so that the other calls can use their budget. */
   int firstCall() {
-    return innerCalls > 0 ? 1 : 0;
+    return (innerCalls > 0 ? 1 : 0) + (sponsoredDeposit.isPresent() ? 1 : 0);
   }
 
   int size() {
@@ -65,6 +75,10 @@ final class Draft {
       throw new AlgodException.Rejected("the calls and their fee need more than 16 transactions");
     }
     List<Long> own = payersCongestionFees(new Group(transactions, params));
+    if (sponsoredDeposit.isPresent()) {
+      transactions.set(
+          firstCall() - 1, funding(sponsoredDeposit.getAsLong() + own.get(firstCall())));
+    }
     long rest = Math.max(0, fee - sum(own));
     int paying = transactions.stream().map(this::isFromPayer).toList().indexOf(true);
     for (int i = 0; i < transactions.size(); i++) {
@@ -80,7 +94,8 @@ final class Draft {
 
   /** Returns what the payer spends or locks by its own calls, without the fee. */
   long payerBalanceNeeded() {
-    return calls.stream().filter(this::isFromPayer).mapToLong(Transaction::balanceNeeded).sum();
+    return calls.stream().filter(this::isFromPayer).mapToLong(Transaction::balanceNeeded).sum()
+        + sponsoredDeposit.orElse(0);
   }
 
   void addReferences(List<References> undeclared) {
@@ -126,6 +141,9 @@ final class Draft {
 
   private List<Transaction> transactions() {
     List<Transaction> transactions = new ArrayList<>(calls);
+    if (sponsoredDeposit.isPresent()) {
+      transactions.addFirst(funding(0));
+    }
     for (int i = 0; i < fillers; i++) {
       int count = i == 0 ? innerCalls : 0;
       // Equal transactions would have the same id.
@@ -156,11 +174,25 @@ final class Draft {
     return true;
   }
 
-  /** Other senders pay nothing, because they need not have a balance. */
+  private Transaction funding(long microAlgos) {
+    return Transaction.pay(payer, calls.getFirst().sender().address(), microAlgos);
+  }
+
+  private boolean isSponsored(int position) {
+    return sponsoredDeposit.isPresent() && position == firstCall();
+  }
+
+  /** Other senders pay nothing unless they are sponsored, because they need not have a balance. */
   private List<Long> payersCongestionFees(Group group) {
-    List<Long> fees = group.congestionFees();
+    List<Transaction> measured = new ArrayList<>(group.transactions());
+    if (sponsoredDeposit.isPresent()) {
+      // The amount depends on these fees, so the longest one is measured.
+      measured.set(firstCall() - 1, funding(Long.MAX_VALUE));
+    }
+    List<Long> fees = new Group(measured, params).congestionFees();
     return IntStream.range(0, fees.size())
-        .mapToObj(i -> isFromPayer(group.transactions().get(i)) ? fees.get(i) : 0L)
+        .mapToObj(
+            i -> isFromPayer(group.transactions().get(i)) || isSponsored(i) ? fees.get(i) : 0L)
         .toList();
   }
 

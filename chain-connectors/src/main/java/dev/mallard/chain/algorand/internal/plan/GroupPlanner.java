@@ -15,6 +15,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import org.apache.tuweni.bytes.Bytes32;
 
@@ -25,8 +26,9 @@ import org.apache.tuweni.bytes.Bytes32;
  *
  * <p>A plan fits the state of the last round. It does not account for groups in the pool.
  *
- * <p>A congested pool demands a fee of each transaction. The planner pays it only on the payer's,
- * so a group with another sender waits until the congestion ends.
+ * <p>A congested pool demands a fee of each transaction. The planner pays it on the payer's, and
+ * sponsors a first call from a logic signature with fixed arguments. A group with any other sender
+ * waits until the congestion ends.
  */
 public final class GroupPlanner {
   /**
@@ -34,6 +36,7 @@ public final class GroupPlanner {
    */
   private static final long FEE_MAX = 1_000_000;
 
+  private static final long ACCOUNT_BALANCE_MIN = 100_000;
   private static final int SIMULATIONS_MAX = 32;
 
   private static final String LOGIC_BUDGET = "logic signature budget";
@@ -104,13 +107,27 @@ public final class GroupPlanner {
 
   /** Plans with the given parameters, such as a pinned genesis hash or a shorter validity. */
   public Plan plan(List<Transaction> calls, TransactionParams params) throws AlgodException {
-    Draft draft = new Draft(calls, payer, filler, params);
+    Draft draft = new Draft(calls, payer, filler, params, sponsoredDeposit(calls, params));
     long spendable = algod.account(payer.address()).spendable() - draft.payerBalanceNeeded();
     try {
       return complete(draft, Math.clamp(spendable, 0, FEE_MAX));
     } catch (AlgodException.Rejected e) {
       return new Plan.Failed(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Returns what a sponsored sender lacks of its minimum balance, or empty if there is none. */
+  private OptionalLong sponsoredDeposit(List<Transaction> calls, TransactionParams params)
+      throws AlgodException {
+    if (params.feePerByte() > 0
+        && !calls.isEmpty()
+        && calls.getFirst().sender() instanceof LogicSignature logic
+        && logic.runsInSimulation()
+        && !logic.address().equals(payer.address())) {
+      return OptionalLong.of(
+          Math.max(0, ACCOUNT_BALANCE_MIN - algod.account(logic.address()).amount()));
+    }
+    return OptionalLong.empty();
   }
 
   /** Grows the draft for its logic signatures' cost, and returns whether it has changed. */

@@ -1,7 +1,9 @@
 package dev.mallard.chain.algorand.internal.plan;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.Simulation;
+import dev.mallard.chain.algorand.internal.tx.Fees;
 import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 
@@ -26,6 +28,18 @@ public sealed interface Plan {
     @Override
     public Ready orThrow() {
       return this;
+    }
+
+    /** Returns the price that the group pays to a congested pool, or zero. */
+    public long feePerByte() {
+      return group.params().feePerByte();
+    }
+
+    /** Returns the fee that this group would have without congestion. */
+    public long usageFee() {
+      long inner =
+          simulation.innerTransactions().stream().mapToLong(ExecutedTransaction::feeUsage).sum();
+      return Fees.microAlgos(group.feeUsage() + inner, group.params().minFee());
     }
   }
 

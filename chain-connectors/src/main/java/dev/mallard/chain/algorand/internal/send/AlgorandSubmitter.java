@@ -16,6 +16,7 @@ import dev.mallard.chain.algorand.internal.send.Executions.Candidate;
 import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -31,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +45,9 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
 
   /** A group also needs the verifier's call, {@code accept} and a call that adds budget. */
   private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 3;
+
+  /** An acceptance starts windows, so executions must stay affordable if the price rises. */
+  private static final long FEE_PER_BYTE_MAX = Executions.FEE_PER_BYTE_MAX / 4;
 
   private static final int ATTEMPTS_KEPT_MAX = 32;
 
@@ -129,6 +134,11 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     };
   }
 
+  @Override
+  public String transactionId(Hash32 transaction) {
+    return new TransactionId(Bytes32.wrap(transaction.toBytes())).toString();
+  }
+
   /** Checks that algod responds, and that the key signs. */
   @Override
   public boolean hasRecovered() throws ChainUnavailableException {
@@ -171,6 +181,10 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
     if (!(plan instanceof Plan.Ready alone)) {
       return refusal(delivery, ((Plan.Failed) plan).reason());
     }
+    if (alone.feePerByte() > 0) {
+      // The group holds a payment of the verifier's fee, so it may execute nothing.
+      return send(delivery, new Choice(alone, List.of()), alone);
+    }
     long skipped = Math.max(acceptedBefore, lostUpTo.get());
     List<Candidate> candidates =
         delivery.entries().stream()
@@ -192,6 +206,15 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   /** Sends the chosen group, or {@code accept} alone if algod refuses the executions. */
   private Submission send(Delivery delivery, Choice choice, Plan.Ready alone)
       throws ChainUnavailableException {
+    if (alone.feePerByte() > FEE_PER_BYTE_MAX) {
+      throw state
+          .pool()
+          .unavailable(
+              "algod's pool is congested: it demands "
+                  + alone.feePerByte()
+                  + " microALGO a byte, and deliveries wait above "
+                  + FEE_PER_BYTE_MAX);
+    }
     settler.onSubmitting(delivery.firstIndex(), delivery.lastIndex());
     Plan.Ready plan = choice.plan();
     Optional<String> refusal = sender.send(plan.signed());
@@ -199,7 +222,16 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
       plan = alone;
       refusal = sender.send(plan.signed());
     }
+    if (refusal.filter(AlgorandSubmitter::lacksResources).isPresent()) {
+      return new Submission.NotYet("a group in algod's pool has changed what the delivery needs");
+    }
     return refusal.isPresent() ? refusal(delivery, refusal.get()) : onSent(delivery, plan);
+  }
+
+  /** An execution in the pool can delete a page, which {@code accept} must then create again. */
+  private static boolean lacksResources(String refusal) {
+    return refusal.contains("dynamic cost budget exceeded")
+        || refusal.contains("invalid Box reference");
   }
 
   /**

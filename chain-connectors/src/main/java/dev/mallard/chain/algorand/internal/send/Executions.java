@@ -12,6 +12,12 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Plans groups that execute entries, within what the entries' gas limits pay for ([AVM-4]). */
 record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
+  /**
+   * Up to this price of a congested pool, in microALGO a byte, the node pays the surcharge itself.
+   * A window runs on during congestion, so waiting could make a deliverable message fail.
+   */
+  static final long FEE_PER_BYTE_MAX = 64;
+
   private static final long GAS_PER_TRANSACTION = 10_000;
 
   /** The gas of a system entry, which pays for an answer's callback, as on EVM chains. */
@@ -53,7 +59,9 @@ record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
             "entry " + entry.index() + " needs more transactions than its gas limit pays for");
       }
     }
-    return ready.fee() - baseFee <= allowed * ready.group().params().minFee()
+    boolean paysSurcharge = ready.feePerByte() > 0 && ready.feePerByte() <= FEE_PER_BYTE_MAX;
+    return (paysSurcharge ? ready.usageFee() : ready.fee()) - baseFee
+            <= allowed * ready.group().params().minFee()
         ? ready
         : new Plan.Failed(
             "the fee of " + ready.fee() + " microALGO is more than the gas limit pays for");

@@ -8,6 +8,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.read.AlgodPool;
+import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -16,6 +17,7 @@ import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Plans, sends and tracks the groups that the bridge key's account pays for. Thread-safe. */
 public final class GroupSender {
@@ -31,6 +33,7 @@ public final class GroupSender {
   private final BridgeApps apps;
   private final BridgeAddress key;
   private final Signer account;
+  private final AtomicLong refreshedRound = new AtomicLong();
 
   /** The status of a sent group. */
   public sealed interface Status {
@@ -85,7 +88,7 @@ public final class GroupSender {
 
   /** Returns whether algod's pool is so full that it demands more than the minimum fee. */
   boolean isCongested() throws ChainUnavailableException {
-    return pool.call(Algod::transactionParams).feePerByte() > 0;
+    return signing(this::params).feePerByte() > 0;
   }
 
   /**
@@ -93,15 +96,18 @@ public final class GroupSender {
    * names the bridge's check, if one failed.
    */
   public Plan plan(List<Transaction> calls) throws ChainUnavailableException {
+    return switch (signing(algod -> plan(algod, calls))) {
+      case Plan.Failed(String reason) -> new Plan.Failed(apps.explain(reason));
+      case Plan.Ready ready when ready.fee() > GROUP_FEE_MAX ->
+          new Plan.Failed(
+              "the fee of " + ready.fee() + " microALGO exceeds the limit of " + GROUP_FEE_MAX);
+      case Plan.Ready ready -> ready;
+    };
+  }
+
+  private <T> T signing(AlgodPool.Request<T> request) throws ChainUnavailableException {
     try {
-      Plan plan = pool.call(algod -> plan(algod, calls));
-      return switch (plan) {
-        case Plan.Failed(String reason) -> new Plan.Failed(apps.explain(reason));
-        case Plan.Ready ready when ready.fee() > GROUP_FEE_MAX ->
-            new Plan.Failed(
-                "the fee of " + ready.fee() + " microALGO exceeds the limit of " + GROUP_FEE_MAX);
-        case Plan.Ready ready -> ready;
-      };
+      return pool.call(request);
     } catch (SigningException e) {
       throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);
     }
@@ -122,17 +128,42 @@ public final class GroupSender {
     return pool.call(algod -> status(algod, group));
   }
 
-  private Plan plan(Algod algod, List<Transaction> calls) throws AlgodException {
+  private TransactionParams params(Algod algod) throws AlgodException {
     TransactionParams offered = algod.transactionParams();
-    // The pinned hash keeps the signatures from being valid on another network.
-    TransactionParams params =
-        new TransactionParams(
-            offered.genesisId(),
-            pool.genesisHash(),
-            offered.minFee(),
-            offered.feePerByte(),
-            offered.firstValid(),
-            offered.firstValid() + VALID_ROUNDS);
+    if (offered.feePerByte() > 0
+        && refreshedRound.getAndSet(offered.firstValid()) != offered.firstValid()) {
+      refreshPrice(algod, offered);
+      offered = algod.transactionParams();
+    }
+    return pinned(offered, offered.firstValid(), offered.firstValid() + VALID_ROUNDS);
+  }
+
+  /** The pinned hash keeps the signatures from being valid on another network. */
+  private TransactionParams pinned(TransactionParams offered, long firstValid, long lastValid) {
+    return new TransactionParams(
+        offered.genesisId(),
+        pool.genesisHash(),
+        offered.minFee(),
+        offered.feePerByte(),
+        firstValid,
+        lastValid);
+  }
+
+  /**
+   * Algod computes its price only when a group arrives, so on an idle network it would report past
+   * congestion indefinitely. An expired payment updates the price, and costs nothing.
+   */
+  private void refreshPrice(Algod algod, TransactionParams params) throws AlgodException {
+    Transaction payment = Transaction.pay(account, account.address(), 0).withFee(params.minFee());
+    try {
+      algod.send(new Group(List.of(payment), pinned(params, 1, 1)).sign());
+    } catch (AlgodException.Rejected | AlgodException.Unreachable expected) {
+      // The pool refuses the payment for its fee or for its rounds.
+    }
+  }
+
+  private Plan plan(Algod algod, List<Transaction> calls) throws AlgodException {
+    TransactionParams params = params(algod);
     try {
       return apps.planner(algod, account).plan(calls, params);
     } catch (AlgodException.Malformed e) {
@@ -152,6 +183,10 @@ public final class GroupSender {
           ? new Status.Pending()
           : new Status.Lost(apps.explain(first.poolError()));
     } catch (AlgodException.NotFound unknown) {
+      // A congested pool would refuse an expired group for its fee, as if it could still run.
+      if (algod.status().lastRound() >= group.lastValid()) {
+        return new Status.Lost("the group has expired");
+      }
       return send(algod, group).<Status>map(Status.Lost::new).orElseGet(Status.Pending::new);
     }
   }

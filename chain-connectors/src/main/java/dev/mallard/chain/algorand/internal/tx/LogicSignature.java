@@ -72,7 +72,8 @@ public final class LogicSignature implements Signer {
     return reservedBudget;
   }
 
-  boolean runsInSimulation() {
+  /** Returns whether the arguments are fixed, and not a key's signature of the transaction. */
+  public boolean runsInSimulation() {
     return reservedBudget == 0;
   }
 

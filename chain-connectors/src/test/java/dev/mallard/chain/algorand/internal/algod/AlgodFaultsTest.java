@@ -217,6 +217,7 @@ final class AlgodFaultsTest {
             "TransactionPool.checkPendingQueueSize: transaction pool has reached capacity",
             "TransactionPool.Remember: TransactionPool.ingest: no pending block evaluator",
             "TransactionPool.Remember: transaction pool is shutting down",
+            "TransactionPool.Remember: fee {0} below threshold 250 (1 per byte * 250 bytes)",
             "TransactionPool.Remember: fee 0 below threshold 250 (1 per byte * 250 bytes)")) {
       respond(SEND, 400, error(reason));
       assertThrows(Unreachable.class, () -> algod.send(SIGNED), reason);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
+import dev.mallard.chain.algorand.internal.algod.Congestion;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.SampleApp;
@@ -219,15 +220,7 @@ final class GroupPlannerTest {
   }
 
   private static Plan planAtPrice(long feePerByte) throws IOException {
-    TransactionParams usual = algod.client().transactionParams();
-    TransactionParams congested =
-        new TransactionParams(
-            usual.genesisId(),
-            usual.genesisHash(),
-            usual.minFee(),
-            feePerByte,
-            usual.firstValid(),
-            usual.lastValid());
+    TransactionParams congested = Congestion.params(algod.client(), feePerByte);
     return planner.plan(List.of(SampleApp.READ_BALANCES.call(payer, app, 17)), congested);
   }
 

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,34 +62,33 @@ public final class DevAlgod implements AutoCloseable {
   private int accounts;
   private long secondsPerBlock;
 
-  private DevAlgod(Path folder, boolean isDevMode) throws IOException {
+  /** Changes algod's data folder before its first start. */
+  interface Setup {
+    void apply(Path data) throws IOException;
+  }
+
+  private DevAlgod(Path folder, boolean isDevMode, Setup setup) throws IOException {
     Path template =
         Files.writeString(
             folder.resolve("template.json"),
             TEMPLATE.replace("DEV_MODE", Boolean.toString(isDevMode)));
     Path network = folder.resolve("network");
-    Process goal =
-        launch(
-            folder.resolve("goal.log"),
-            "goal",
-            "network",
-            "create",
-            "--noimportkeys",
-            "-n",
-            "mallard",
-            "-t",
-            template.toString(),
-            "-r",
-            network.toString());
-    if (!hasEnded(goal, DEADLINE) || goal.exitValue() != 0) {
-      goal.destroyForcibly();
-      throw new IOException(
-          "goal network create failed: " + Files.readString(folder.resolve("goal.log")));
-    }
+    goal(
+        folder.resolve("goal.log"),
+        "network",
+        "create",
+        "--noimportkeys",
+        "-n",
+        "mallard",
+        "-t",
+        template.toString(),
+        "-r",
+        network.toString());
     data = network.resolve("node");
     giveFaucetItsBalance();
     ObjectNode config = (ObjectNode) JSON.readTree(data.resolve("config.json"));
     JSON.writeValue(data.resolve("config.json"), config.setAll((ObjectNode) JSON.readTree(CONFIG)));
+    setup.apply(data);
     process = launch(data.resolve("algod.out"), "algod", "-d", data.toString(), "-t", "0");
     stopAtExit = new Thread(process::destroyForcibly);
     Runtime.getRuntime().addShutdownHook(stopAtExit);
@@ -96,7 +96,7 @@ public final class DevAlgod implements AutoCloseable {
 
   /** Creates a network in an empty folder, and returns when its algod has made a block. */
   public static DevAlgod start(Path folder) throws IOException {
-    return start(folder, true);
+    return start(folder, true, _ -> {});
   }
 
   /**
@@ -104,11 +104,11 @@ public final class DevAlgod implements AutoCloseable {
    * Tests cannot move its time.
    */
   public static DevAlgod startWithConsensus(Path folder) throws IOException {
-    return start(folder, false);
+    return start(folder, false, _ -> {});
   }
 
-  private static DevAlgod start(Path folder, boolean isDevMode) throws IOException {
-    DevAlgod algod = new DevAlgod(folder, isDevMode);
+  static DevAlgod start(Path folder, boolean isDevMode, Setup setup) throws IOException {
+    DevAlgod algod = new DevAlgod(folder, isDevMode, setup);
     try {
       algod.connect();
       if (isDevMode) {
@@ -217,6 +217,17 @@ public final class DevAlgod implements AutoCloseable {
 
   private static Ed25519Signer key(int index) {
     return new Ed25519Signer(Sha512t256.hash("test account " + index));
+  }
+
+  /** Runs goal, and writes its output to a file. */
+  static void goal(Path output, String... arguments) throws IOException {
+    Process goal =
+        launch(
+            output, Stream.concat(Stream.of("goal"), Stream.of(arguments)).toArray(String[]::new));
+    if (!hasEnded(goal, DEADLINE) || goal.exitValue() != 0) {
+      goal.destroyForcibly();
+      throw new IOException("goal " + arguments[0] + " failed: " + Files.readString(output));
+    }
   }
 
   private static Process launch(Path log, String... command) throws IOException {
