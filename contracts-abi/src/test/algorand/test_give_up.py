@@ -128,6 +128,31 @@ def test_a_receipt_that_is_given_up_is_requested_again(chain, link):
     chain.round += 2 * WINDOW + 1
     link.give_up(entry, payload=b"")
     assert [(sent.flags, sent.payload) for sent in link.sent()] == [(evm.SYSTEM | evm.RECEIPT, evm.confirmation(0))]
+    assert link.stream().reserve == 16 * KEPT_DEPOSIT
+
+
+def test_a_system_entry_without_a_callback_needs_its_payload_and_is_executed(chain, link):
+    """[AVM-5]"""
+    notice, unknown = link.pending_system(b"\x07\x01"), link.pending_system(b"\xff")
+    chain.round += 2 * WINDOW + 1
+    with aborts("the payload must be shown"):
+        link.give_up(notice, payload=b"")
+    link.give_up(notice, unknown)
+    assert link.stream().is_announced_there
+    assert (link.stream().reserve, link.outcomes()) == (16 * KEPT_DEPOSIT, [(1, EXECUTED), (2, FAILED)])
+
+
+def test_a_message_from_algorand_is_never_cancelled(chain, link, monkeypatch):
+    """[AVM-4]"""
+    monkeypatch.setattr("harness.bridge.REMOTE_OUTBOX", (1_001).to_bytes(20))
+    algorand = link.bridge.connect(THERE + 1)
+    entry = algorand.pending(flags=REFUND)
+    chain.round += 2 * WINDOW + 1
+    with aborts("the payload must be shown"):
+        algorand.give_up(entry, payload=b"")
+    algorand.give_up(entry)
+    reason = evm.reason("not executed within its window")
+    assert algorand.sent_payloads() == [evm.answer(1, FAILED, REMOTE_SENDER, reason, entry.payload)]
 
 
 def test_keeping_waits_for_the_reserve(link):

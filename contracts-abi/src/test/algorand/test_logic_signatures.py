@@ -3,11 +3,11 @@
 import hashlib
 
 import pytest
-from algopy import Account, Bytes
+from algopy import Account, Bytes, UInt64
 from eth_utils import keccak
 
 from harness import evm
-from harness.chain import OTHER, aborts, key_account
+from harness.chain import OTHER, VERIFIER, aborts, key_account
 from mallard.logic_signatures import bridge_key_account, certificate_verifier
 
 DIGEST = keccak(b"digest")
@@ -15,9 +15,9 @@ KEYS = evm.sorted_keys("remote", 126)
 TRANSACTION_ID = keccak(b"transaction")
 
 
-def approves(chain, program, arguments, **fields):
+def approves(chain, program, arguments, before=(), **fields):
     context = chain.context
-    with context.txn.create_group([context.any.txn.application_call(**fields)]):
+    with context.txn.create_group([*before, context.any.txn.application_call(**fields)]):
         return context.execute_logicsig(program, *map(Bytes, arguments))
 
 
@@ -50,6 +50,14 @@ def test_the_verifier_refuses_other_keys_and_digests(chain):
 def test_the_verifier_refuses_to_be_rekeyed(chain):
     """[AVM-2]"""
     assert not verifier_approves(chain, KEYS[:1], KEYS[:1], rekey_to=Account(Bytes(OTHER)))
+
+
+def test_the_verifier_pays_only_a_fee_that_it_has_just_received(chain):
+    """[AVM-2]"""
+    fields = {"sender": Account(Bytes(VERIFIER)), "fee": UInt64(1_000)}
+    for receiver, amount, is_approved in ((VERIFIER, 1_000, True), (VERIFIER, 999, False), (OTHER, 1_000, False)):
+        funding = chain.context.any.txn.payment(receiver=Account(Bytes(receiver)), amount=UInt64(amount))
+        assert verifier_approves(chain, KEYS[:1], KEYS[:1], before=[funding], **fields) == is_approved
 
 
 @pytest.mark.parametrize(("signature", "reason"), [(bytes(64), "Failed to recover"), (bytes(63), "beyond length")])

@@ -1,6 +1,6 @@
 """The two logic signatures. They are compiled first, because the applications embed them."""
 
-from algopy import Bytes, Global, TemplateVar, Txn, logicsig, op, urange
+from algopy import Bytes, Global, TemplateVar, Txn, gtxn, logicsig, op, urange
 
 from mallard.signing import recover
 
@@ -19,6 +19,11 @@ def certificate_verifier() -> bool:
         signatures = op.arg(argument)
         for offset in urange(0, signatures.length, 64):
             keys += recover(digest, op.extract(signatures, offset, 64))
+    # Any account can use this signature, so a fee must not come out of the minimum balance.
+    if Txn.fee != 0:
+        funding = gtxn.PaymentTransaction(Txn.group_index - 1)
+        if funding.receiver != Txn.sender or funding.amount < Txn.fee:
+            return False
     # After a rekey, a call from this account would no longer prove that this program ran.
     return Txn.rekey_to == Global.zero_address and Txn.application_args(2) == op.sha256(keys)
 

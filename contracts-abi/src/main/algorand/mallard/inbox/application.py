@@ -32,6 +32,7 @@ FIRST_TABLE_SECONDS_MAX = 3_660 * DAY
 # other chain's whole backlog still passes within days. One more page is needed, as a delivery can touch two.
 WINDOW_ROUNDS_PER_PAGE = 25
 WINDOW_ROUNDS_MAX = (PAGES_MAX - 1) * WINDOW_ROUNDS_PER_PAGE
+INVALID_SYSTEM_ENTRY = b"the system entry is invalid"
 
 
 class Accepted(arc4.Struct):
@@ -185,7 +186,7 @@ class Inbox(SystemEntries):
         elif self._execute_system(source, index, header, hashed, payload):
             outcome, reason = UInt64(EXECUTED), Bytes()
         else:
-            outcome, reason = UInt64(FAILED), Bytes(b"the system entry is invalid")
+            outcome, reason = UInt64(FAILED), Bytes(INVALID_SYSTEM_ENTRY)
         self._report(source, index, submitter, header, outcome, reason)
 
     @arc4.abimethod
@@ -194,20 +195,27 @@ class Inbox(SystemEntries):
     ) -> None:
         """Settle an entry that was not executed within its window. Any account may call ([AVM-4]).
 
-        A message fails, and a system entry is kept for `retry`. The arguments are those of `execute`.
-        Without the right payload a second window must pass, so that a submitter cannot turn an
-        answer into a claim by withholding it.
+        A message fails, and an answer is kept for `retry`. Other system entries call no application, so
+        they are executed, and use no reserve ([AVM-5]). The arguments are those of `execute`.
+
+        Only a payload that may be too long to show can be omitted. A second window must pass then, so
+        that a submitter cannot turn an answer into a claim by withholding it.
         """
         self._require_isolated(source)
         hashed = entry_hash(source, self.chain, index, header)
         due = self._remove_pending(source, index, hashed, page_hashes)
         is_shown = is_payload_of(header, payload)
         assert self._clock(source) > (due if is_shown else due + self.window_rounds), "the entry's window is open"
+        assert is_shown or self._may_be_too_long(source, header), "the payload must be shown"
         if has_flag(header, UInt64(FLAG_SYSTEM)):
-            self._keep(source, index, hashed)
-            if _is_receipt(header):
+            outcome, reason = UInt64(EXECUTED), Bytes()
+            if not is_shown:
                 arc4.abi_call(Outbox.request_receipt, source, app_id=self.outbox)
-            self._report(source, index, submitter, header, UInt64(EXECUTED), Bytes())
+            elif kind_of(payload) == ANSWER:
+                self._keep(source, index, hashed)
+            elif not self._execute_system(source, index, header, hashed, payload):
+                outcome, reason = UInt64(FAILED), Bytes(INVALID_SYSTEM_ENTRY)
+            self._report(source, index, submitter, header, outcome, reason)
             return
         reason = Bytes(b"not executed within its window")
         if is_shown:
@@ -218,7 +226,7 @@ class Inbox(SystemEntries):
 
     @arc4.abimethod
     def retry(self, source: UInt64, index: UInt64, header: Header, payload: Bytes) -> None:
-        """Execute a kept system entry, such as an answer whose callback had failed. Any account may call."""
+        """Execute a kept answer, whose callback had failed. Any account may call."""
         self._require_isolated(source)
         hashed = entry_hash(source, self.chain, index, header)
         assert is_payload_of(header, payload), "the payload differs from its hash"
@@ -263,6 +271,14 @@ class Inbox(SystemEntries):
         else:
             self._tell_sender(chain, index, UInt64(FAILED), header.sender, encode_reason(Bytes(b"cancelled")), payload)
             arc4.emit(AnswerReceived(chain, index, UInt64(FAILED), cancellation_index))
+
+    @subroutine
+    def _may_be_too_long(self, source: UInt64, header: Header) -> bool:
+        """Return whether the entry is a message or a receipt, from an Outbox that is no Algorand application."""
+        if has_flag(header, UInt64(FLAG_SYSTEM)) and not _is_receipt(header):
+            return False
+        remote_outbox, _call = arc4.abi_call(Outbox.remote_outbox, source, app_id=self.outbox)
+        return op.extract(remote_outbox.bytes, 0, 12) != op.bzero(12)
 
     @subroutine
     def _require_isolated(self, source: UInt64) -> None:

@@ -113,10 +113,10 @@ public final class EventDecoder {
   }
 
   private static AppEvent receipt(ExecutedTransaction call, AbiValues event) {
-    Optional<AbiValues> executed = InboxClient.EXECUTE.decodeArguments(call.arguments());
     AbiValues arguments =
-        executed
-            .or(() -> InboxClient.RETRY.decodeArguments(call.arguments()))
+        InboxClient.EXECUTE
+            .decodeArguments(call.arguments())
+            .or(() -> InboxClient.GIVE_UP.decodeArguments(call.arguments()))
             .orElseThrow(
                 () -> new IllegalArgumentException("a call lacks the receipt that it has logged"));
     Bytes payload = arguments.bytes(arguments.values().size() - 1);
@@ -130,7 +130,7 @@ public final class EventDecoder {
         payload
             .slice(RECEIPT_FEES_OFFSET, RECEIPT_HEAD_BYTES - RECEIPT_FEES_OFFSET)
             .toUnsignedBigInteger(),
-        EntryHeader.of(arguments.tuple(executed.isPresent() ? 3 : 2)).recipient());
+        EntryHeader.of(arguments.tuple(3)).recipient());
   }
 
   private static RsmId chain(AbiValues event) {

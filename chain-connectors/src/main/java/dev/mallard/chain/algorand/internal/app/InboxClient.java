@@ -141,21 +141,23 @@ public record InboxClient(long id) {
    */
   public Transaction execute(
       Signer sender, RsmId source, BridgeAddress submitter, OutboxEntry entry, Bytes pageHashes) {
-    return EXECUTE.call(
-        sender,
-        id,
-        source,
-        entry.index(),
-        submitter,
-        EntryHeader.of(entry).fields(),
-        pageHashes,
-        shown(entry));
+    return settle(EXECUTE, sender, source, submitter, entry, pageHashes);
   }
 
   /** Gives up an entry whose window has ended. The arguments are those of {@link #execute}. */
   public Transaction giveUp(
       Signer sender, RsmId source, BridgeAddress submitter, OutboxEntry entry, Bytes pageHashes) {
-    return GIVE_UP.call(
+    return settle(GIVE_UP, sender, source, submitter, entry, pageHashes);
+  }
+
+  private Transaction settle(
+      AbiMethod method,
+      Signer sender,
+      RsmId source,
+      BridgeAddress submitter,
+      OutboxEntry entry,
+      Bytes pageHashes) {
+    return method.call(
         sender,
         id,
         source,
@@ -166,7 +168,7 @@ public record InboxClient(long id) {
         shown(entry));
   }
 
-  /** Executes a kept system entry ([AVM-5]). */
+  /** Executes a kept answer ([AVM-5]). */
   public Transaction retry(Signer sender, RsmId source, OutboxEntry entry) {
     return RETRY.call(
         sender, id, source, entry.index(), EntryHeader.of(entry).fields(), shown(entry));

@@ -2,6 +2,7 @@ package dev.mallard.chain.algorand.internal.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxEntry;
@@ -9,9 +10,12 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
 import dev.mallard.chain.algorand.internal.abi.AbiValues;
+import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Congestion;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -165,6 +169,7 @@ class CertificateTest {
     List<Transaction> calls = remote.accept(1);
     Address thief = bridge.user().address();
     bridge.algod().fund(CertificateVerifier.ADDRESS, TestBridge.ALGO);
+    Transaction funding = pay(CertificateVerifier.ADDRESS, 1_000);
     Signer withoutSignatures = CertificateVerifier.signer(Bytes.EMPTY);
     Transaction empty =
         InboxClient.NOTE_SIGNERS
@@ -177,20 +182,67 @@ class CertificateTest {
 
     bridge.assertRefused("rejected by logic", calls.getFirst().withRekeyTo(thief), calls.getLast());
     TestBridge.assertRejected(
-        "rejected by logic", () -> bridge.algod().send(empty.withRekeyTo(thief)));
+        "rejected by logic", () -> bridge.algod().send(funding, empty.withRekeyTo(thief)));
     TestBridge.assertRejected(
         "rejected by logic",
         () ->
             bridge
                 .algod()
                 .send(
+                    funding,
                     Transaction.pay(withoutSignatures, thief, 0)
                         .withRekeyTo(thief)
                         .withFee(1_000)));
 
-    bridge.algod().send(empty);
+    bridge.algod().send(funding, empty);
     bridge.run(remote.accept(1));
     assertEquals(1, remote.source().count());
+  }
+
+  @Test
+  void theVerifierPaysOnlyAFeeThatItHasJustReceived() throws IOException {
+    TestRemote remote = bridge.connect(4, 2);
+    message(remote);
+    Transaction call = remote.accept(1).getFirst().withFee(1_000);
+    DevAlgod algod = bridge.algod();
+    algod.fund(CertificateVerifier.ADDRESS, TestBridge.ALGO);
+
+    TestBridge.assertRejected("rejected by logic", () -> algod.send(call));
+    for (Transaction before :
+        List.of(pay(CertificateVerifier.ADDRESS, 999), pay(bridge.admin().address(), 1_000))) {
+      TestBridge.assertRejected("rejected by logic", () -> algod.send(before, call));
+    }
+    algod.send(pay(CertificateVerifier.ADDRESS, 1_000), call);
+  }
+
+  @Test
+  void eachTransactionOfTheLargestDeliveryPaysTheFeeOfACongestedPool() throws IOException {
+    TestRemote remote = bridge.connect(126, 2);
+    IntStream.range(0, 63).forEach(i -> message(remote));
+    remote.system(remote.newTable(2, 126));
+    bridge.algod().fund(CertificateVerifier.ADDRESS, Deposits.ACCOUNT);
+    long balance = bridge.balance(bridge.user().address());
+    Algod algod = bridge.algod().client();
+
+    Plan.Ready plan =
+        bridge
+            .apps()
+            .planner(algod, bridge.user())
+            .plan(remote.accept(remote.delivery(1, 64, 1, 126)), Congestion.params(algod, 16))
+            .orThrow();
+    algod.sendAndWait(plan.signed());
+
+    for (int i = 0; i < plan.group().transactions().size(); i++) {
+      MsgpackMap fields = plan.group().unsigned().get(i).get("txn").map();
+      int bytes = plan.group().transactions().get(i).sender().sign(fields).encoded().size();
+      assertTrue(fields.get("fee").uint64() >= 16L * bytes, "the fee of transaction " + i);
+    }
+    assertEquals(64, remote.source().count());
+    assertEquals(balance - plan.fee(), bridge.balance(bridge.user().address()));
+  }
+
+  private Transaction pay(Address receiver, long microAlgos) {
+    return Transaction.pay(bridge.user(), receiver, microAlgos).withFee(1_000);
   }
 
   private static OutboxEntry message(TestRemote remote) {

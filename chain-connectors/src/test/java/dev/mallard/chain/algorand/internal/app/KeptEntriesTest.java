@@ -186,6 +186,52 @@ class KeptEntriesTest {
   }
 
   @Test
+  void oversizedReceiptsCannotEmptyTheReserve() throws IOException {
+    OutboxEntry sent = sender.send(remote, Bytes.of(7));
+    Bytes oversized = SystemPayloads.receipt(1, 0, Bytes.repeat((byte) 1, 4_070));
+    IntStream.range(0, 17).forEach(i -> remote.system(TestRemote.SUBMITTER, oversized));
+    OutboxEntry answer = remote.system(SystemPayloads.failure(sent, "no"));
+
+    giveUpAll();
+
+    assertTrue(bridge.reader().isKept(remote.hash(answer.index())));
+    assertEquals(16 * Deposits.KEPT_ENTRY, remote.stream().reserve());
+  }
+
+  @Test
+  void aSystemEntryWithoutACallbackTakesEffectWhenItIsGivenUp() throws IOException {
+    OutboxEntry sent = remote.send(0, Bytes.of(7));
+    remote.system(TestRemote.SUBMITTER, SystemPayloads.receipt(Outcome.EXECUTED, List.of(sent)));
+    remote.system(SystemPayloads.notice(true));
+    IntStream.range(0, 17).forEach(i -> remote.system(SystemPayloads.confirmation(0)));
+
+    giveUpAll();
+
+    assertEquals(0, remote.stream().held());
+    assertTrue(remote.stream().isAnnouncedThere());
+    assertEquals(16 * Deposits.KEPT_ENTRY, remote.stream().reserve());
+  }
+
+  @Test
+  void ofTheSystemEntriesOnlyAReceiptCanBeGivenUpWithoutItsPayload() throws IOException {
+    assertNeedsPayload(remote, remote.system(SystemPayloads.DISTURBANCE));
+  }
+
+  @Test
+  void aMessageFromAlgorandIsAnsweredAndNeverCancelled() throws IOException {
+    TestRemote algorand = bridge.connect(4, 2, ShortAddresses.ofApplication(1_001));
+    OutboxEntry message =
+        algorand.message(sender.address(), OutboxEntry.REFUND, Bytes.repeat((byte) 1, 3_000));
+    assertNeedsPayload(algorand, message);
+
+    bridge.run(algorand.giveUp(message));
+
+    assertEquals(
+        SystemPayloads.failure(message, "not executed within its window"),
+        algorand.sent().getFirst().payload());
+  }
+
+  @Test
   void theLongestReceiptThatCanBeShownIsExecuted() throws IOException {
     Bytes outcomes = Bytes.repeat((byte) 1, 4_069);
     remote.deliver(remote.system(TestRemote.SUBMITTER, SystemPayloads.receipt(1, 5, outcomes)));
@@ -207,6 +253,31 @@ class KeptEntriesTest {
     bridge.run(bridge.outbox().addReserve(bridge.user(), remote.chain(), Deposits.KEPT_ENTRY));
 
     assertEquals(Outcome.EXECUTED, remote.deliver(remote.entry(17)).outcome());
+  }
+
+  private void giveUpAll() throws IOException {
+    remote.acceptAll();
+    remote.passWindow(remote.entries().getLast(), TestBridge.WINDOW_ROUNDS + 1);
+    for (OutboxEntry entry : remote.entries()) {
+      bridge.run(remote.giveUp(entry));
+    }
+    assertEquals(0, remote.source().pending());
+  }
+
+  private void assertNeedsPayload(TestRemote source, OutboxEntry entry) throws IOException {
+    source.acceptAll();
+    source.passWindow(entry, TestBridge.WINDOW_ROUNDS + 1);
+    bridge.assertRefused(
+        "the payload must be shown",
+        InboxClient.GIVE_UP.call(
+            bridge.user(),
+            bridge.inbox().id(),
+            source.chain(),
+            entry.index(),
+            TestRemote.SUBMITTER,
+            EntryHeader.of(entry).fields(),
+            Bytes.EMPTY,
+            Bytes.EMPTY));
   }
 
   private Hash32 hash(OutboxEntry sent) {

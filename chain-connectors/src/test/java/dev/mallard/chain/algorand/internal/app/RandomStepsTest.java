@@ -211,11 +211,11 @@ class RandomStepsTest {
     if (entry.index() + SourceBox.RECENT_ENTRIES <= accepted) {
       covered.add("old entry");
     }
-    if (!isGivenUp) {
+    if (!isGivenUp || (entry.has(OutboxEntry.SYSTEM) && !isAnswer(entry))) {
       outcomes.put(entry.index(), outcomeOf(entry).orElseThrow());
       calls += callsDapp(entry) ? 1 : 0;
       callbacks += isAnswer(entry) ? 1 : 0;
-    } else if (entry.has(OutboxEntry.SYSTEM)) {
+    } else if (isAnswer(entry)) {
       outcomes.put(entry.index(), Outcome.EXECUTED);
       kept.add(entry);
     } else {

@@ -95,16 +95,25 @@ public final class TestBridge {
 
   /** Connects a new chain whose validators have equal stake. */
   public TestRemote connect(int validatorCount, int pages) throws IOException {
-    TestRemote remote = new TestRemote(this, new RsmId(31_337L + remotes.size()), validatorCount);
-    deployer().connect(apps, route(remote.chain()), pages, remote.firstTable());
+    return connect(validatorCount, pages, TestRemote.OUTBOX);
+  }
+
+  TestRemote connect(int validatorCount, int pages, BridgeAddress outbox) throws IOException {
+    TestRemote remote =
+        new TestRemote(this, new RsmId(31_337L + remotes.size()), outbox, validatorCount);
+    deployer().connect(apps, route(remote.chain(), outbox), pages, remote.firstTable());
     remotes.add(remote);
     return remote;
   }
 
   /** Returns the terms of every stream: a million gas costs 0.1 ALGO. */
   public static OutboxClient.Route route(RsmId chain) {
+    return route(chain, TestRemote.OUTBOX);
+  }
+
+  private static OutboxClient.Route route(RsmId chain, BridgeAddress outbox) {
     return new OutboxClient.Route(
-        chain, TestRemote.OUTBOX, TestRemote.INBOX, BundleLimits.V1, 550_000, 100_000);
+        chain, outbox, TestRemote.INBOX, BundleLimits.V1, 550_000, 100_000);
   }
 
   public List<ExecutedTransaction> run(Transaction... calls) throws IOException {

@@ -44,11 +44,13 @@ public final class TestRemote {
 
   private final TestBridge bridge;
   private final StreamId incoming;
+  private final BridgeAddress outbox;
   private final List<OutboxEntry> entries = new ArrayList<>();
   private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
   private final Map<Long, List<TestKey>> keys = new HashMap<>();
 
-  TestRemote(TestBridge bridge, RsmId chain, int validators) {
+  TestRemote(TestBridge bridge, RsmId chain, BridgeAddress outbox, int validators) {
+    this.outbox = outbox;
     this.bridge = bridge;
     this.incoming = new StreamId(chain, TestBridge.CHAIN);
     keys.put(1L, newKeys(1, validators));
@@ -145,7 +147,7 @@ public final class TestRemote {
         new AttestationText(
                 TestBridge.CHAIN,
                 ShortAddresses.ofApplication(bridge.inbox().id()),
-                Optional.of(OUTBOX))
+                Optional.of(outbox))
             .of(incoming, new Epoch(epoch), last, last, accs.get((int) last), HEADER);
     BitSet rows = new BitSet();
     rows.set(keys(epoch).size() - signers, keys(epoch).size());
@@ -162,7 +164,7 @@ public final class TestRemote {
   }
 
   public List<Transaction> accept(Delivery delivery) {
-    return bridge.inbox().accept(bridge.user(), delivery, table(delivery.epoch().number()), OUTBOX);
+    return bridge.inbox().accept(bridge.user(), delivery, table(delivery.epoch().number()), outbox);
   }
 
   /** Returns the calls that accept the entries up to {@code last}, with the least certificate. */
