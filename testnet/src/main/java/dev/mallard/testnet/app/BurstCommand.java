@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.demo.Burst;
+import dev.mallard.testnet.demo.message.MessageBurst;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import java.io.IOException;
 import picocli.CommandLine.ArgGroup;
@@ -15,9 +16,12 @@ import picocli.CommandLine.Option;
     name = "burst",
     description =
         "Send a burst of transfers from the first chain to the second, and measure how the bridge"
-            + " keeps up.")
+            + " keeps up. With Algorand, it sends messages in each direction in turn.")
 final class BurstCommand extends DevCommand {
   private static final int TRANSFERS_MAX = 20_000;
+
+  /** Algorand's Outbox refuses more than about 4,000 messages without a receipt. */
+  private static final int MESSAGES_MAX = 3_000;
 
   @Mixin private FolderOption folder = new FolderOption();
 
@@ -27,6 +31,14 @@ final class BurstCommand extends DevCommand {
       defaultValue = "2000",
       description = "Number of transfers (default: ${DEFAULT-VALUE}).")
   private int transfers;
+
+  @Option(
+      names = "--messages",
+      paramLabel = "N",
+      defaultValue = "500",
+      description =
+          "Number of messages in each direction, on a network with Algorand (default: ${DEFAULT-VALUE}).")
+  private int messages;
 
   @ArgGroup private Kind kind = new Kind();
   @Mixin private JsonOption json = new JsonOption();
@@ -58,9 +70,26 @@ final class BurstCommand extends DevCommand {
   public Integer call() throws IOException {
     requireInRange("--transfers", transfers, 1, TRANSFERS_MAX);
 
+    requireInRange("--messages", messages, 1, MESSAGES_MAX);
     LocalNetwork network = folder.network().requireContracts();
+    if (network.state().hasAlgorand()) {
+      return sendMessages(network);
+    }
+    require(!isGiven("--messages"), "--messages is for a network with Algorand: use --transfers");
     Burst.Result result = Burst.run(network, transfers, kind.shape(), json::printText);
     result.lines().forEach(json::printText);
+    json.print(result);
+    return ExitCode.OK;
+  }
+
+  private int sendMessages(LocalNetwork network) throws IOException {
+    require(
+        !isGiven("--transfers"),
+        "tokens do not cross to Algorand: use --messages, not --transfers");
+    require(!kind.isPentUp, "--pent-up is for chains that transfer tokens: omit it with algorand");
+    MessageBurst.Result result =
+        MessageBurst.run(network, messages, kind.isBothWays, json::printText);
+    result.directions().forEach(direction -> json.printText(direction.line()));
     json.print(result);
     return ExitCode.OK;
   }

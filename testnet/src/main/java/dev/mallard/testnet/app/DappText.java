@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.util.ArrayList;
@@ -22,8 +23,12 @@ final class DappText {
     lines.add("In a browser (docs/PAGE.md):  " + page);
     lines.add("For dapps (docs/DAPPS.md):");
     for (NetworkState.Side side : state.sides()) {
-      NetworkState.Contracts contracts = side.deployed();
       lines.add("  chain " + side.chainId() + "   " + side.rpcUrl());
+      if (side.isAlgorand()) {
+        lines.addAll(applications(side));
+        continue;
+      }
+      NetworkState.Contracts contracts = side.deployed();
       lines.add("    outbox       " + contracts.outbox());
       lines.add("    inbox        " + contracts.inbox());
       lines.add("    token bridge " + contracts.bridge());
@@ -31,9 +36,20 @@ final class DappText {
     }
     lines.add("  test account, funded on every chain (its key is public):");
     lines.add("    address      " + user.getAddress());
+    if (state.hasAlgorand()) {
+      lines.add("    on Algorand  " + AlgodChain.testAccount(NetworkPlan.USER).address());
+    }
     lines.add(
         "    key          "
             + Numeric.toHexStringWithPrefixZeroPadded(user.getEcKeyPair().getPrivateKey(), 64));
     return lines;
+  }
+
+  private static List<String> applications(NetworkState.Side side) {
+    NetworkState.Applications ids = side.applications().orElseThrow();
+    return List.of(
+        "    API token in " + AlgodChain.tokenFile(side.chainNodeOf(0)),
+        "    outbox       " + ids.outbox(),
+        "    inbox        " + ids.inbox());
   }
 }

@@ -2,12 +2,17 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.demo.CometDemo;
 import dev.mallard.testnet.demo.DemoScript;
+import dev.mallard.testnet.demo.message.MessageOrder;
+import dev.mallard.testnet.demo.message.MessageWorkload;
 import dev.mallard.testnet.demo.workload.DemoTraffic;
-import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.demo.workload.TransferOrder;
+import dev.mallard.testnet.demo.workload.TransferWorkload;
+import dev.mallard.testnet.demo.workload.Workload;
 import dev.mallard.testnet.etcd.ContractDemo;
 import dev.mallard.testnet.etcd.MirrorDemo;
 import dev.mallard.testnet.etcd.ReconcileDemo;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.state.ChainFamily;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
@@ -33,6 +38,7 @@ import picocli.CommandLine.Option;
           + " that needs Go 1.26.",
       "With --chains cometbft,evm, it exchanges messages and receipts between CometBFT without"
           + " contracts and an EVM chain.",
+      "With --chains algorand,evm, it sends messages and receipts under the same faults; that needs algod and goal on the PATH.",
       "Exits with 0 only if all checks pass."
     })
 final class DemoCommand extends DevCommand {
@@ -46,6 +52,14 @@ final class DemoCommand extends DevCommand {
       defaultValue = "40",
       description = "Number of transfers (default: ${DEFAULT-VALUE}).")
   private int transfers;
+
+  @Option(
+      names = "--messages",
+      paramLabel = "N",
+      defaultValue = "40",
+      description =
+          "Number of messages with Algorand, besides those that must fail (default: ${DEFAULT-VALUE}).")
+  private int messages;
 
   @Option(
       names = "--halt",
@@ -92,9 +106,13 @@ final class DemoCommand extends DevCommand {
     NetworkPlan plan = parseOrUsageError(() -> start.plan(folder()));
     long clusters = plan.chains().stream().filter(ChainFamily.ETCD::equals).count();
     require(app == null || clusters == 2, "--app requires --chains etcd,etcd");
+    boolean hasAlgorand = plan.chains().contains(ChainFamily.ALGORAND);
+    require(hasAlgorand || !isGiven("--messages"), "--messages requires an algorand chain");
     ScenarioRunner.Scenario scenario;
-    if (plan.chains().contains(ChainFamily.COMETBFT)) {
-      refuseTransferOptions("cometbft");
+    if (hasAlgorand) {
+      scenario = messages(plan);
+    } else if (plan.chains().contains(ChainFamily.COMETBFT)) {
+      refuseTransferOptions("cometbft", "--transfers", "--halt", "--seed");
       scenario = CometDemo::play;
     } else if (clusters == 0) {
       scenario = transfers(plan);
@@ -111,18 +129,18 @@ final class DemoCommand extends DevCommand {
     }
     checkWritable("--json", json);
     ScenarioRunner run = new ScenarioRunner(out(), err(), json, keep);
-    return run.finish(run.play(plan, scenario));
+    return run.finish(run.play(keep ? plan : plan.shortLived(), scenario));
   }
 
-  private void refuseTransferOptions(String family) {
-    for (String option : List.of("--transfers", "--halt", "--seed")) {
+  private void refuseTransferOptions(String family, String... options) {
+    for (String option : options) {
       require(
           !isGiven(option), option + " is for chains that transfer tokens: omit it with " + family);
     }
   }
 
   private void checkEtcdOptions(NetworkPlan plan) {
-    refuseTransferOptions("etcd");
+    refuseTransferOptions("etcd", "--transfers", "--halt", "--seed");
     require(
         plan.stakes().chains().stream().allMatch(members -> members.size() > 1),
         "--members must be 3 or 5, because the demo kills a member");
@@ -131,12 +149,23 @@ final class DemoCommand extends DevCommand {
   private ScenarioRunner.Scenario transfers(NetworkPlan plan) {
     List<TransferOrder> orders =
         parseOrUsageError(() -> DemoTraffic.of(transfers, plan.chains().size(), seed));
+    return scripted(network -> new TransferWorkload(network, orders));
+  }
+
+  private ScenarioRunner.Scenario messages(NetworkPlan plan) {
+    refuseTransferOptions("algorand", "--transfers", "--seed");
+    requireInRange("--messages", messages, DemoTraffic.TRANSFERS_MIN, DemoTraffic.TRANSFERS_MAX);
+    return scripted(network ->
+        new MessageWorkload(network.state(), MessageOrder.ofDemo(messages, plan.chains())));
+  }
+
+  private ScenarioRunner.Scenario scripted(Parallel.Task<LocalNetwork, Workload> workloads) {
     Duration halt = Duration.ofSeconds(requireInRange("--halt", haltSeconds, 0, HALT_SECONDS_MAX));
     long begin = System.nanoTime();
     return (network, view) -> {
       long startMillis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
-      try (TokenBridgeClient bridge = TokenBridgeClient.open(network.state())) {
-        return new DemoScript(network, bridge, view, halt, startMillis).run(orders);
+      try (Workload workload = workloads.apply(network)) {
+        return new DemoScript(network, workload, view, halt, startMillis).run();
       }
     };
   }

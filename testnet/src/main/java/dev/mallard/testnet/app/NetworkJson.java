@@ -65,8 +65,12 @@ record NetworkJson(
     return new Chain(
         side.chainId(),
         side.rpcUrl(),
-        contracts.map(NetworkState.Contracts::outbox),
-        contracts.map(NetworkState.Contracts::inbox),
+        contracts
+            .map(NetworkState.Contracts::outbox)
+            .or(() -> side.applications().map(ids -> Long.toString(ids.outbox()))),
+        contracts
+            .map(NetworkState.Contracts::inbox)
+            .or(() -> side.applications().map(ids -> Long.toString(ids.inbox()))),
         contracts.map(NetworkState.Contracts::bridge),
         contracts.map(NetworkState.Contracts::token));
   }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.epochs.ValidatorClient;
+import dev.mallard.testnet.epochs.ChainValidators;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class StakeCommand extends DevCommand {
             .filter(each -> each.nodes().contains(changed))
             .findFirst()
             .orElseThrow();
-    try (ValidatorClient validators = new ValidatorClient(network.folder(), side)) {
+    try (ChainValidators validators = ChainValidators.open(network.folder(), side)) {
       validators.change(changed, amount);
       String change = amount.signum() == 0 ? " leaves" : " has a stake of " + amount;
       String epoch = validators.outlook().epoch() + " of chain " + side.chainId();

@@ -26,7 +26,8 @@ final class StartOptions {
         "avalanche: an Avalanche L1 of four validators with avalanchego and subnet-evm; built on"
             + " first use.",
         "etcd: a cluster without contracts, as etcd,etcd or etcd,evm; built on first use.",
-        "cometbft: CometBFT without contracts, as cometbft,evm; built on first use."
+        "cometbft: CometBFT without contracts, as cometbft,evm; built on first use.",
+        "algorand: four algod nodes, with one other chain: algorand, eth or evm. Needs algod and goal on the PATH."
       })
   private String chains = ChainFamily.DEFAULT;
 

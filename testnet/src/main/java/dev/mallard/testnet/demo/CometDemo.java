@@ -32,13 +32,6 @@ public final class CometDemo {
   private static final int MESSAGES = 10;
   private static final long GAS_LIMIT = 50_000;
 
-  /**
-   * The deployment code of a recipient contract that logs the payload of {@code onMessageDelivered}
-   * under topic 0. Its runtime code is {@code calldatacopy(0, 164, n); log1(0, n, 0)}, where {@code
-   * n = calldataload(132)}.
-   */
-  private static final String RECORDER = "6c5f6084358060a45f375fa100005f52600d6013f3";
-
   private final LocalNetwork network;
   private final ProgressView view;
   private final Side comet;
@@ -55,7 +48,7 @@ public final class CometDemo {
     this.user = user;
     this.evm = user.side();
     this.comet = network.state().others(evm).getFirst();
-    this.recorder = user.chain().deploy(user.wallet(), RECORDER, List.of());
+    this.recorder = user.deployRecorder();
     this.client = comet.chainNodeOf(Victims.spared(comet.stakes()));
   }
 
@@ -124,9 +117,7 @@ public final class CometDemo {
 
   private void check() throws IOException {
     List<String> onEvm =
-        user.chain().logs(recorder, "0x" + "00".repeat(32), 0).stream()
-            .map(log -> text(log.getData()))
-            .toList();
+        user.recorded(recorder, 0).stream().map(log -> text(log.getData())).toList();
     report.checkSame("CometBFT to EVM", sent, onEvm);
     List<String> onComet = new ArrayList<>();
     for (var log : user.chain().logs(evm.deployed().outbox(), Outbox.SENT_EVENT, 0)) {

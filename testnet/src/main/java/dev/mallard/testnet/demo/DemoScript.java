@@ -1,27 +1,19 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.evidence.BundleCounts;
-import dev.mallard.testnet.demo.evidence.DemoEvidence;
-import dev.mallard.testnet.demo.evidence.DemoTransfer.Asset;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.evidence.NodeEvidence;
-import dev.mallard.testnet.demo.evidence.StreamEvidence;
-import dev.mallard.testnet.demo.evidence.TransferResult;
+import dev.mallard.testnet.demo.evidence.ScriptEvidence;
 import dev.mallard.testnet.demo.evidence.ValidatorChange;
 import dev.mallard.testnet.demo.fault.Outages;
 import dev.mallard.testnet.demo.fault.ValidatorRotation;
 import dev.mallard.testnet.demo.monitor.NodeMonitor;
 import dev.mallard.testnet.demo.monitor.ProcessUsage;
-import dev.mallard.testnet.demo.monitor.StageTimes;
-import dev.mallard.testnet.demo.report.DemoReport;
 import dev.mallard.testnet.demo.report.ProgressView;
+import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.demo.report.ReportText;
 import dev.mallard.testnet.demo.workload.DemoTraffic;
-import dev.mallard.testnet.demo.workload.TokenBridgeClient;
-import dev.mallard.testnet.demo.workload.TransferDispatcher;
-import dev.mallard.testnet.demo.workload.TransferOrder;
-import dev.mallard.testnet.demo.workload.TransferTracker;
+import dev.mallard.testnet.demo.workload.Workload;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.process.Action;
 import dev.mallard.testnet.localnet.process.Await;
@@ -34,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 
-/** Runs the demo on a running network, from the first transfer to the report. */
+/** Runs the demo on a running network, with the same faults for every {@link Workload}. */
 public final class DemoScript {
   /**
    * The longest wait for a step of the demo, such as all transfers completing. After a timeout the
@@ -43,28 +35,26 @@ public final class DemoScript {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /**
-   * The number of transfers sent just before nodes are killed, so that some are in flight at the
-   * kill.
+   * The number of items sent just before nodes are killed, so that some are in flight at the kill.
    */
-  private static final int TRANSFERS_BEFORE_KILL = 2;
+  private static final int ITEMS_BEFORE_KILL = 2;
 
-  /** The period over which transfers are spread while the validator sets change. */
+  /** The period over which items are spread while the validator sets change. */
   private static final Duration VALIDATOR_CHANGE_PERIOD = Duration.ofSeconds(30);
 
   /**
-   * The poll interval. It is long because polls compete with the transfers for the capacity of
-   * chains and nodes.
+   * The poll interval. It is long because polls compete with the items for the capacity of chains
+   * and nodes.
    */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
   private final LocalNetwork network;
-  private final TokenBridgeClient bridge;
+  private final Workload workload;
   private final ProgressView view;
   private final Duration halt;
   private final NodeMonitor monitor;
   private final Outages outages;
-  private final TransferTracker tracker;
-  private final TransferDispatcher dispatcher;
+
   private final ProgressFigures figures;
   private final Map<String, Long> phaseMillis = new LinkedHashMap<>();
   private BundleCounts faultFree = BundleCounts.NONE;
@@ -77,34 +67,28 @@ public final class DemoScript {
    * @param startMillis how long the network took to start, for the report
    */
   public DemoScript(
-      LocalNetwork network,
-      TokenBridgeClient bridge,
-      ProgressView view,
-      Duration halt,
-      long startMillis) {
+      LocalNetwork network, Workload workload, ProgressView view, Duration halt, long startMillis) {
     this.network = network;
-    this.bridge = bridge;
+    this.workload = workload;
     this.view = view;
     this.halt = halt;
     this.monitor = new NodeMonitor(network);
     this.outages = new Outages(network, monitor, view);
-    this.tracker = new TransferTracker(bridge);
-    this.dispatcher = new TransferDispatcher(bridge, tracker, bridge::stream);
-    this.figures = new ProgressFigures(tracker, monitor);
+    this.figures = new ProgressFigures(workload, monitor);
     phaseMillis.put("start", startMillis);
   }
 
-  /** Sends the transfers, injects the faults of each phase, and returns the report. */
-  public DemoReport run(List<TransferOrder> orders) throws IOException {
-    timed("fault-free", () -> playFaultFree(ordersOfPhase(orders, Phase.FAULT_FREE)));
-    timed("nodes down", () -> playKill(ordersOfPhase(orders, Phase.NODES_DOWN)));
-    timed("chain halted", () -> playHalt(ordersOfPhase(orders, Phase.CHAIN_HALTED)));
-    timed("validators changed", () -> playChange(ordersOfPhase(orders, Phase.VALIDATORS_CHANGE)));
-    timed("recovered", () -> playRecovered(ordersOfPhase(orders, Phase.RECOVERED)));
+  /** Sends the items, injects the faults of each phase, and returns the report. */
+  public Report run() throws IOException {
+    timed("fault-free", () -> playFaultFree(workload.begin(Phase.FAULT_FREE)));
+    timed("nodes down", () -> playKill(workload.begin(Phase.NODES_DOWN)));
+    timed("chain halted", () -> playHalt(workload.begin(Phase.CHAIN_HALTED)));
+    timed("validators changed", () -> playChange(workload.begin(Phase.VALIDATORS_CHANGE)));
+    timed("recovered", () -> playRecovered(workload.begin(Phase.RECOVERED)));
     view.onStep("reading the chains for the report");
-    DemoEvidence evidence = evidence();
+    Report report = workload.report(evidence());
     view.erase();
-    return DemoReport.of(evidence, outages.killed(), phaseMillis);
+    return report;
   }
 
   private void timed(String name, Action part) throws IOException {
@@ -113,29 +97,35 @@ public final class DemoScript {
     phaseMillis.put(name, Duration.ofNanos(System.nanoTime() - begin).toMillis());
   }
 
-  private static List<TransferOrder> ordersOfPhase(List<TransferOrder> orders, Phase phase) {
-    return orders.stream().filter(order -> order.phase() == phase).toList();
+  private void send(int count) throws IOException {
+    workload.send(count, Duration.ZERO, this::show);
   }
 
-  private void playFaultFree(List<TransferOrder> orders) throws IOException {
-    bridge.approve(List.of(Asset.TOKEN));
-    view.onStep("sending " + orders.size() + " transfers in all directions, without faults");
-    dispatcher.send(orders, this::show);
-    drain("all transfers executed or refunded");
+  private String sending(int count) {
+    return "sending " + count + " " + workload.noun();
+  }
+
+  private String allSettled() {
+    return "all " + workload.noun() + " settled";
+  }
+
+  private void playFaultFree(int count) throws IOException {
+    view.onStep(sending(count) + " in all directions, without faults");
+    send(count);
+    drain("all " + workload.noun() + " " + workload.settledStates());
     faultFree = monitor.counts();
   }
 
-  private void playKill(List<TransferOrder> orders) throws IOException {
-    bridge.approve(List.of(Asset.WRAPPED_NATIVE, Asset.WRAPPED_TOKEN));
-    int before = Math.min(TRANSFERS_BEFORE_KILL, orders.size());
-    dispatcher.send(orders.subList(0, before), this::show);
+  private void playKill(int count) throws IOException {
+    int before = Math.min(ITEMS_BEFORE_KILL, count);
+    send(before);
     outages.killValidators();
     boolean hasKilled = !outages.killed().isEmpty();
-    view.onStep(
-        "sending " + (orders.size() - before) + " transfers" + (hasKilled ? " without them" : ""));
-    dispatcher.send(orders.subList(before, orders.size()), this::show);
+    view.onStep(sending(count - before) + (hasKilled ? " without them" : ""));
+    send(count - before);
     await(
-        hasKilled ? "transfers continued without them" : "all transfers settled", this::isSettled);
+        hasKilled ? workload.noun() + " continued without them" : allSettled(),
+        workload::isSettled);
     outages.restartValidators();
     await(
         hasKilled ? "the restarted nodes caught up" : "all nodes are ready", outages::hasRecovered);
@@ -143,13 +133,13 @@ public final class DemoScript {
   }
 
   /**
-   * Sends the transfers while the last chain is halted and a node of the first chain is partitioned
+   * Sends the items while the last chain is halted and a node of the first chain is partitioned
    * from its peers, and then ends both faults. The partition is skipped if every node's stake
-   * exceeds {@code u}. If the halt duration is zero, it only sends the transfers.
+   * exceeds {@code u}. If the halt duration is zero, it only sends the items.
    */
-  private void playHalt(List<TransferOrder> orders) throws IOException {
+  private void playHalt(int count) throws IOException {
     if (halt.isZero()) {
-      dispatcher.send(orders, this::show);
+      send(count);
       return;
     }
     int halted = DemoTraffic.haltedChain(network.state().sides().size());
@@ -159,12 +149,12 @@ public final class DemoScript {
             + network.state().sides().get(halted).chainId()
             + " for "
             + halt.toSeconds()
-            + " s, and sending "
-            + orders.size()
-            + " transfers from the other chains");
+            + " s, and "
+            + sending(count)
+            + " from the other chains");
     long end = System.nanoTime() + halt.toNanos();
     network.haltChain(halted);
-    dispatcher.send(orders, this::showNodes);
+    workload.send(count, Duration.ZERO, this::showNodes);
     Await.until(
         halt,
         () -> {
@@ -173,7 +163,7 @@ public final class DemoScript {
         });
     network.resumeChain(halted);
     view.onStep("the chain has resumed");
-    await("all transfers settled", this::isSettled);
+    await(allSettled(), workload::isSettled);
     outages.heal();
     await(
         outages.hasPartitionedNode()
@@ -183,33 +173,29 @@ public final class DemoScript {
     outages.closeFaultWindow();
   }
 
-  /** Sends transfers while the validator sets of two chains change. */
-  private void playChange(List<TransferOrder> orders) throws IOException {
-    view.onStep("sending " + orders.size() + " transfers while validators join and leave");
+  /** Sends items while the validator sets of two chains change. */
+  private void playChange(int count) throws IOException {
+    view.onStep(sending(count) + " while validators join and leave");
     var rotation = new FutureTask<>(() -> ValidatorRotation.play(network, view));
     Thread.startVirtualThread(rotation);
-    dispatcher.spread(orders, VALIDATOR_CHANGE_PERIOD, this::show);
+    workload.send(count, VALIDATOR_CHANGE_PERIOD, this::show);
     await(
-        "all chains adopted the new validator sets, and all transfers settled",
-        () -> rotation.isDone() && isSettled());
+        "all chains adopted the new validator sets, and " + allSettled(),
+        () -> rotation.isDone() && workload.isSettled());
     change = Parallel.result(rotation);
     // While a validator set changes, two nodes may submit the same delivery. The period in which
     // the checks tolerate such races is therefore extended until now.
     outages.closeFaultWindow();
   }
 
-  private void playRecovered(List<TransferOrder> orders) throws IOException {
-    view.onStep("sending " + orders.size() + " transfers with all nodes again");
-    dispatcher.send(orders, this::show);
+  private void playRecovered(int count) throws IOException {
+    view.onStep(sending(count) + " with all nodes again");
+    send(count);
     drain("everything is settled");
   }
 
   private void drain(String reached) throws IOException {
-    await(reached, () -> isSettled() && isIdle());
-  }
-
-  private boolean isSettled() {
-    return !tracker.transfers().isEmpty() && tracker.isSettled();
+    await(reached, () -> workload.isSettled() && isIdle());
   }
 
   /**
@@ -217,22 +203,14 @@ public final class DemoScript {
    * that was sent. The nodes' reports alone could miss a receipt that a chain has just created.
    */
   private boolean isIdle() throws IOException {
-    if (!monitor.isIdle()) {
-      return false;
-    }
-    for (StreamId stream : bridge.streams()) {
-      if (bridge.sent(stream).size() != bridge.executions(stream).size()) {
-        return false;
-      }
-    }
-    return true;
+    return monitor.isIdle() && workload.isDrained();
   }
 
   private void await(String reached, Await.Condition condition) throws IOException {
     long begin = System.nanoTime();
     boolean held =
         Await.until(
-            TIMEOUT,
+            network.scaled(TIMEOUT),
             POLL_INTERVAL,
             () -> {
               refreshQuietly();
@@ -259,8 +237,7 @@ public final class DemoScript {
   }
 
   private void show() throws IOException {
-    tracker.refresh();
-    bridge.cacheRevertReasons();
+    workload.refresh();
     showNodes();
   }
 
@@ -270,34 +247,20 @@ public final class DemoScript {
     view.onFigures(figures.lines(), figures.summary());
   }
 
-  private DemoEvidence evidence() throws IOException {
+  private ScriptEvidence evidence() throws IOException {
     monitor.refresh();
-    tracker.refresh();
-    StageTimes times = StageTimes.read(network, monitor);
-    List<TransferResult> settled =
-        tracker.transfers().stream()
-            .map(transfer ->
-                new TransferResult(transfer, tracker.state(transfer), times.of(transfer)))
-            .toList();
-    List<StreamEvidence> streams = new ArrayList<>();
-    for (StreamId stream : bridge.streams()) {
-      streams.add(
-          new StreamEvidence(
-              stream, bridge.sent(stream), bridge.deliveries(stream), bridge.executions(stream)));
-    }
     List<NodeEvidence> nodes = new ArrayList<>();
     for (NodeMonitor.MonitoredNode watched : monitor.nodes()) {
       nodes.add(nodeEvidence(watched));
     }
-    return new DemoEvidence(
-        settled,
-        streams,
-        bridge.supplies(),
+    return new ScriptEvidence(
         nodes,
         faultFree,
         monitor.counts(),
         outages.window(),
-        change);
+        change,
+        outages.killed(),
+        phaseMillis);
   }
 
   private NodeEvidence nodeEvidence(NodeMonitor.MonitoredNode watched) throws IOException {

@@ -1,15 +1,14 @@
 package dev.mallard.testnet.demo;
 
 import dev.mallard.client.NodeFigures;
-import dev.mallard.testnet.demo.evidence.TransferState;
 import dev.mallard.testnet.demo.monitor.NodeMonitor;
-import dev.mallard.testnet.demo.workload.TransferTracker;
+import dev.mallard.testnet.demo.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Formats the live counters of the running demo for the progress view. */
-record ProgressFigures(TransferTracker tracker, NodeMonitor monitor) {
+record ProgressFigures(Workload workload, NodeMonitor monitor) {
 
   /** Returns the summary line, followed by one line for each stream. */
   List<String> lines() {
@@ -31,14 +30,12 @@ record ProgressFigures(TransferTracker tracker, NodeMonitor monitor) {
     return lines;
   }
 
-  /** Returns one line with the transfer counts and the number of reachable nodes. */
+  /** Returns one line with the workload's counts and the number of reachable nodes. */
   String summary() {
     return String.format(
         Locale.ROOT,
-        "transfers sent %d, executed %d, refunded %d; nodes %d/%d",
-        tracker.transfers().size(),
-        tracker.count(TransferState.EXECUTED),
-        tracker.count(TransferState.REFUNDED),
+        "%s; nodes %d/%d",
+        workload.summary(),
         monitor.nodes().stream().filter(NodeMonitor.MonitoredNode::isReachable).count(),
         monitor.nodes().size());
   }

@@ -30,7 +30,7 @@ final class ChainChurn implements AutoCloseable {
   private static final BigInteger LARGEST_SHARE_DIVISOR = BigInteger.valueOf(3);
 
   private final Side side;
-  private final ValidatorClient validators;
+  private final ChainValidators validators;
   private final EpochRecords records;
   private final Consumer<String> reporter;
   private long reportedEpoch;
@@ -39,7 +39,7 @@ final class ChainChurn implements AutoCloseable {
   ChainChurn(NetworkFolder folder, Side side, List<Side> others, Consumer<String> reporter)
       throws IOException {
     this.side = side;
-    this.validators = new ValidatorClient(folder, side);
+    this.validators = ChainValidators.open(folder, side);
     this.records = new EpochRecords(side, others);
     this.reporter = reporter;
     this.reportedEpoch = records.newest();
@@ -56,7 +56,7 @@ final class ChainChurn implements AutoCloseable {
     }
     EpochOutlook outlook = validators.outlook();
     for (Node node : side.nodes()) {
-      Optional<Member> member = ValidatorClient.member(outlook, node);
+      Optional<Member> member = ChainValidators.member(outlook, node);
       if (member.filter(Member::isListed).isEmpty()) {
         BigInteger before = validators.units(member.map(Member::bonded).orElse(BigInteger.ZERO));
         if (validators.withdrawBond(node)) {
@@ -67,7 +67,7 @@ final class ChainChurn implements AutoCloseable {
     }
     for (int tried = 0; tried < side.nodes().size(); tried++) {
       Node node = side.nodes().get(turn++ % side.nodes().size());
-      BigInteger stake = ValidatorClient.member(outlook, node).orElseThrow().stake();
+      BigInteger stake = ChainValidators.member(outlook, node).orElseThrow().stake();
       if (stake.multiply(LARGEST_SHARE_DIVISOR).compareTo(outlook.total()) < 0
           && stake.multiply(SMALLEST_SHARE_DIVISOR).compareTo(outlook.total()) >= 0) {
         validators.leave(node);

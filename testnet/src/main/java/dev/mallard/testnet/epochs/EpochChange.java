@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The start of an epoch on one chain, and its adoption by the other chains.
  *
- * @param gas the gas used by the transaction that began the epoch
+ * @param gas the gas used by the transaction that began the epoch; 0 on Algorand
  * @param changes descriptions of the validators that joined, left or changed their stake
  * @param takenUp the adoption by each other chain
  */
@@ -20,7 +20,7 @@ public record EpochChange(
    * The adoption of the new validator set by another chain.
    *
    * @param seconds the time since the epoch began, by the block timestamps of the two chains
-   * @param gas the gas used by the transaction that delivered the new set
+   * @param gas the gas used by the transaction that delivered the new set; 0 on Algorand
    */
   public record Adoption(long chain, long seconds, long gas) {}
 
@@ -37,10 +37,11 @@ public record EpochChange(
   /** Returns a one-line description of the change and its adoptions. */
   String line() {
     StringBuilder line = new StringBuilder("chain " + chain + ", epoch " + epoch + ": ");
-    line.append(String.join(", ", changes) + "; the epoch change used " + gas + " gas");
+    line.append(String.join(", ", changes));
+    line.append(gas == 0 ? "" : "; the epoch change used " + gas + " gas");
     for (Adoption other : takenUp) {
       line.append("; chain " + other.chain() + " adopted it after " + other.seconds() + " s");
-      line.append(" with " + other.gas() + " gas");
+      line.append(other.gas() == 0 ? "" : " with " + other.gas() + " gas");
     }
     return line.toString();
   }

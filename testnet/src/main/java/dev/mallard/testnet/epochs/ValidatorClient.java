@@ -20,22 +20,14 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Changes the validators of one chain in a running network. All bonds belong to the test account
- * that set up the chain. On a chain with a staking module, the validators' operators delegate in
- * the module instead.
+ * Changes the validators of one EVM chain in a running network. All bonds belong to the test
+ * account that set up the chain. On a chain with a staking module, the validators' operators
+ * delegate in the module instead.
  */
-public final class ValidatorClient implements AutoCloseable {
-  /**
-   * The time allowed for an epoch to end, for all chains to adopt the next one, and for unbonding
-   * to complete.
-   */
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
-
-  private static final Duration POLL = Duration.ofMillis(500);
+public final class ValidatorClient extends ChainValidators {
   private static final int OWNER = 0;
 
   /** The gas funds that the account of a new key receives, in wei. */
@@ -54,6 +46,7 @@ public final class ValidatorClient implements AutoCloseable {
 
   /** Connects to the chain that {@code side} describes. */
   public ValidatorClient(NetworkFolder folder, Side side) {
+    super(side);
     this.folder = folder;
     this.chain = side.client();
     this.address = BridgeAddress.fromHex(side.deployed().registry());
@@ -65,54 +58,22 @@ public final class ValidatorClient implements AutoCloseable {
    * Converts a stake from wei to the unit of the {@code --stakes} option, which is one unit of
    * voting power on a chain with a staking module, and otherwise one wei.
    */
+  @Override
   BigInteger units(BigInteger wei) {
     return homes.isPresent() ? wei.divide(StakingModule.WEI_PER_VOTING_POWER) : wei;
   }
 
-  /** Returns the current validator set, and the pending changes that the next epoch would apply. */
+  @Override
   public EpochOutlook outlook() throws IOException {
     return OutlookReader.read(address, chain, Optional.empty());
   }
 
-  /** Returns the registry's record of a node's validator, or empty if it has no bond. */
-  static Optional<EpochOutlook.Member> member(EpochOutlook outlook, Node node) {
-    return outlook.member(BridgeAddress.fromHex(node.key()));
+  @Override
+  BigInteger bonded(Node node) throws IOException {
+    return units(registration(node).bonded());
   }
 
-  /**
-   * Sets a validator's stake, waiting for unbonding if necessary. A bond can only be withdrawn in
-   * full, so a validator lowers its bond by leaving and rejoining. With a staking module, the
-   * validator's operator undelegates the difference instead.
-   *
-   * @param stake the new stake in the units of {@code --stakes}; 0 to leave
-   * @throws IOException if the bond cannot be withdrawn in time; calling again resumes the change
-   */
-  public void change(Node node, BigInteger stake) throws IOException {
-    BigInteger bonded = units(registration(node).bonded());
-    boolean leaves = stake.compareTo(bonded) < 0 && (homes.isEmpty() || stake.signum() == 0);
-    if (leaves) {
-      leave(node);
-    }
-    if (stake.signum() == 0) {
-      return;
-    }
-    if (leaves && !Await.until(TIMEOUT, POLL, () -> endEpochAndWithdraw(node))) {
-      throw new IOException(
-          node.name()
-              + " has left, but its unbonding period has not ended after "
-              + TIMEOUT.toMinutes()
-              + " minutes; "
-              + outlook().obstacle().orElse("another chain has not adopted the new epoch"));
-    }
-    join(node, stake);
-  }
-
-  private boolean endEpochAndWithdraw(Node node) throws IOException {
-    endEpoch();
-    return withdrawBond(node);
-  }
-
-  /** Funds the account that pays for a node's transactions. */
+  @Override
   public void fund(Node node) throws IOException {
     fund(BridgeAddress.fromHex(node.key()), GAS_FUNDS);
   }
@@ -121,10 +82,7 @@ public final class ValidatorClient implements AutoCloseable {
     execute(new Registration(address, Wallet.open(chain, OWNER), account).planFunding(wei));
   }
 
-  /**
-   * Raises a validator's bond to the given total, in the units of {@code --stakes}, and registers
-   * its node's endpoint. With a staking module, it sets the operator's delegation to that total.
-   */
+  @Override
   public void join(Node node, BigInteger stake) throws IOException {
     if (homes.isPresent()) {
       StakingModule operator = operator(node, homes.get());
@@ -155,41 +113,28 @@ public final class ValidatorClient implements AutoCloseable {
     return registration(node).bonded().equals(wei);
   }
 
-  /** Adds the given stake, in the units of {@code --stakes}, to a validator's bond. */
-  public void add(Node node, BigInteger stake) throws IOException {
-    join(node, units(registration(node).bonded()).add(stake));
-  }
-
-  /** Moves a validator's bond to the key of another node, whose account must already be funded. */
+  @Override
   public void replaceKey(Node old, Node next) throws IOException {
     ValidatorKeys keys = ValidatorKeys.load(folder.node(next.name()));
     execute(registration(old).planKeyRotation(keys.bridge()));
     join(next, units(registration(next).bonded()));
   }
 
-  /** Removes a validator from the set as of the next epoch. */
+  @Override
   public void leave(Node node) throws IOException {
     execute(registration(node).planLeave());
   }
 
-  /**
-   * Withdraws the bond of an exited validator. Returns false if its unbonding period has not ended.
-   */
+  @Override
   public boolean withdrawBond(Node node) throws IOException {
-    EpochOutlook outlook = outlook();
-    Optional<EpochOutlook.Member> member = member(outlook, node);
-    if (member.isPresent()
-        && member.get().unbondsAt().filter(free -> !free.isAfter(outlook.now())).isEmpty()) {
+    if (isLocked(node)) {
       return false;
     }
     execute(registration(node).planWithdrawal());
     return true;
   }
 
-  /**
-   * Ends the epoch if the registry allows it. Nodes also end epochs, so losing that race is not an
-   * error.
-   */
+  @Override
   public void endEpoch() throws IOException {
     String end = registry.endEpoch().encodeFunctionCall();
     if (chain.revertReason(address.toHex(), end).isEmpty()) {

@@ -33,7 +33,7 @@ final class BridgeNodeStarter {
   BridgeNodeStarter(LocalNetwork network, Progress progress) {
     this.network = network;
     this.progress = progress;
-    this.timeout = Duration.ofSeconds(60 + 5L * network.state().nodes().size());
+    this.timeout = network.scaled(Duration.ofSeconds(60 + 5L * network.state().nodes().size()));
   }
 
   /**

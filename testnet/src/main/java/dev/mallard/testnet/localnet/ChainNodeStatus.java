@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -43,6 +44,9 @@ public record ChainNodeStatus(NetworkState.ChainNode node, String condition, Opt
 
   /** Returns a chain node's latest block number, or empty if the node does not respond. */
   static OptionalLong height(NetworkState.Side side, NetworkState.ChainNode node) {
+    if (side.isAlgorand()) {
+      return AlgodChain.round(node);
+    }
     if (side.isComet()) {
       return CometChain.height(node);
     }

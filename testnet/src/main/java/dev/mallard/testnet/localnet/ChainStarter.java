@@ -1,6 +1,7 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.chain.AvalancheChain;
 import dev.mallard.testnet.localnet.chain.BftChain;
@@ -70,6 +71,7 @@ record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
       case COMETBFT -> new CometChain(built(CometChain.PROGRAM), id, stakes, folder, started);
       case ETCD ->
           new EtcdChain(built(EtcdChain.PROGRAM), id, stakes.size(), login(), folder, started);
+      case ALGORAND -> new AlgodChain(id, plan.isShortLived(), folder, started);
       case ETH -> new EthChain(EthPrograms.ensureBuilt(progress, started), id, folder, started);
       case AVALANCHE ->
           new AvalancheChain(AvalanchePrograms.ensureBuilt(progress, started), id, folder, started);

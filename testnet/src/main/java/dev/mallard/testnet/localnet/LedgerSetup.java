@@ -9,7 +9,6 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.testnet.localnet.chain.CometChain;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;
@@ -17,7 +16,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.utils.Numeric;
 
@@ -88,16 +86,7 @@ record LedgerSetup(LocalNetwork network) {
    * administrator.
    */
   private void register(Side ledger, Side chain) throws IOException {
-    Path admin = network.folder().chains();
-    ValidatorKeys.ofTestAccount(0).save(admin, new SecureRandom());
-    CommandResult.mallard(
-            "connect",
-            file(chain),
-            file(ledger),
-            "--yes",
-            "--key=" + admin.resolve(ValidatorKeys.KEYSTORE),
-            "--password-file=" + admin.resolve(ValidatorKeys.PASSWORD))
-        .orThrow();
+    AdminCommands.run(network.folder(), "connect", file(chain), file(ledger));
   }
 
   private Path file(Side side) {

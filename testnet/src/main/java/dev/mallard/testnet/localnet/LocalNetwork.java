@@ -103,6 +103,20 @@ public final class LocalNetwork implements AutoCloseable {
     return this;
   }
 
+  /**
+   * Returns this network, after checking that tokens can cross between its chains.
+   *
+   * @throws IOException if a chain has no token bridge
+   */
+  public LocalNetwork requireTokens() throws IOException {
+    if (state().hasAlgorand()) {
+      throw new IOException(
+          "this command transfers tokens, which do not cross to Algorand; start a network with"
+              + " `mallard testnet up --chains evm`");
+    }
+    return requireContracts();
+  }
+
   public NetworkFolder folder() {
     return folder;
   }
@@ -110,6 +124,14 @@ public final class LocalNetwork implements AutoCloseable {
   /** Returns the current state of the network: its chains, contracts and processes. */
   public synchronized NetworkState state() {
     return state;
+  }
+
+  /**
+   * Returns a timeout, which is longer with Algorand: its algods leave the bridge nodes less CPU
+   * time.
+   */
+  public Duration scaled(Duration timeout) {
+    return state().hasAlgorand() ? timeout.multipliedBy(3) : timeout;
   }
 
   private synchronized Side side(int side) {
@@ -321,13 +343,13 @@ public final class LocalNetwork implements AutoCloseable {
     }
     Side resumed = side(side);
     if (!Await.until(
-        RESUME_TIMEOUT,
+        scaled(RESUME_TIMEOUT),
         () -> nodes.stream().allMatch(node -> ChainNodeStatus.height(resumed, node).isPresent()))) {
       throw new StartFailedException(
           "chain "
               + side(side).chainId()
               + " does not respond "
-              + RESUME_TIMEOUT.toSeconds()
+              + scaled(RESUME_TIMEOUT).toSeconds()
               + " s after it was resumed; its logs are in "
               + folder.logs());
     }

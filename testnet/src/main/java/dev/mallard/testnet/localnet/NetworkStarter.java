@@ -3,11 +3,13 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.chain.ContractChain;
 import dev.mallard.testnet.localnet.chain.LocalChain;
 import dev.mallard.testnet.localnet.node.NodeFiles;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.localnet.process.Action;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.process.Progress;
@@ -74,14 +76,23 @@ public final class NetworkStarter {
   }
 
   private void run() throws IOException {
+    if (plan.chains().contains(ChainFamily.ALGORAND)) {
+      AlgodChain.requirePrograms();
+    }
     requireNoRunningNetwork();
     requireEmptyFolder();
     plan.folder().create();
     chains.addAll(new ChainStarter(plan, network, progress).run());
     prepareValidators();
-    deploy();
+    AlgorandSetup algorand = new AlgorandSetup(network, progress);
+    Parallel.forEach(
+        List.<Action>of(this::deploy, () -> algorand.deploy(plan.notice())), Action::run);
     writeUserFiles();
     writeNodeFolders();
+    if (network.state().hasAlgorand()) {
+      algorand.connect();
+      awaitFinality();
+    }
     BridgeNodeStarter nodes = new BridgeNodeStarter(network, progress);
     // The bridge nodes of an etcd ledger start first, because they begin its first epoch. All other
     // nodes start only after their chains have been connected.
@@ -179,6 +190,18 @@ public final class NetworkStarter {
     }
   }
 
+  /**
+   * Waits until all blocks are final, because bridge nodes read their connections from final
+   * blocks.
+   */
+  private void awaitFinality() throws IOException {
+    for (LocalChain chain : chains) {
+      if (chain instanceof ContractChain evm) {
+        evm.makeFinal();
+      }
+    }
+  }
+
   private void writeNodeFolders() throws IOException {
     List<Side> sides = network.state().sides();
     progress.onStep(
@@ -202,7 +225,7 @@ public final class NetworkStarter {
   private void writeUserFiles() throws IOException {
     NetworkFolder folder = plan.folder();
     for (Side side : network.state().sides()) {
-      if (side.hasContracts()) {
+      if (side.contracts().isPresent()) {
         Files.writeString(folder.chainFile(side.chainId()), chainFile(side).toToml());
       }
     }

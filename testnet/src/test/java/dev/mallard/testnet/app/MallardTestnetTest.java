@@ -97,6 +97,12 @@ final class MallardTestnetTest {
           demo --chains etcd,evm --seed 2          | --seed is for chains that transfer tokens
           demo --chains etcd,evm --app mirror      | --app requires
           demo --chains cometbft                   | cometbft is supported only as cometbft,evm
+          demo --chains algorand,bft               | algorand is supported only with one other chain
+          demo --chains algorand,evm,evm           | algorand is supported only with one other chain
+          demo --chains algorand --transfers 9     | omit it with algorand
+          demo --chains algorand --messages 7      | --messages 7 is not between
+          demo --chains algorand --stakes 1/1000001 | bonds at most 1000000 ALGO
+          demo --messages 9                        | --messages requires an algorand chain
           demo --chains cometbft,bft               | cometbft is supported only as cometbft,evm
           demo --chains cometbft,evm --halt 2      | omit it with cometbft
           demo --chains evm,cometbft --stakes 1/999999999999 | a stake of at most

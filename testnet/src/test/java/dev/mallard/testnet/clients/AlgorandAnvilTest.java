@@ -19,6 +19,7 @@ import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.Correspondent.Received;
 import dev.mallard.testnet.clients.Correspondent.Reported;
+import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,13 +56,14 @@ final class AlgorandAnvilTest {
   private Path temp = Path.of("");
 
   @BeforeAll
-  static void requireClient() {
-    AlgorandNetwork.requireClient();
+  static void requirePrograms() throws IOException {
+    AlgodChain.requirePrograms();
   }
 
   @Test
   void everyMessageHasOneOutcomeDespiteFailuresNewValidatorsAndCrashes() throws IOException {
-    try (AlgorandNetwork network = new AlgorandNetwork(temp.resolve("algorand"));
+    try (AlgorandNetwork network =
+            new AlgorandNetwork(AlgorandSide.CHAIN, temp.resolve("algorand"));
         AnvilChain anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 1, 1, temp);
         ChainClient client = anvil.client()) {
       network.start();

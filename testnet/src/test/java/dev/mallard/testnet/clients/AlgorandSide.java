@@ -30,6 +30,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.chain.AlgodChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class AlgorandSide {
   AlgorandSide(AlgorandNetwork network, RsmId remote) throws IOException {
     this.network = network;
     this.remote = remote;
-    this.algod = network.client(0);
+    this.algod = AlgodChain.client(network.node(0));
     this.deploymentRound = network.round();
     this.lastReadRound = deploymentRound;
     this.apps =
@@ -148,9 +149,9 @@ final class AlgorandSide {
         registry-app = %d
         deployment-block = %d
         """,
-        network.url(preferred),
-        network.url(fallback),
-        network.tokenFile(preferred),
+        network.node(preferred).rpcUrl(),
+        network.node(fallback).rpcUrl(),
+        AlgodChain.tokenFile(network.node(preferred)),
         Base64.getEncoder().encodeToString(algod.genesisHash().toArray()),
         apps.outbox().id(),
         apps.inbox().id(),

@@ -35,7 +35,7 @@ final class ValidatorClientTest {
         network.adoptValidatorSet(0);
         network.advanceTime(0, EPOCH);
         client.change(node, BigInteger.TEN);
-        EpochOutlook.Member back = ValidatorClient.member(client.outlook(), node).orElseThrow();
+        EpochOutlook.Member back = ChainValidators.member(client.outlook(), node).orElseThrow();
         assertEquals(BigInteger.TEN, back.bonded());
         network.advanceTime(0, EPOCH);
         client.endEpoch();

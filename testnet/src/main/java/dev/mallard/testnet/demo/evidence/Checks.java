@@ -13,7 +13,6 @@ import java.util.Set;
 
 /** The checks that decide the demo's exit code. */
 public final class Checks {
-  private static final int VIOLATIONS_SHOWN = 5;
 
   private final DemoEvidence evidence;
 
@@ -32,10 +31,10 @@ public final class Checks {
         checks.supplyConserved(),
         checks.oneDeliveryPerRange(),
         checks.noFailedDeliveries(),
-        checks.crossedOnce(),
-        checks.killedCaughtUp(),
+        ScriptChecks.crossedOnce(evidence.faultFree()),
+        ScriptChecks.killedCaughtUp(evidence.nodes()),
         checks.validatorsChanged(),
-        checks.allReady());
+        ScriptChecks.allReady(evidence.nodes()));
   }
 
   /**
@@ -77,7 +76,7 @@ public final class Checks {
       }
     }
     long entries = evidence.streams().stream().mapToLong(s -> s.sent().size()).sum();
-    return check(
+    return Check.of(
         "nothing lost",
         violations,
         evidence.transfers().size() + " transfers settled, " + entries + " entries arrived");
@@ -95,7 +94,7 @@ public final class Checks {
         refunds++;
       }
     }
-    return check(
+    return Check.of(
         "reverted and expired transfers were refunded, all others were executed",
         violations,
         refunds + " refunded by receipt");
@@ -118,7 +117,7 @@ public final class Checks {
 
   private Check nothingTwice() {
     long executions = evidence.streams().stream().mapToLong(s -> s.executions().size()).sum();
-    return check(
+    return Check.of(
         "nothing executed twice", duplicated(evidence), executions + " entries, each once");
   }
 
@@ -131,7 +130,7 @@ public final class Checks {
           stream.executions().stream().map(Execution::index).toList(),
           violations);
     }
-    return check("order preserved per stream", violations, "indexes 1, 2, 3 … on both sides");
+    return Check.of("order preserved per stream", violations, "indexes 1, 2, 3 … on both sides");
   }
 
   private static void ordered(String what, List<Long> indexes, List<String> violations) {
@@ -162,7 +161,7 @@ public final class Checks {
     if (evidence.supplies().isEmpty()) {
       violations.add("no token was checked");
     }
-    return check(
+    return Check.of(
         "total supply of every token over all chains unchanged",
         violations,
         evidence.supplies().size() + " tokens, each wrapped unit backed by a locked one");
@@ -201,7 +200,7 @@ public final class Checks {
                 accepted));
       }
     }
-    return check(
+    return Check.of(
         "exactly one successful delivery transaction per bundle range",
         violations,
         successful + " transactions");
@@ -254,7 +253,7 @@ public final class Checks {
         }
       }
     }
-    return check(
+    return Check.of(
         "no failed delivery transaction, except a few lost races during faults",
         violations,
         lostInAll == 0 ? "none failed" : "lost races: " + lostInAll);
@@ -262,30 +261,6 @@ public final class Checks {
 
   private boolean isDuringFaults(DeliveryTransaction delivery) {
     return evidence.faultWindow().contains(delivery.blockSeconds());
-  }
-
-  private Check crossedOnce() {
-    BundleCounts counts = evidence.faultFree();
-    String figures =
-        String.format(
-            Locale.ROOT,
-            "%d bundles, %d crossings, %d resends",
-            counts.count(),
-            counts.crossings(),
-            counts.resends());
-    boolean held = counts.isParsimonious() && counts.count() > 0;
-    return new Check("in the fault-free phase each bundle crossed exactly once", held, figures);
-  }
-
-  private Check killedCaughtUp() {
-    List<NodeEvidence> killed = evidence.nodes().stream().filter(NodeEvidence::killed).toList();
-    List<String> violations =
-        killed.stream().filter(node -> !node.caughtUp()).map(NodeEvidence::name).toList();
-    String figures =
-        killed.isEmpty()
-            ? "none was killed: every node's stake exceeds the fault threshold u"
-            : String.join(", ", killed.stream().map(NodeEvidence::name).toList());
-    return check("killed nodes caught up", violations, figures);
   }
 
   private Check validatorsChanged() {
@@ -308,28 +283,6 @@ public final class Checks {
             + duringChange.size()
             + " transfers during the changes");
     figures.addAll(change.skipped());
-    return check("validators changed, nothing lost", violations, String.join("; ", figures));
-  }
-
-  private Check allReady() {
-    List<String> violations =
-        evidence.nodes().stream()
-            .filter(node -> node.isValidator() && !node.ready())
-            .map(node -> node.name() + ": " + node.unreadyReason())
-            .toList();
-    long validating = evidence.nodes().stream().filter(NodeEvidence::isValidator).count();
-    return check("every validator's node is ready", violations, validating + " nodes");
-  }
-
-  private static Check check(String name, List<String> violations, String figures) {
-    if (violations.isEmpty()) {
-      return new Check(name, true, figures);
-    }
-    List<String> shown = violations.subList(0, Math.min(VIOLATIONS_SHOWN, violations.size()));
-    String more =
-        violations.size() > VIOLATIONS_SHOWN
-            ? " and " + (violations.size() - VIOLATIONS_SHOWN) + " more"
-            : "";
-    return new Check(name, false, String.join("; ", shown) + more);
+    return Check.of("validators changed, nothing lost", violations, String.join("; ", figures));
   }
 }

@@ -41,7 +41,8 @@ public final class Outages {
 
   /**
    * On each chain, kills the bridge node of the largest validator whose stake is at most {@code u},
-   * if there is one. If that validator has its own chain node, it is killed too.
+   * if there is one. If that validator has its own chain node, it is killed too, and on Algorand
+   * one algod.
    */
   public void killValidators() throws IOException {
     for (int side = 0; side < network.state().sides().size(); side++) {
@@ -51,11 +52,13 @@ public final class Outages {
       openFaultWindow();
     }
     for (Victim victim : killed) {
-      if (hasOwnChainNode(victim)) {
-        network.killChainNode(victim.side(), victim.index());
+      String chainNodeSuffix = "";
+      if (chainNode(victim).isPresent()) {
+        network.killChainNode(victim.side(), chainNode(victim).getAsInt());
+        chainNodeSuffix = chain(victim).isAlgorand() ? " and an algod" : " and its chain node";
       }
       network.killNode(victim.side(), victim.index());
-      String chainNodeSuffix = hasOwnChainNode(victim) ? " and its chain node" : "";
+
       view.onStep(
           "kill -9 "
               + victim.name()
@@ -66,16 +69,20 @@ public final class Outages {
     }
   }
 
-  private boolean hasOwnChainNode(Victim victim) {
-    return network.state().sides().get(victim.side()).hasOwnChainNode(victim.index());
+  private OptionalInt chainNode(Victim victim) {
+    return chain(victim).chainNodeKilledWith(victim.index());
+  }
+
+  private NetworkState.Side chain(Victim victim) {
+    return network.state().sides().get(victim.side());
   }
 
   /** Restarts the processes that were killed. */
   public void restartValidators() throws IOException {
     for (Victim victim : killed) {
       view.onStep("restarting " + victim.name());
-      if (hasOwnChainNode(victim)) {
-        network.restartChainNode(victim.side(), victim.index());
+      if (chainNode(victim).isPresent()) {
+        network.restartChainNode(victim.side(), chainNode(victim).getAsInt());
       }
       network.restartNode(victim.side(), victim.index());
     }

@@ -2,9 +2,9 @@ package dev.mallard.testnet.demo.fault;
 
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.testnet.demo.evidence.ValidatorChange;
+import dev.mallard.testnet.epochs.ChainValidators;
 import dev.mallard.testnet.epochs.EpochChange;
 import dev.mallard.testnet.epochs.EpochRecords;
-import dev.mallard.testnet.epochs.ValidatorClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Parallel;
@@ -34,14 +34,14 @@ public final class ValidatorRotation {
   private final LocalNetwork network;
   private final int side;
   private final Progress progress;
-  private final ValidatorClient validators;
+  private final ChainValidators validators;
   private final List<String> skipped = new ArrayList<>();
 
-  private ValidatorRotation(LocalNetwork network, int side, Progress progress) {
+  private ValidatorRotation(LocalNetwork network, int side, Progress progress) throws IOException {
     this.network = network;
     this.side = side;
     this.progress = progress;
-    this.validators = new ValidatorClient(network.folder(), side());
+    this.validators = ChainValidators.open(network.folder(), side());
   }
 
   /**
@@ -189,7 +189,7 @@ public final class ValidatorRotation {
   }
 
   private void await(String description, Await.Condition condition) throws IOException {
-    network.await("this step: " + description, TIMEOUT, POLL, condition);
+    network.await("this step: " + description, network.scaled(TIMEOUT), POLL, condition);
     logStep(description);
   }
 

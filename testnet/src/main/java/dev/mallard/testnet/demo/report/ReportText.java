@@ -1,6 +1,7 @@
 package dev.mallard.testnet.demo.report;
 
 import dev.mallard.testnet.demo.evidence.BundleCounts;
+import dev.mallard.testnet.demo.evidence.Check;
 import dev.mallard.testnet.demo.evidence.Checks;
 import dev.mallard.testnet.demo.evidence.DemoEvidence;
 import dev.mallard.testnet.demo.evidence.DemoTransfer;
@@ -9,11 +10,13 @@ import dev.mallard.testnet.demo.evidence.NodeEvidence;
 import dev.mallard.testnet.demo.evidence.TransferResult;
 import dev.mallard.testnet.demo.evidence.TransferResult.Stage;
 import dev.mallard.testnet.demo.evidence.TransferState;
+import dev.mallard.testnet.demo.evidence.ValidatorChange;
 import dev.mallard.testnet.epochs.EpochChange;
 import dev.mallard.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the demo's report as human-readable text. */
@@ -37,17 +40,28 @@ public record ReportText(DemoReport report) {
     lines.add("Totals");
     lines.addAll(text.totals());
     lines.add("");
-    if (!report.evidence().change().epochs().isEmpty()) {
+    lines.addAll(
+        closingSections(report.evidence().change(), report.evidence().nodes(), report.checks()));
+    return lines;
+  }
+
+  /**
+   * Returns the sections on epochs, nodes and checks, with which the report on any workload ends.
+   */
+  public static List<String> closingSections(
+      ValidatorChange change, List<NodeEvidence> nodes, List<Check> checks) {
+    List<String> lines = new ArrayList<>();
+    if (!change.epochs().isEmpty()) {
       lines.add(
           "Epochs (seconds until all other chains adopted the epoch; gas summed over all chains)");
-      lines.addAll(text.epochs());
+      lines.addAll(epochs(change));
       lines.add("");
     }
     lines.add("Nodes");
-    lines.addAll(text.nodes());
+    lines.addAll(nodes(nodes));
     lines.add("");
     lines.add("Checks");
-    report.checks().forEach(check -> lines.add(check.line()));
+    checks.forEach(check -> lines.add(check.line()));
     return lines;
   }
 
@@ -88,8 +102,6 @@ public record ReportText(DemoReport report) {
     DemoEvidence evidence = report.evidence();
     BundleCounts bundles = evidence.all();
 
-    List<String> phases = new ArrayList<>();
-    report.phaseMillis().forEach((name, millis) -> phases.add(name + " " + seconds(millis) + " s"));
     return String.format(
             Locale.ROOT,
             """
@@ -121,18 +133,25 @@ public record ReportText(DemoReport report) {
             seconds(report.slowest(Phase.NODES_DOWN)),
             seconds(report.slowest(Phase.CHAIN_HALTED)),
             seconds(report.slowest(Phase.VALIDATORS_CHANGE)),
-            String.join(", ", phases))
+            phases(report.phaseMillis()))
         .lines()
         .toList();
+  }
+
+  /** Returns the durations of the script's phases in one line. */
+  public static String phases(Map<String, Long> phaseMillis) {
+    List<String> phases = new ArrayList<>();
+    phaseMillis.forEach((name, millis) -> phases.add(name + " " + seconds(millis) + " s"));
+    return String.join(", ", phases);
   }
 
   private static String percentiles(Latencies times) {
     return "p50 " + seconds(times.p50()) + " s, p99 " + seconds(times.p99()) + " s";
   }
 
-  private List<String> epochs() {
+  private static List<String> epochs(ValidatorChange change) {
     TextTable table = new TextTable(List.of("chain", "epoch", "adopted after", "gas", "changes"));
-    for (EpochChange epoch : report.evidence().change().epochs()) {
+    for (EpochChange epoch : change.epochs()) {
       String who = String.join(", ", epoch.changes());
       table.row(
           epoch.chain(), epoch.epoch(), epoch.secondsUntilAdopted() + " s", epoch.totalGas(), who);
@@ -140,9 +159,9 @@ public record ReportText(DemoReport report) {
     return table.lines();
   }
 
-  private List<String> nodes() {
+  private static List<String> nodes(List<NodeEvidence> nodes) {
     TextTable table = new TextTable(List.of("node", "REST", "ready", "killed", "memory", "cpu"));
-    for (NodeEvidence node : report.evidence().nodes()) {
+    for (NodeEvidence node : nodes) {
       table.row(
           List.of(
               node.name(),

@@ -33,6 +33,13 @@ public final class ChainUser implements AutoCloseable {
 
   private static final long MESSAGE_GAS = 500_000;
 
+  /**
+   * The deployment code of a recipient contract that logs the payload of {@code onMessageDelivered}
+   * under topic 0. Its runtime code is {@code calldatacopy(0, 164, n); log1(0, n, 0)}, where {@code
+   * n = calldataload(132)}.
+   */
+  private static final String RECORDER = "6c5f6084358060a45f375fa100005f52600d6013f3";
+
   private final Side side;
   private final ChainClient chain;
   private final Wallet wallet;
@@ -91,10 +98,17 @@ public final class ChainUser implements AutoCloseable {
    */
   public String sendMessage(long destination, String recipient, long gasLimit, byte[] payload)
       throws IOException {
+    return sendMessage(destination, recipient, gasLimit, OutboxEntry.RECEIPT, payload);
+  }
+
+  /** Sends a message with the given flags of {@link OutboxEntry}, without waiting. */
+  public String sendMessage(
+      long destination, String recipient, long gasLimit, int entryFlags, byte[] payload)
+      throws IOException {
     Outbox outbox = outbox();
     BigInteger to = BigInteger.valueOf(destination);
     BigInteger gas = BigInteger.valueOf(gasLimit);
-    BigInteger flags = BigInteger.valueOf(OutboxEntry.RECEIPT);
+    BigInteger flags = BigInteger.valueOf(entryFlags);
     return sendWithFee(
         outbox, outbox.send(to, recipient, gas, flags, BigInteger.ZERO, payload, FEE_MAX));
   }
@@ -105,6 +119,18 @@ public final class ChainUser implements AutoCloseable {
    */
   public boolean hasAllReceipts(long destination) throws IOException {
     return callView(outbox().feesHeld(BigInteger.valueOf(destination))).signum() == 0;
+  }
+
+  /**
+   * Deploys a recipient that accepts every message and logs its payload, and returns its address.
+   */
+  public String deployRecorder() throws IOException {
+    return chain.deploy(wallet, RECORDER, List.of());
+  }
+
+  /** Returns a recorder's logs from the given block on. The data of each is a payload. */
+  public List<Log> recorded(String recorder, long fromBlock) throws IOException {
+    return chain.logs(recorder, "0x" + "00".repeat(32), fromBlock);
   }
 
   /** Returns all logs of the given event that the Inbox has emitted. */

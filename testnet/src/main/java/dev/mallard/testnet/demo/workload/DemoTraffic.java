@@ -89,6 +89,11 @@ public final class DemoTraffic {
     return orders;
   }
 
+  /** Returns the phase in which the item with the given index is sent, of so many in all. */
+  public static Phase phase(int index, int count) {
+    return PhaseBoundaries.of(count).phase(index);
+  }
+
   /** The cumulative number of transfers at the end of each phase. */
   private record PhaseBoundaries(int faultFree, int down, int halted, int changed) {
     static PhaseBoundaries of(int transfers) {

@@ -48,15 +48,8 @@ public final class TransferDispatcher {
   }
 
   /**
-   * Sends the transfers and returns when all are included in blocks. Meanwhile it calls {@code
-   * between} after every few transfers.
-   */
-  public void send(List<TransferOrder> orders, Action between) throws IOException {
-    send(orders, PACE, between);
-  }
-
-  /**
    * Sends the transfers evenly over a period, and returns when all are included in blocks.
+   * Meanwhile it calls {@code between} after every few transfers.
    *
    * @param period the period, which is exceeded if the transfers do not fit into it at the normal
    *     rate

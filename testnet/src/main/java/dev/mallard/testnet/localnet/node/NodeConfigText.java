@@ -2,6 +2,7 @@ package dev.mallard.testnet.localnet.node;
 
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.chain.EthChain;
 import dev.mallard.testnet.localnet.state.ChainFamily;
@@ -60,7 +61,9 @@ public final class NodeConfigText {
             port = %d
             """,
             local.chainId(),
-            chainSettings(local, local.chainNodeOf(validator)),
+            local.isAlgorand()
+                ? algorandSettings(local, validator)
+                : chainSettings(local, local.chainNodeOf(validator)),
             peerPort,
             peerPort,
             restPort)
@@ -69,6 +72,39 @@ public final class NodeConfigText {
             ? "\n[delivery]\nwait-seconds-max = " + EthChain.WAIT_SECONDS_MAX + "\n"
             : "")
         + remotes.stream().map(NodeConfigText::of).collect(Collectors.joining());
+  }
+
+  /**
+   * Returns the settings of a node on Algorand, which falls back to the next algod if its own
+   * fails.
+   */
+  private static String algorandSettings(NetworkState.Side local, int validator)
+      throws IOException {
+    NetworkState.Applications applications = local.applications().orElseThrow();
+    return String.format(
+        Locale.ROOT,
+        """
+        family = "algorand"
+        algod-urls = ["%s", "%s"]
+        algod-token-file = %s
+        genesis-hash = "%s"
+        outbox-app = %d
+        inbox-app = %d
+        registry-app = %d
+        deployment-block = %d\
+        """,
+        local.chainNodeOf(validator).rpcUrl(),
+        local.chainNodeOf(validator + 1).rpcUrl(),
+        quoted(AlgodChain.tokenFile(local.chainNodeOf(validator))),
+        AlgodChain.client(local.chainNodeOf(0)).genesisHash().toBase64String(),
+        applications.outbox(),
+        applications.inbox(),
+        applications.registry(),
+        applications.deploymentRound());
+  }
+
+  private static String quoted(Path file) {
+    return '"' + file.toString().replace("\\", "\\\\") + '"';
   }
 
   /** Returns the TOML settings that tell the node how to read its own chain. */
@@ -108,7 +144,7 @@ public final class NodeConfigText {
    */
   private static String dappSettings(List<Path> chainFiles) {
     return chainFiles.stream()
-        .map(file -> '"' + file.toString().replace("\\", "\\\\") + '"')
+        .map(NodeConfigText::quoted)
         .collect(Collectors.joining(", ", "allowed-origins = [\"*\"]\nchain-files = [", "]\n"));
   }
 
@@ -125,6 +161,22 @@ public final class NodeConfigText {
       return NodeFolder.remoteOf(
           remote.chain().id(),
           remote.chain().nodes().stream().map(NetworkState.Node::endpoint).toList());
+    }
+    if (remote.chain().isAlgorand()) {
+      NetworkState.Applications applications = remote.chain().applications().orElseThrow();
+      return String.format(
+          Locale.ROOT,
+          """
+
+          [[remote]]
+          id = %d
+          family = "algorand"
+          inbox = "%d"
+          contacts = ["%s"]
+          """,
+          remote.chain().chainId(),
+          applications.inbox(),
+          remote.contact());
     }
     NetworkState.Contracts contracts = remote.chain().deployed();
     return String.format(

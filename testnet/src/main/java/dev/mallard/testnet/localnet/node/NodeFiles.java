@@ -41,7 +41,7 @@ public record NodeFiles(NetworkFolder folder, SecureRandom random) {
   }
 
   /**
-   * Writes the key and configuration of a bridge node of an EVM or CometBFT chain.
+   * Writes the key and configuration of a bridge node of an EVM, Algorand or CometBFT chain.
    *
    * @param contact the index, on each other chain, of the node to use as the bootstrap contact; it
    *     wraps around if that chain has fewer nodes

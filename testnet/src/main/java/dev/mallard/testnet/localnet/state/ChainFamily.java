@@ -35,7 +35,9 @@ public enum ChainFamily {
   /**
    * A CometBFT chain with an application in place of contracts, and one chain node per validator.
    */
-  COMETBFT(61_001, "CometBFT", "", "");
+  COMETBFT(61_001, "CometBFT", "", ""),
+  /** An Algorand network of four algod nodes. Its applications carry messages, but no tokens. */
+  ALGORAND(41_001, "Algorand", "Algo", "ALGO");
 
   /** The default value of {@code --chains}. */
   public static final String DEFAULT = "evm";
@@ -123,7 +125,7 @@ public enum ChainFamily {
     return "write avalanche, etcd, eth, evm or bft for two chains of that kind, or list the kinds"
         + " of 2 to "
         + NetworkPlan.CHAINS_MAX
-        + " chains, as in bft,bft,evm; or cometbft,evm";
+        + " chains, as in bft,bft,evm; or cometbft,evm; or algorand,evm";
   }
 
   /** Returns whether the id of a local network's chain is in this family's range. */

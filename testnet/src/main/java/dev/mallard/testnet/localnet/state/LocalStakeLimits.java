@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet.state;
 import java.math.BigInteger;
 import java.util.List;
 
-/** The limits on the number and stakes of validators in local BFT and CometBFT chains. */
+/** The limits on the number and stakes of validators in local BFT, CometBFT and Algorand chains. */
 final class LocalStakeLimits {
   /**
    * The maximum number of validators of a BFT or CometBFT chain. Each chain node takes 200 MiB of
@@ -19,6 +19,9 @@ final class LocalStakeLimits {
    * application, which leaves room to raise a validator's power later.
    */
   private static final BigInteger VALIDATOR_POWER_MAX = BigInteger.TWO.pow(39);
+
+  /** The largest initial bond in ALGO. One account pays all bonds, and later increases too. */
+  private static final BigInteger ALGO_MAX = BigInteger.valueOf(1_000_000);
 
   private LocalStakeLimits() {}
 
@@ -59,6 +62,18 @@ final class LocalStakeLimits {
       throw new IllegalArgumentException(
           ("--stakes: a cometbft chain has at most " + VALIDATORS_MAX)
               + (" validators, each with a stake of at most " + VALIDATOR_POWER_MAX));
+    }
+  }
+
+  /**
+   * Checks that a local Algorand chain can have these stakes.
+   *
+   * @throws IllegalArgumentException if it cannot; the message states the limit
+   */
+  static void checkAlgorand(List<BigInteger> stakes) {
+    if (stakes.stream().anyMatch(stake -> stake.compareTo(ALGO_MAX) > 0)) {
+      throw new IllegalArgumentException(
+          "--stakes: a validator of an algorand chain bonds at most " + ALGO_MAX + " ALGO");
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet.state;
 
+import dev.mallard.family.chain.PrivateRpcFile;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -125,7 +126,9 @@ public record NetworkFolder(Path root) {
   public void remove() throws IOException {
     for (ChainFamily family : ChainFamily.values()) {
       for (int side = 0; family.hasContracts() && side < NetworkPlan.CHAINS_MAX; side++) {
-        Files.deleteIfExists(chainFile(family.id(side).value()));
+        Path file = chainFile(family.id(side).value());
+        Files.deleteIfExists(file);
+        Files.deleteIfExists(PrivateRpcFile.beside(file).path());
       }
     }
     for (String name : OWNED) {

@@ -14,13 +14,16 @@ import java.util.List;
  * @param chains the family of each chain
  * @param notice the notice period before a remote validator set is replaced
  * @param ledgers the options for etcd clusters
+ * @param isShortLived whether the network is needed for less than an hour, which lets Algorand
+ *     start sooner
  */
 public record NetworkPlan(
     NetworkFolder folder,
     StakeSpec stakes,
     List<ChainFamily> chains,
     Duration notice,
-    LedgerOptions ledgers) {
+    LedgerOptions ledgers,
+    boolean isShortLived) {
   /** The maximum number of chains, which is small because they all run on one machine. */
   public static final int CHAINS_MAX = 4;
 
@@ -61,23 +64,45 @@ public record NetworkPlan(
     for (int side = 0; side < chains.size(); side++) {
       if (chains.get(side) == ChainFamily.BFT) {
         LocalStakeLimits.checkBft(stakes.chains().get(side));
+      } else if (chains.get(side) == ChainFamily.ALGORAND) {
+        requireAlgorandPair(chains);
+        LocalStakeLimits.checkAlgorand(stakes.chains().get(side));
       }
     }
   }
 
   /** Creates a plan with the default notice period and ledger options. */
   public NetworkPlan(NetworkFolder folder, StakeSpec stakes, List<ChainFamily> chains) {
-    this(folder, stakes, chains, Safeguards.DEFAULT.notice(), LedgerOptions.DEFAULT);
+    this(
+        folder,
+        stakes,
+        chains,
+        Safeguards.DEFAULT.notice(),
+        LedgerOptions.DEFAULT,
+        /* isShortLived= */ false);
+  }
+
+  private static void requireAlgorandPair(List<ChainFamily> chains) {
+    if (chains.size() > 2
+        || !List.of(ChainFamily.ALGORAND, ChainFamily.EVM, ChainFamily.ETH).containsAll(chains)) {
+      throw new IllegalArgumentException(
+          "--chains: algorand is supported only with one other chain: algorand, eth or evm");
+    }
   }
 
   /** Returns a copy with the given notice period. */
   public NetworkPlan withNotice(Duration other) {
-    return new NetworkPlan(folder, stakes, chains, other, ledgers);
+    return new NetworkPlan(folder, stakes, chains, other, ledgers, isShortLived);
   }
 
   /** Returns a copy with the given options for etcd clusters. */
   public NetworkPlan with(LedgerOptions other) {
-    return new NetworkPlan(folder, stakes, chains, notice, other);
+    return new NetworkPlan(folder, stakes, chains, notice, other, isShortLived);
+  }
+
+  /** Returns a copy for a network that is needed for less than an hour. */
+  public NetworkPlan shortLived() {
+    return new NetworkPlan(folder, stakes, chains, notice, ledgers, /* isShortLived= */ true);
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -48,12 +49,23 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
    * @param contracts the contract addresses; empty before deployment and for a chain without
    *     contracts
    * @param nodes the bridge nodes
+   * @param applications the applications of an Algorand chain, which has no {@code contracts}
    */
   public record Side(
-      long chainId, List<ChainNode> chainNodes, Optional<Contracts> contracts, List<Node> nodes) {
+      long chainId,
+      List<ChainNode> chainNodes,
+      Optional<Contracts> contracts,
+      List<Node> nodes,
+      Optional<Applications> applications) {
     public Side {
       chainNodes = List.copyOf(chainNodes);
       nodes = List.copyOf(nodes);
+    }
+
+    /** Creates a chain without Algorand applications. */
+    public Side(
+        long chainId, List<ChainNode> chainNodes, Optional<Contracts> contracts, List<Node> nodes) {
+      this(chainId, chainNodes, contracts, nodes, Optional.empty());
     }
 
     public RsmId id() {
@@ -85,12 +97,16 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       return ChainFamily.COMETBFT.containsChainId(chainId);
     }
 
+    public boolean isAlgorand() {
+      return ChainFamily.ALGORAND.containsChainId(chainId);
+    }
+
     /** Returns the validators' initial stakes, in index order. */
     public List<BigInteger> stakes() {
       return nodes.stream().map(node -> new BigInteger(node.stake())).toList();
     }
 
-    /** Returns whether the chain's family uses contracts. */
+    /** Returns whether the chain's family uses contracts, on an EVM or as Algorand applications. */
     public boolean hasContracts() {
       return ChainFamily.of(chainId).map(ChainFamily::hasContracts).orElse(true);
     }
@@ -122,16 +138,31 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
           : chainNodeOf(validator).home().isPresent();
     }
 
+    /**
+     * Returns the index of the chain node that a demo kills together with a validator's bridge
+     * node, if any. On Algorand it is the last algod, the only one without which rounds continue.
+     */
+    public OptionalInt chainNodeKilledWith(int validator) {
+      if (isAlgorand()) {
+        return OptionalInt.of(chainNodes.size() - 1);
+      }
+      return hasOwnChainNode(validator) ? OptionalInt.of(validator) : OptionalInt.empty();
+    }
+
+    public Side withApplications(Applications deployed) {
+      return new Side(chainId, chainNodes, contracts, nodes, Optional.of(deployed));
+    }
+
     public Side withContracts(Contracts deployed) {
-      return new Side(chainId, chainNodes, Optional.of(deployed), nodes);
+      return new Side(chainId, chainNodes, Optional.of(deployed), nodes, applications);
     }
 
     public Side withChainNode(int index, ChainNode changed) {
-      return new Side(chainId, with(chainNodes, index, changed), contracts, nodes);
+      return new Side(chainId, with(chainNodes, index, changed), contracts, nodes, applications);
     }
 
     public Side withNode(int index, Node changed) {
-      return new Side(chainId, chainNodes, contracts, with(nodes, index, changed));
+      return new Side(chainId, chainNodes, contracts, with(nodes, index, changed), applications);
     }
   }
 
@@ -267,6 +298,9 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
    */
   public record Wrapped(String coin, String token) {}
 
+  /** The ids of the bridge's applications on an Algorand chain. */
+  public record Applications(long outbox, long inbox, long registry, long deploymentRound) {}
+
   /**
    * One validator's bridge node.
    *
@@ -312,6 +346,11 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
             nodes().stream().map(Node::process),
             sides.stream().flatMap(side -> side.chainNodes().stream()).map(ChainNode::process))
         .toList();
+  }
+
+  /** Returns whether a chain is Algorand, so that the network carries messages but no tokens. */
+  public boolean hasAlgorand() {
+    return sides.stream().anyMatch(Side::isAlgorand);
   }
 
   /** Returns the chains without contracts. */

@@ -12,6 +12,7 @@ import dev.mallard.testnet.demo.evidence.DemoTransfer.Purpose;
 import dev.mallard.testnet.demo.monitor.Route;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,7 @@ final class TransferDispatcherTest {
         new TransferOrder(
             new Route(0, 1), Asset.NATIVE, BigInteger.ONE, Purpose.EXPIRE, Phase.FAULT_FREE);
     new TransferDispatcher(sender, tracker, route -> new StreamId(new RsmId(1), new RsmId(2)))
-        .send(List.of(order), () -> {});
+        .spread(List.of(order), Duration.ZERO, () -> {});
     return tracker.transfers();
   }
 

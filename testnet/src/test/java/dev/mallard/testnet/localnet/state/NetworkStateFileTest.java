@@ -87,6 +87,20 @@ final class NetworkStateFileTest {
   }
 
   @Test
+  void applicationsAreKeptAndEarlierReleasesHaveNone() throws IOException {
+    NetworkFolder folder = new NetworkFolder(temp);
+    NetworkState.Side plain = new NetworkState.Side(1, List.of(), Optional.empty(), List.of());
+    NetworkState.Side deployed = plain.withApplications(new NetworkState.Applications(1, 2, 3, 4));
+    NetworkStateFile.write(
+        folder, new NetworkState(NetworkState.FORMAT, true, "1", List.of(deployed)));
+    assertEquals(List.of(deployed), NetworkStateFile.read(folder).orElseThrow().sides());
+
+    String text = Files.readString(folder.stateFile());
+    Files.writeString(folder.stateFile(), text.replaceAll(",\\s*\"applications\" : \\{[^}]*}", ""));
+    assertEquals(List.of(plain), NetworkStateFile.read(folder).orElseThrow().sides());
+  }
+
+  @Test
   void aMissingFileReadsAsEmpty() throws IOException {
     assertEquals(Optional.empty(), NetworkStateFile.read(new NetworkFolder(temp)));
   }

@@ -1,0 +1,144 @@
+package dev.mallard.testnet.epochs;
+
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.Membership;
+import dev.mallard.family.validator.ValidatorRegistry;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.localnet.AlgorandSetup;
+import dev.mallard.testnet.localnet.chain.AlgodChain;
+import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkState.Node;
+import dev.mallard.testnet.localnet.state.NetworkState.Side;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * Changes the validators of an Algorand chain as {@code mallard validator} does. A unit of stake is
+ * one ALGO.
+ */
+final class AlgorandValidatorClient extends ChainValidators {
+  private static final BigInteger UNIT = BigInteger.valueOf(AlgodChain.ALGO);
+
+  private final NetworkFolder folder;
+  private final BridgeReader reader;
+  private final ValidatorRegistry registry;
+
+  AlgorandValidatorClient(NetworkFolder folder, Side side) throws IOException {
+    super(side);
+    this.folder = folder;
+    this.reader = AlgodChain.reader(side);
+    ChainDescriptor file = Families.read(folder.chainFile(side.chainId()));
+    this.registry = Families.of(file).validators().open(file);
+  }
+
+  @Override
+  public EpochOutlook outlook() throws IOException {
+    return registry.outlook(Optional.empty());
+  }
+
+  @Override
+  BigInteger units(BigInteger stake) {
+    return stake.divide(UNIT);
+  }
+
+  @Override
+  BigInteger bonded(Node node) throws IOException {
+    return units(member(outlook(), node).map(EpochOutlook.Member::bonded).orElse(BigInteger.ZERO));
+  }
+
+  @Override
+  public void fund(Node node) throws IOException {
+    execute(
+        membership(node).planFunding(UNIT.multiply(BigInteger.valueOf(AlgorandSetup.NODE_FUNDS))));
+  }
+
+  @Override
+  public void join(Node node, BigInteger stake) throws IOException {
+    BridgeKey key = ValidatorKeys.load(folder.node(node.name())).bridge();
+    execute(membership(node).planJoin(key, node.endpoint(), stake.multiply(UNIT)));
+  }
+
+  @Override
+  boolean needsNewBond(Node node) throws IOException {
+    return member(outlook(), node)
+        .filter(member -> !member.isListed() && member.stake().signum() == 0)
+        .isPresent();
+  }
+
+  /**
+   * A bond cannot move on Algorand, so the new key bonds the same stake, and the old one leaves.
+   */
+  @Override
+  public void replaceKey(Node old, Node next) throws IOException {
+    join(next, bonded(old));
+    leave(old);
+  }
+
+  @Override
+  public void leave(Node node) throws IOException {
+    execute(membership(node).planLeave());
+  }
+
+  @Override
+  public boolean withdrawBond(Node node) throws IOException {
+    if (isLocked(node)) {
+      // For a key that has left, this shortens the unbonding as soon as no chain trusts the key.
+      leave(node);
+      return false;
+    }
+    execute(membership(node).planWithdrawal());
+    return true;
+  }
+
+  @Override
+  public void endEpoch() throws IOException {
+    EpochOutlook before = outlook();
+    if (before.obstacle().isPresent()) {
+      return;
+    }
+    Signer payer = AlgodChain.testAccount(0);
+    try {
+      reader
+          .apps()
+          .execute(
+              reader.algod(),
+              payer,
+              reader
+                  .apps()
+                  .registry()
+                  .endEpoch(
+                      payer,
+                      before.members().stream().filter(EpochOutlook.Member::isListed).count()));
+    } catch (AlgodException.Rejected rejected) {
+      // A node's call may be ahead in the pool, and shows only once a block has it.
+      reader.algod().waitForBlockAfter(reader.algod().status().lastRound() + 2);
+      EpochOutlook after = outlook();
+      if (after.epoch() == before.epoch() && after.obstacle().isEmpty()) {
+        throw rejected;
+      }
+    }
+  }
+
+  private Membership membership(Node node) throws IOException {
+    return registry.membership(
+        ValidatorKeys.ofTestAccount(0).bridge(), BridgeAddress.fromHex(node.key()));
+  }
+
+  private static void execute(Plan plan) throws IOException {
+    plan.remaining().run(step -> {});
+  }
+
+  @Override
+  public void close() {
+    registry.close();
+  }
+}

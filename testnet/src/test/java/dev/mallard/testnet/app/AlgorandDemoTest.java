@@ -1,0 +1,82 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.app.TestCli.run;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Runs the demo on four algods and anvil, and then the other commands on the network that it
+ * leaves.
+ */
+@Tag("clients")
+final class AlgorandDemoTest {
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path temp = Path.of("");
+
+  private NetworkFolder folder() {
+    return new NetworkFolder(temp.resolve("network"));
+  }
+
+  /** Stops the processes after a failure, and keeps their logs. */
+  @AfterEach
+  void stopNetwork() throws IOException {
+    if (Files.exists(folder().stateFile())) {
+      LocalNetwork.view(folder()).close();
+    }
+  }
+
+  @Test
+  void messagesHaveOneOutcomeUnderFaultsAndTheNetworkStaysUsable() throws IOException {
+    String dir = "--dir=" + folder().root();
+    Path json = temp.resolve("demo.json");
+
+    String text =
+        run(
+            "demo",
+            "--chains=algorand,evm",
+            "--messages=16",
+            "--halt=5",
+            "--keep",
+            "--json=" + json,
+            dir);
+
+    assertContains(text, "kill -9 node-41001-1 and an algod", "has withdrawn its bond");
+    JsonNode report = JsonMapper.shared().readTree(json);
+    assertHas(
+        report,
+        "/messages/executed=16",
+        "/messages/failed=5",
+        "/killed=['node-41001-1','node-31338-0']",
+        "/latencyRounds/0/stream='41001-31338'",
+        "/latencyRounds/1/stream='31338-41001'");
+    assertHas(
+        JsonReport.of(0, "message", report.at("/table/2/id").asString(), dir), "/state='executed'");
+    assertContains(run("validator", "status", dir), "41001", "31338");
+    assertHas(
+        JsonReport.of(0, "testnet", "burst", "--messages=5", "--both-ways", dir),
+        "/directions/0/stream='41001-31338'",
+        "/directions/1/stream='31338-41001'");
+    assertContains(run("testnet", "stake", "node-41001-2", "40", dir), "has a stake of 40");
+    run("testnet", "kill", "chain-41001-3", dir);
+    assertHas(
+        JsonReport.of(1, "testnet", "status", dir),
+        "/chainNodes/0/state='runs'",
+        "/chainNodes/3/state='down'");
+    run("testnet", "down", dir);
+    assertFalse(Files.exists(folder().root()));
+  }
+}
