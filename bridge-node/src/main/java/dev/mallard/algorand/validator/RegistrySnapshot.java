@@ -1,6 +1,7 @@
 package dev.mallard.algorand.validator;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.app.Bond;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
@@ -32,6 +33,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param now the last block's timestamp, which is the time that the next call sees
  * @param confirmedEpoch the newest epoch that all connected chains have adopted
  * @param stakes the current validator set
+ * @param hasMoreBonds whether algod listed only some of the bonds
  */
 record RegistrySnapshot(
     RsmId chain,
@@ -41,7 +43,8 @@ record RegistrySnapshot(
     long confirmedEpoch,
     Map<BridgeAddress, BigInteger> stakes,
     List<Candidate> candidates,
-    Map<BridgeAddress, Bond> bonds) {
+    Map<BridgeAddress, Bond> bonds,
+    boolean hasMoreBonds) {
   /** The most bonds that are read besides those of validators, candidates and the user's key. */
   private static final int BONDS_MAX = 1_000;
 
@@ -108,7 +111,8 @@ record RegistrySnapshot(
     Set<BridgeAddress> keys = new TreeSet<>(stakes.keySet());
     candidates.forEach(candidate -> keys.add(candidate.key()));
     own.ifPresent(keys::add);
-    chain.algod().boxNames(chain.apps().registry().id(), Bytes.of('b'), BONDS_MAX).names().stream()
+    BoxNames page = chain.algod().boxNames(chain.apps().registry().id(), Bytes.of('b'), BONDS_MAX);
+    page.names().stream()
         .filter(name -> name.size() == 1 + BridgeAddress.ADDRESS_BYTES)
         .forEach(name -> keys.add(BridgeAddress.of(name.toArray(), 1)));
     Map<BridgeAddress, Bond> bonds = new TreeMap<>();
@@ -123,7 +127,8 @@ record RegistrySnapshot(
         confirmed,
         stakes,
         candidates,
-        bonds);
+        bonds,
+        page.hasMore());
   }
 
   EpochOutlook outlook(Optional<BridgeAddress> own) {
@@ -147,7 +152,13 @@ record RegistrySnapshot(
         TRAITS,
         Optional.of(
             new StakeLimits(
-                BigInteger.valueOf(state.stakeFloor()), cap(), /* needsAdmission= */ false)));
+                BigInteger.valueOf(state.stakeFloor()), cap(), /* needsAdmission= */ false)),
+        hasMoreBonds ? Optional.of(describeOmission()) : Optional.empty());
+  }
+
+  private String describeOmission() {
+    return ("chain " + chain + " has too many bonds to list, so keys that have left or were not")
+        + " admitted may be missing. --config shows a node's own bond.";
   }
 
   private Member member(BridgeAddress key) {

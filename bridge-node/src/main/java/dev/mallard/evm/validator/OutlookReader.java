@@ -122,7 +122,8 @@ public final class OutlookReader {
             Currency.EVM,
             version.has(ContractsFeature.RETURNING_BONDS),
             /* shortensUnbondingOnRequest= */ false),
-        version.has(STAKE_LIMITS) ? Optional.of(limits(contract, total)) : Optional.empty());
+        version.has(STAKE_LIMITS) ? Optional.of(limits(contract, total)) : Optional.empty(),
+        Optional.empty());
   }
 
   private record Rules(

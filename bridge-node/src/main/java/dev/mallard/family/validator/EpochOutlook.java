@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *     owner's bond slashed
  * @param evidence how long a key stays slashable once no connected chain trusts it
  * @param limits the limits on stake; empty on contracts version 1
+ * @param omission says which bonds are missing from {@code members}, if there were too many to read
  */
 public record EpochOutlook(
     long chain,
@@ -42,7 +43,8 @@ public record EpochOutlook(
     List<Member> formerKeys,
     Duration evidence,
     RegistryTraits traits,
-    Optional<StakeLimits> limits) {
+    Optional<StakeLimits> limits,
+    Optional<String> omission) {
   public EpochOutlook {
     members = List.copyOf(members);
     formerKeys = List.copyOf(formerKeys);

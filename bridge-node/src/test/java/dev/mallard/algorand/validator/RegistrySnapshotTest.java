@@ -66,7 +66,8 @@ final class RegistrySnapshotTest {
             confirmed,
             Map.of(),
             List.of(),
-            Map.of(KEY, bond))
+            Map.of(KEY, bond),
+            false)
         .outlook(Optional.empty());
   }
 
@@ -116,6 +117,16 @@ final class RegistrySnapshotTest {
         confirmed.shortenedUnbonding(member(confirmed)));
     EpochOutlook late = outlook(2, 2, 30, 2);
     assertEquals(Optional.empty(), late.shortenedUnbonding(member(late)));
+  }
+
+  @Test
+  void onlyAnIncompleteListOfBondsIsReported() {
+    RegistrySnapshot incomplete =
+        new RegistrySnapshot(
+            CHAIN, RULES, state(1, 0), START, 1, Map.of(), List.of(), Map.of(), true);
+    String omission = incomplete.outlook(Optional.empty()).omission().orElse("none");
+    assertTrue(omission.startsWith("chain 4160 has too many bonds"), omission);
+    assertEquals(Optional.empty(), outlook(1, 1, 0, 0).omission());
   }
 
   @Test

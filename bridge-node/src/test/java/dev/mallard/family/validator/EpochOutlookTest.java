@@ -63,7 +63,8 @@ final class EpochOutlookTest {
         List.of(),
         Duration.ofDays(7),
         new RegistryTraits("2.1", List.of(), Currency.EVM, true, false),
-        Optional.of(new StakeLimits(BigInteger.valueOf(floor), Optional.of(cap), false)));
+        Optional.of(new StakeLimits(BigInteger.valueOf(floor), Optional.of(cap), false)),
+        Optional.empty());
   }
 
   @Test

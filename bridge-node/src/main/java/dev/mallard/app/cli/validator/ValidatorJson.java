@@ -10,6 +10,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The {@code --json} report on a chain's validator set. */
 @JsonPropertyOrder({"chain", "contractsVersion", "epoch", "stake", "hasStakingModule", "started"})
@@ -66,7 +67,7 @@ record ValidatorJson(
         outlook.endWithoutOfflineValidators(),
         outlook.members().stream().map(one -> validator(outlook, one)).toList(),
         outlook.formerKeys().stream().map(one -> validator(outlook, one)).toList(),
-        outlook.traits().weaknesses(),
+        Stream.concat(outlook.traits().weaknesses().stream(), outlook.omission().stream()).toList(),
         CurrencyJson.of(outlook.traits().currency()));
   }
 

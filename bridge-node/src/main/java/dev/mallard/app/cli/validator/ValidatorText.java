@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Formats a chain's current and next validator set, and the resulting advice for one node's
@@ -28,7 +29,7 @@ final class ValidatorText {
     this.isInWei = StakeLimitsText.isInWei(outlook);
   }
 
-  /** Returns a warning for each known weakness of the contracts' version. */
+  /** Returns a warning for each known weakness of the contracts' version, and for omissions. */
   List<String> warnings() {
     String prefix =
         "Warning: chain "
@@ -36,7 +37,10 @@ final class ValidatorText {
             + " has contracts version "
             + outlook.traits().version()
             + ": ";
-    return outlook.traits().weaknesses().stream().map(weakness -> prefix + weakness).toList();
+    return Stream.concat(
+            outlook.traits().weaknesses().stream().map(weakness -> prefix + weakness),
+            outlook.omission().stream().map(omission -> "Warning: " + omission))
+        .toList();
   }
 
   List<String> lines() {
