@@ -1,8 +1,8 @@
 package dev.mallard.algorand.account;
 
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.algorand.account.AlgorandAccounts.withinSupply;
 
-import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
@@ -64,10 +64,7 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
       BigInteger amount,
       BiConsumer<String, String> onPaid)
       throws IOException {
-    if (amount.compareTo(BigInteger.valueOf(AlgorandAccounts.SUPPLY)) > 0) {
-      throw new IOException(AlgorandChain.ALGO.exact(amount) + " is more than the supply of ALGO");
-    }
-    long microAlgos = amount.longValueExact();
+    long microAlgos = withinSupply(amount);
     AlgorandWallet wallet = node.wallet(payer);
     TransactionParams params = node.params();
     List<AlgorandPlan.Step> steps = new ArrayList<>();

@@ -25,6 +25,15 @@ public final class AlgorandAccounts implements Accounts {
     return AlgorandChain.ALGO.exact(BigInteger.valueOf(microAlgos));
   }
 
+  /** Returns a user's amount as a number to which fees and deposits can be added safely. */
+  public static long withinSupply(BigInteger microAlgos) throws IOException {
+    if (microAlgos.compareTo(BigInteger.valueOf(SUPPLY)) > 0) {
+      throw new IOException(
+          AlgorandChain.ALGO.exact(microAlgos) + " exceed the total supply: give amounts in ALGO");
+    }
+    return microAlgos.longValueExact();
+  }
+
   @Override
   public String label() {
     return "Algorand";

@@ -39,30 +39,19 @@ public final class DeploySettings {
   /** Returns the production settings. */
   public static Deployer.Settings defaults(RsmId chain, Address guardian) {
     return new Deployer.Settings(
-        chain,
-        guardian,
-        DefaultRules.NOTICE.toSeconds(),
-        WINDOW_ROUNDS,
-        rules(DefaultRules.EPOCH_MIN, DefaultRules.GROWTH, 0));
+        chain, guardian, DefaultRules.NOTICE.toSeconds(), WINDOW_ROUNDS, defaultRules());
   }
 
-  /** Returns settings for tests, with no cap on new stake and a stake floor of 1 microALGO. */
-  public static Deployer.Settings forTestNetwork(
-      RsmId chain, Address guardian, Duration notice, Duration epochMin, long windowRounds) {
-    return new Deployer.Settings(
-        chain, guardian, notice.toSeconds(), windowRounds, rules(epochMin, Duration.ZERO, 1));
-  }
-
-  private static RegistryRules rules(Duration epochMin, Duration growth, long stakeFloor) {
+  private static RegistryRules defaultRules() {
     return new RegistryRules(
         microAlgos(DefaultRules.BOND_MIN),
         DefaultRules.VALIDATORS_MAX,
-        epochMin.toSeconds(),
+        DefaultRules.EPOCH_MIN.toSeconds(),
         DefaultRules.EPOCH_MAX.toSeconds(),
         DefaultRules.TRUSTING_PERIOD.toSeconds(),
         DefaultRules.EVIDENCE_PERIOD.toSeconds(),
-        growth.toSeconds(),
-        stakeFloor);
+        DefaultRules.GROWTH.toSeconds(),
+        /* stakeFloor= */ 0);
   }
 
   /** Throws a usage error for an option that the applications cannot honour. */

@@ -1,6 +1,6 @@
 package dev.mallard.algorand.validator;
 
-import static dev.mallard.algorand.validator.Algos.text;
+import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandPlan;
@@ -107,7 +107,7 @@ record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress
     if (chain.algod().account(payee).amount() + due < Deposits.ACCOUNT) {
       throw new IOException(
           ("account " + payee + " is empty, and cannot receive less than ")
-              + text(Deposits.ACCOUNT)
+              + algo(Deposits.ACCOUNT)
               + ": send it that with `mallard key send`, or wait until as much is due");
     }
     AlgorandWallet payer = chain.wallet(from);

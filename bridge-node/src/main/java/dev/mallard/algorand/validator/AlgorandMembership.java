@@ -1,6 +1,7 @@
 package dev.mallard.algorand.validator;
 
-import static dev.mallard.algorand.validator.Algos.text;
+import static dev.mallard.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.algorand.account.AlgorandAccounts.withinSupply;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandPlan;
@@ -67,7 +68,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
   @Override
   public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
     Optional<Bond> held = bond();
-    requireJoinable(held, Algos.checked(bond), outlook.epoch());
+    requireJoinable(held, withinSupply(bond), outlook.epoch());
     return BondPlan.of(
         outlook,
         outlook.member(key).orElseThrow(),
@@ -79,7 +80,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
 
   @Override
   public Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException {
-    long target = Algos.checked(bond);
+    long target = withinSupply(bond);
     long epoch = epoch();
     Optional<Bond> found = bond();
     requireJoinable(found, target, epoch);
@@ -127,7 +128,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
         && Math.max(target, held.map(Bond::stake).orElse(0L)) <= lowest) {
       throw new IOException(
           ("all " + candidates.size() + " places are taken: --bond must exceed the lowest bond, ")
-              + text(lowest));
+              + algo(lowest));
     }
   }
 
@@ -135,8 +136,8 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
   private Step register(BridgeSigner signer, Endpoint endpoint, long stake, long refund) {
     Bytes proof = signer.sign(registry().keyProofText(chain.id(), owner.address(), key)).compact();
     return step(
-        ("register " + key.toHex() + " at " + endpoint + ", and bond " + text(stake))
-            + (" with a refundable deposit of " + text(Deposits.BOND)),
+        ("register " + key.toHex() + " at " + endpoint + ", and bond " + algo(stake))
+            + (" with a refundable deposit of " + algo(Deposits.BOND)),
         stake + Deposits.BOND - refund,
         () -> bond().filter(held -> held.stake() >= stake).isPresent(),
         registry().register(owner.signer(), key, stake, endpoint.toString(), proof));
@@ -160,7 +161,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
     return new Step(
         (before.isListed() ? "update the stake of " : "rejoin with ")
             + key.toHex()
-            + (missing == 0 ? "" : ", and bond " + text(missing)),
+            + (missing == 0 ? "" : ", and bond " + algo(missing)),
         missing + FEE,
         () -> bond().filter(held -> held.isListed() && held.stake() >= target).isPresent(),
         () -> {
@@ -173,7 +174,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
 
   @Override
   public Plan planFunding(BigInteger balance) throws IOException {
-    long target = Algos.checked(balance);
+    long target = withinSupply(balance);
     Address address = BridgeKeyAccount.address(key);
     long missing = target - chain.algod().account(address).amount();
     if (missing <= 0) {
@@ -181,7 +182,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
     }
     if (target <= Deposits.ACCOUNT) {
       throw new IOException(
-          "--fund must exceed " + text(Deposits.ACCOUNT) + ", which an account cannot spend");
+          "--fund must exceed " + algo(Deposits.ACCOUNT) + ", which an account cannot spend");
     }
     if (address.equals(owner.address())) {
       throw new IOException(
@@ -189,7 +190,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
     }
     return plan(
         step(
-            "send " + text(missing) + " to " + address + ", which pays for deliveries",
+            "send " + algo(missing) + " to " + address + ", which pays for deliveries",
             missing,
             () -> chain.algod().account(address).amount() >= target,
             List.of(Transaction.pay(owner.signer(), address, missing))));
@@ -235,7 +236,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
 
   private Step withdraw(Bond held) {
     return step(
-        "withdraw the bond of " + key.toHex() + ": " + text(held.stake()) + " and its deposit",
+        "withdraw the bond of " + key.toHex() + ": " + algo(held.stake()) + " and its deposit",
         0,
         () -> !isRegistered(),
         List.of(registry().withdraw(owner.signer(), key)));
@@ -279,8 +280,8 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
     long spendable = owner.spendable();
     if (spendable <= payment) {
       throw new IOException(
-          ("account " + owner.address() + " can spend " + text(spendable) + " and needs about ")
-              + (text(payment + FEE) + ": send it some, and repeat the command"));
+          ("account " + owner.address() + " can spend " + algo(spendable) + " and needs about ")
+              + (algo(payment + FEE) + ": send it some, and repeat the command"));
     }
     owner.execute(chain.apps(), calls);
   }

@@ -1,6 +1,6 @@
 package dev.mallard.algorand.validator;
 
-import static dev.mallard.algorand.validator.Algos.text;
+import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.chain.algorand.internal.app.Candidate;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
@@ -50,14 +50,14 @@ record EpochEnd(RegistryRules rules, RegistryState state, long now) {
     Selection next = select(candidates);
     if (next.total() < state.stakeFloor()) {
       return Optional.of(
-          ("the next validator set would have " + text(next.total()))
-              + (", below the stake floor of " + text(state.stakeFloor())));
+          ("the next validator set would have " + algo(next.total()))
+              + (", below the stake floor of " + algo(state.stakeFloor())));
     }
     long needed = needed(next.total() + next.silent(), next);
     if (next.awake() < needed) {
       return Optional.of(
           "too few validators have sent a heartbeat in the last day: they have "
-              + (text(next.awake()) + " of stake, and " + text(needed) + " are needed"));
+              + (algo(next.awake()) + " of stake, and " + algo(needed) + " are needed"));
     }
     long latest = state.startedAt() + rules.epochSecondsMax();
     return now < latest ? earlyObstacle(next, Instant.ofEpochSecond(latest)) : Optional.empty();
@@ -74,7 +74,7 @@ record EpochEnd(RegistryRules rules, RegistryState state, long now) {
         ? Optional.empty()
         : Optional.of(
             ("stake is leaving, and until " + latest + " the next validator set needs ")
-                + (text(needed) + " of stake with a heartbeat, but has " + text(next.awake())));
+                + (algo(needed) + " of stake with a heartbeat, but has " + algo(next.awake())));
   }
 
   /**
