@@ -13,6 +13,8 @@ import { outcomeOf, type Shown } from './words.js';
 
 const PAUSE_MILLIS_MIN = 1_000;
 const PAUSE_MILLIS_MAX = 8_000;
+/** Details may never come from an algod, which searches its last 1,000 blocks for each request. */
+const ALGOD_PAUSE_MILLIS_MAX = 600_000;
 /** Longer data, such as a transfer's payload, is folded. */
 const OPEN_BYTES_MAX = 96;
 
@@ -27,11 +29,12 @@ export function useDetails(message: Message): Detailed {
   const [known, setKnown] = useState<Detailed>({});
   const { id, sourceTransaction, deliveryTransaction, isRetryable } = message;
   const needsDelivery = !!deliveryTransaction || isAtGateway(mallard.deployment, message);
+  const pauseMax = message.sourceFamily || message.destinationFamily ? ALGOD_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX;
   useEffect(() => {
     const end = new AbortController();
     void (async () => {
       if (!sourceTransaction && !needsDelivery) return;
-      for (let pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+      for (let pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, pauseMax)) {
         const next: Detailed = await mallard.details(id, end.signal).then(
           (details) => ({ details }),
           (error) => ({ error: toError(error) }),
@@ -43,7 +46,7 @@ export function useDetails(message: Message): Detailed {
       }
     })();
     return () => end.abort();
-  }, [id, sourceTransaction, deliveryTransaction, needsDelivery, isRetryable, mallard]);
+  }, [id, sourceTransaction, deliveryTransaction, needsDelivery, isRetryable, pauseMax, mallard]);
   return known;
 }
 
