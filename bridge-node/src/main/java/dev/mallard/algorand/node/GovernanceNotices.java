@@ -5,6 +5,7 @@ import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
+import dev.mallard.guide.ReplacementText;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,10 +44,7 @@ record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
       notices.add(replacement(noticePeriod));
     }
     if (state.outgoing().isAnnouncedThere()) {
-      String text =
-          ("the administrator of chain " + remote)
-              + (" has announced a replacement of the validator set of chain " + chain)
-              + ("; only chain " + remote + " shows whether the announcement still stands");
+      String text = new ReplacementText(chain, remote).remoteAnnouncement();
       notices.add(new Notice(Kind.REMOTE_REPLACEMENT, Optional.of(remote), Optional.empty(), text));
     }
     if (state.expiresWithin(Notice.EXPIRY_WARNING)) {
@@ -75,8 +73,8 @@ record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
           Kind.LAPSED,
           lapse,
           ("the announcement on chain " + chain + " to" + action + " lapsed at " + lapse)
-              + "; any account can withdraw it with `mallard council call Outbox.withdrawReplacement "
-              + (remote + " --at " + chain + "`"));
+              + "; "
+              + new ReplacementText(chain, remote).withdrawal());
     }
     return notice(
         Kind.REPLACEMENT,
@@ -84,7 +82,7 @@ record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
         ("the administrator of chain " + chain + " can" + action)
             + (ready.isAfter(state.blockTime()) ? " from " : " at any time since ")
             + (ready + " until " + lapse)
-            + "; a set of its choice could forge that chain's messages");
+            + ReplacementText.RISK);
   }
 
   private Notice notice(Kind kind, Instant time, String text) {

@@ -13,6 +13,7 @@ import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
+import dev.mallard.guide.ReplacementText;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -85,14 +86,21 @@ final class GovernanceReader {
     var notice =
         ReplacementNotice.read(pinned, pinned.version(), BigInteger.valueOf(remote.value()));
     Optional<Instant> lapse = notice.lapsesAt().map(ChainTime::instant);
+    ReplacementText withoutTokens = new ReplacementText(pinned.id(), remote);
     if (notice.isOnlyRemote()) {
       add(
           Kind.REMOTE_REPLACEMENT,
           remote,
           Optional.empty(),
-          notice.describeRemote() + remoteAdvice(remote));
+          pinned.isMessagesOnly(notice.remote())
+              ? withoutTokens.remoteAnnouncement()
+              : notice.describeRemote() + remoteAdvice(remote));
     } else if (notice.isLapsed(BigInteger.valueOf(now.getEpochSecond()))) {
-      add(Kind.LAPSED, remote, lapse, notice.describeLapse() + "; " + notice.describeWithdrawal());
+      String advice =
+          pinned.isMessagesOnly(notice.remote())
+              ? withoutTokens.withdrawal()
+              : notice.describeWithdrawal();
+      add(Kind.LAPSED, remote, lapse, notice.describeLapse() + "; " + advice);
     } else if (notice.readyAt().isPresent()) {
       Instant ready = ChainTime.instant(notice.readyAt().get());
       add(
@@ -106,7 +114,7 @@ final class GovernanceReader {
               + (ready.isAfter(now) ? " from " : " at any time since ")
               + ready
               + lapse.map(last -> " until " + last).orElse("")
-              + ADVICE);
+              + (pinned.isMessagesOnly(notice.remote()) ? ReplacementText.RISK : ADVICE));
     }
   }
 

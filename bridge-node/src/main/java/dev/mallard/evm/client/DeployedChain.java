@@ -236,6 +236,18 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return callAddressView(bridge.peers(remote));
   }
 
+  /**
+   * Returns whether no token can have crossed to or from a remote chain, because the TokenBridge
+   * has no peer there. Returns false if that is unknown, so that holders miss no warning.
+   */
+  public boolean isMessagesOnly(BigInteger remote) {
+    try {
+      return !file.bridge().equals(BridgeAddress.ZERO) && peer(remote).equals(BridgeAddress.ZERO);
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
   /** Returns whether the Inbox has registered a validator set for the given chain. */
   public boolean receivesFrom(DeployedChain source) throws IOException {
     return callView(inbox.tableEnd(source.number())).signum() != 0;

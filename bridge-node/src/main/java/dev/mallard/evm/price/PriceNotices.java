@@ -32,6 +32,10 @@ public final class PriceNotices {
   /** How long a result is cached after the RPC failed to return a log. */
   private static final Duration RETRY = Duration.ofMinutes(10);
 
+  private static final String HOLDER_ADVICE =
+      "; repeated moves can make leaving unaffordable, so holders who do not trust the"
+          + " administrator should return wrapped tokens to their origin chain";
+
   private final Map<RsmId, Result> results = new HashMap<>();
 
   private record Result(
@@ -101,7 +105,9 @@ public final class PriceNotices {
       List<Price> set = history.setAt(recent.get());
       isCertain = !set.isEmpty();
       if (!set.contains(bounds.range().centre())) {
-        String text = rangeText(stream, bounds.range(), recent.get(), isCertain);
+        String text =
+            rangeText(stream, bounds.range(), recent.get(), isCertain)
+                + (isCertain && !source.isMessagesOnly(destination) ? HOLDER_ADVICE : "");
         notices.add(new Notice(Kind.PRICE_RANGE, Optional.of(remote), Optional.empty(), text));
       }
     }
@@ -130,10 +136,6 @@ public final class PriceNotices {
             : " was first set or moved at "
                 + time
                 + " (the RPC lacks the log needed to distinguish the two)")
-        + (", and is now " + wei.min() + " to " + wei.max() + " wei per gas")
-        + (isCertain
-            ? "; repeated moves can make leaving unaffordable, so holders who do not trust the"
-                + " administrator should return wrapped tokens to their origin chain"
-            : "");
+        + (", and is now " + wei.min() + " to " + wei.max() + " wei per gas");
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,11 +9,16 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.audit.GovernanceSource;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.guide.Governance;
+import dev.mallard.guide.Governance.Kind;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +137,33 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     asAdmin(1, RENEW + ON_ALGORAND, "lapsed at");
     cli.expect(0, WITHDRAW + ON_ALGORAND + asOther);
     asAdmin(1, WITHDRAW + ON_ALGORAND, "no replacement");
+  }
+
+  @Test
+  void theEvmChainsNoticesMentionNoTokens() throws IOException {
+    asAdmin(0, ANNOUNCE + ON_ALGORAND);
+    bridge.deliverToEvm();
+    assertEvmNotice(Kind.REMOTE_REPLACEMENT, "whether the announcement still stands");
+    asAdmin(0, ANNOUNCE + ON_EVM);
+    assertEvmNotice(Kind.REPLACEMENT, "could forge that chain's messages");
+    bridge.advanceTime(Duration.ofDays(20));
+    assertEvmNotice(Kind.LAPSED, WITHDRAW + ON_EVM + "`");
+  }
+
+  private void assertEvmNotice(Kind kind, String ending) throws IOException {
+    ChainFile file = bridge.evmChain().file();
+    try (GovernanceSource source =
+        new GovernanceSource(
+            file.id(),
+            List.of(file.rpc()),
+            file.inbox(),
+            Optional.empty(),
+            List.of(bridge.algorand.id()))) {
+      Governance.Notice notice = source.read().notices().getFirst();
+      assertEquals(kind, notice.kind());
+      assertFalse(notice.text().matches(".*(token|deposit).*"), notice::text);
+      assertTrue(notice.text().endsWith(ending), notice::text);
+    }
   }
 
   private void decide(String call, int proposal) throws IOException {
