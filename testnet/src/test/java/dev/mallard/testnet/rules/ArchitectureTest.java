@@ -35,6 +35,12 @@ final class ArchitectureTest {
   };
 
   private static final String EVM_INTERNALS = "dev.mallard.chain.evm.internal..";
+  private static final String[] EVM = {
+    "dev.mallard.evm..", "dev.mallard.chain.evm..", "dev.mallard.contracts.."
+  };
+  private static final String[] ALGORAND = {
+    "dev.mallard.algorand..", "dev.mallard.chain.algorand.."
+  };
   private static final int PACKAGE_FILES_MAX = 30;
 
   private JavaClasses all = new ClassFileImporter().importClasses();
@@ -257,9 +263,43 @@ final class ArchitectureTest {
                     "dev.mallard.chain.*..",
                     "dev.mallard.contracts..",
                     "dev.mallard.evm..",
+                    "dev.mallard.algorand..",
                     "dev.mallard.provider..",
                     "dev.mallard.setup..")
                 .and(not(resideInAnyPackage("dev.mallard.chain.spi", "dev.mallard.chain.http"))))
+        .check(all);
+  }
+
+  @Test
+  void theCommandsOfAllFamiliesImportNoEvmCode() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "dev.mallard.family..",
+            "dev.mallard.setup..",
+            "dev.mallard.app.cli.check",
+            "dev.mallard.app.cli.node",
+            "dev.mallard.app.cli.validator")
+        .or()
+        .haveNameMatching(".*[.](Probe|Deploy|Connect|Key|KeySend|Message)Command([$].*)?")
+        .or()
+        .resideInAPackage("dev.mallard.algorand..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(EVM)
+        .check(all);
+  }
+
+  @Test
+  void algorandIsUsedOnlyThroughItsInterfaces() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(ALGORAND)
+        .and()
+        .resideOutsideOfPackage("dev.mallard.testnet..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(ALGORAND)
         .check(all);
   }
 
