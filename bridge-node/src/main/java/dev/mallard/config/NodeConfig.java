@@ -139,6 +139,14 @@ public record NodeConfig(
         Optional<RemoteRegistry> registry) {
       this(id, inbox, bridge, contacts, registry, DEFAULT_FAMILY);
     }
+
+    /**
+     * Returns whether the chain has contracts. One without has its chain id in place of an Inbox,
+     * but so has an Algorand network whose Inbox's application id happens to equal its chain id.
+     */
+    public boolean hasContracts() {
+      return !family.equals(DEFAULT_FAMILY) || !inbox.equals(id.asAddress());
+    }
   }
 
   /**

@@ -310,12 +310,8 @@ final class RunningNode implements AutoCloseable {
 
   private boolean isBetweenLedgers(NodeConfig.Remote remote, BelievedTable trustedSet) {
     return config.chain().familyConfig().isLedger()
-        && !hasContracts(remote)
+        && !remote.hasContracts()
         && trustedSet.start().table().faultModel().r().isZero();
-  }
-
-  private static boolean hasContracts(NodeConfig.Remote remote) {
-    return !remote.inbox().equals(remote.id().asAddress());
   }
 
   /**
@@ -333,7 +329,7 @@ final class RunningNode implements AutoCloseable {
     store
         .eraser()
         .ifPresent(
-            eraser -> eraser.retain(replica.destination().stream(), hasContracts(remote) ? 1 : 0));
+            eraser -> eraser.retain(replica.destination().stream(), remote.hasContracts() ? 1 : 0));
     LedgerLinkWatch watch =
         new LedgerLinkWatch(chain, replica, store, chainStatus.restores(), isBetweenLedgers);
     ledgerWatches.add(watch);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -70,6 +71,15 @@ final class AlgorandConfigTest {
 
   private ConfigResult withRemote(String lines) throws IOException {
     return example.with("inbox = ", lines).read();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"algorand, true", "evm, false"})
+  void anInboxApplicationWithTheChainsIdIsNoLedger(String family, boolean hasContracts) {
+    NodeConfig.Remote remote =
+        new NodeConfig.Remote(
+            new RsmId(1003), ShortAddresses.ofApplication(1003), Optional.empty(), List.of(), Optional.empty(), family);
+    assertEquals(hasContracts, remote.hasContracts());
   }
 
   @Test

@@ -57,9 +57,11 @@ public final class EscrowCoverReader {
    */
   public static EscrowCover withoutFile(DeployedChain local, RsmId remote, List<Holding> escrow)
       throws IOException {
-    String inbox = callView(local.outbox().inboxAt(BigInteger.valueOf(remote.value())));
+    BigInteger number = BigInteger.valueOf(remote.value());
+    String inbox = callView(local.outbox().inboxAt(number));
+    // An Algorand Inbox can have a ledger's address, but a ledger has no Outbox.
     Slashable slashable =
-        isSame(inbox, remote.asAddress().toHex())
+        isSame(inbox, remote.asAddress().toHex()) && local.outboxAt(number).equals(BridgeAddress.ZERO)
             ? Slashable.nothing(Basis.LEDGER)
             : new Slashable(Basis.UNKNOWN, Optional.empty());
     return new EscrowCover(

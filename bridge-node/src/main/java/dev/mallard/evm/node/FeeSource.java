@@ -10,7 +10,6 @@ import dev.mallard.evm.price.PriceBounds;
 import dev.mallard.evm.price.RecentDeliveries;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.guide.FeeReport;
-import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -54,7 +53,7 @@ public final class FeeSource implements AutoCloseable {
     Optional<GovernanceSource> own = find(chains, config.chain().id());
     List<FeeSource> sources = new ArrayList<>();
     for (NodeConfig.Remote remote : config.remotesOf(ChainDescriptor.DEFAULT_FAMILY)) {
-      if (own.isPresent() && !remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {
+      if (own.isPresent() && remote.hasContracts()) {
         sources.add(new FeeSource(remote.id(), find(chains, remote.id()), own.get()));
       }
     }

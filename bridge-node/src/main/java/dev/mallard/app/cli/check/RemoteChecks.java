@@ -9,7 +9,6 @@ import dev.mallard.family.check.Checks;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
-import dev.mallard.keys.SigningDomain;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,10 +51,6 @@ final class RemoteChecks {
 
   private void compare(NodeConfig.Remote remote) throws IOException {
     Optional<Family> own = Families.of(config.chain());
-    // An Algorand application whose id equals the chain id has the address of a ledger's Inbox.
-    boolean isLedger =
-        remote.family().equals(NodeConfig.Remote.DEFAULT_FAMILY)
-            && remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox());
     String manualRemedy = "confirm its validator set with its operators";
     if (own.isEmpty()) {
       notCompared(remote, "this chain has no contracts", manualRemedy);
@@ -65,7 +60,7 @@ final class RemoteChecks {
     try (ChainView local = own.get().checks().viewLocal(config.chain(), files)) {
       add(local.checkDeployment());
       Optional<Family> family = Families.named(remote.family());
-      if (isLedger || family.isEmpty()) {
+      if (!remote.hasContracts() || family.isEmpty()) {
         notCompared(remote, "that chain has no contracts", manualRemedy);
         return;
       }

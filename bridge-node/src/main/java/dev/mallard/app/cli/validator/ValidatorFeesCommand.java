@@ -16,7 +16,6 @@ import dev.mallard.family.validator.EpochFees;
 import dev.mallard.family.validator.FeeLedger;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
-import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -151,9 +150,7 @@ final class ValidatorFeesCommand extends BaseCommand {
     List<ChainDescriptor> configured = ConfiguredChains.read(node);
     List<FeeChain> chains = new ArrayList<>();
     for (NodeConfig.Remote remote : node.remotes()) {
-      // In other families, an Inbox's id can equal the chain id.
-      if (remote.family().equals(ChainDescriptor.DEFAULT_FAMILY)
-          && remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {
+      if (!remote.hasContracts()) {
         note("Chain " + remote.id() + " has no contracts, and pays no fees.");
       } else {
         chains.add(FeeChain.of(remote, chosen, configured));
