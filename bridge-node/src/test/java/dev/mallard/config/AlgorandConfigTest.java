@@ -78,7 +78,12 @@ final class AlgorandConfigTest {
   void anInboxApplicationWithTheChainsIdIsNoLedger(String family, boolean hasContracts) {
     NodeConfig.Remote remote =
         new NodeConfig.Remote(
-            new RsmId(1003), ShortAddresses.ofApplication(1003), Optional.empty(), List.of(), Optional.empty(), family);
+            new RsmId(1003),
+            ShortAddresses.ofApplication(1003),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            family);
     assertEquals(hasContracts, remote.hasContracts());
   }
 

@@ -4,6 +4,7 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.app.Bond;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.RegistryClient;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
@@ -18,12 +19,14 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -37,16 +40,27 @@ record Admission(AlgorandConnectionSide side) {
   /** How many keys one group admits. The rest of the group is left for references and budget. */
   private static final int GROUP_KEYS = 8;
 
-  ConnectionSide.Activation plan(Set<BridgeAddress> excluded) throws IOException {
+  /**
+   * Reads the candidates, and plans their admission.
+   *
+   * @param named the only keys to admit, or empty to consider every bond. Until it is admitted, a
+   *     bond can be withdrawn at once, so others can flood or change the full list for only fees
+   */
+  ConnectionSide.Activation plan(Set<BridgeAddress> excluded, Set<BridgeAddress> named)
+      throws IOException {
     if (hasEpoch()) {
       return new ConnectionSide.Activation(
           new Candidates(side.id(), AlgorandChain.ALGO, List.of()), side.plan(List.of()));
     }
     RegistryRules rules = side.view().settings().rules();
-    Map<BridgeAddress, Bond> bonds = bonds();
+    Map<BridgeAddress, Bond> bonds = named.isEmpty() ? allBonds() : namedAndAdmittedBonds(named);
+    Set<BridgeAddress> unwanted = new HashSet<>(excluded);
+    if (!named.isEmpty()) {
+      bonds.keySet().stream().filter(key -> !named.contains(key)).forEach(unwanted::add);
+    }
     Candidates candidates =
         new Candidates(
-            side.id(), AlgorandChain.ALGO, select(bonds, excluded, rules.validatorsMax()));
+            side.id(), AlgorandChain.ALGO, select(bonds, unwanted, rules.validatorsMax()));
     candidates.requireStake(BigInteger.valueOf(rules.stakeFloor()));
     return new ConnectionSide.Activation(candidates, side.plan(steps(candidates, bonds)));
   }
@@ -108,7 +122,19 @@ record Admission(AlgorandConnectionSide side) {
     return steps;
   }
 
-  private Map<BridgeAddress, Bond> bonds() throws IOException {
+  private Map<BridgeAddress, Bond> namedAndAdmittedBonds(Set<BridgeAddress> named)
+      throws IOException {
+    BridgeReader reader = side.view().chain().reader();
+    Set<BridgeAddress> keys = new TreeSet<>(named);
+    reader.candidates().ifPresent(listed -> listed.value().forEach(row -> keys.add(row.key())));
+    Map<BridgeAddress, Bond> bonds = new LinkedHashMap<>();
+    for (BridgeAddress key : keys) {
+      reader.bond(key).ifPresent(bond -> bonds.put(key, bond.value()));
+    }
+    return bonds;
+  }
+
+  private Map<BridgeAddress, Bond> allBonds() throws IOException {
     AlgorandChain chain = side.view().chain();
     Map<BridgeAddress, Bond> bonds = new LinkedHashMap<>();
     Bytes after = Bytes.EMPTY;
@@ -137,7 +163,7 @@ record Admission(AlgorandConnectionSide side) {
     }
     throw new IOException(
         ("more than " + BONDS_MAX + " keys have registered on chain " + chain.id())
-            + ", too many to review: deploy again with a higher minimum bond");
+            + ", too many to review: name the validators with --admit");
   }
 
   private boolean hasEpoch() throws IOException {

@@ -9,6 +9,7 @@ import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
+import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.Dialog;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.SourceLimits;
@@ -72,8 +73,13 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
   }
 
   @Override
-  public Activation planFirstEpoch(Set<BridgeAddress> excluded) throws IOException {
-    return new Admission(this).plan(excluded);
+  public boolean admitsKeys() {
+    return true;
+  }
+
+  @Override
+  public Activation planFirstEpoch(ConnectionTerms terms) throws IOException {
+    return new Admission(this).plan(terms.excluded(), terms.admitted());
   }
 
   @Override

@@ -61,7 +61,8 @@ public final class EscrowCoverReader {
     String inbox = callView(local.outbox().inboxAt(number));
     // An Algorand Inbox can have a ledger's address, but a ledger has no Outbox.
     Slashable slashable =
-        isSame(inbox, remote.asAddress().toHex()) && local.outboxAt(number).equals(BridgeAddress.ZERO)
+        isSame(inbox, remote.asAddress().toHex())
+                && local.outboxAt(number).equals(BridgeAddress.ZERO)
             ? Slashable.nothing(Basis.LEDGER)
             : new Slashable(Basis.UNKNOWN, Optional.empty());
     return new EscrowCover(

@@ -15,6 +15,7 @@ import dev.mallard.evm.price.Price;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
+import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.Dialog;
 import dev.mallard.family.connect.Stages;
 import dev.mallard.family.connect.TokenLink;
@@ -64,8 +65,13 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
   }
 
   @Override
-  public Activation planFirstEpoch(Set<BridgeAddress> excluded) throws IOException {
-    FirstEpoch epoch = FirstEpoch.read(chain, excluded);
+  public boolean admitsKeys() {
+    return false;
+  }
+
+  @Override
+  public Activation planFirstEpoch(ConnectionTerms terms) throws IOException {
+    FirstEpoch epoch = FirstEpoch.read(chain, terms.excluded());
     return new Activation(epoch.candidates(), epoch.plan());
   }
 

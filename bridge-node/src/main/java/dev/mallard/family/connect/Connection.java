@@ -44,7 +44,7 @@ public final class Connection {
   /** Takes steps until the chains are connected, or the other chain's administrator must act. */
   public Result run() throws IOException {
     List<Finding> findings = prepare();
-    Result end = FirstEpochs.begin(administered, terms.excluded(), dialog);
+    Result end = FirstEpochs.begin(administered, terms, dialog);
     if (end.isDone() && remoteOf(administered.getFirst()).epoch().signum() == 0) {
       // The other chain has no epoch yet, so this run cannot finish. Opening this chain's stream
       // now lets the other administrator register this chain without waiting for another run.

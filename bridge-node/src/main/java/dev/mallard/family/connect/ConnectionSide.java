@@ -41,8 +41,11 @@ public interface ConnectionSide extends AutoCloseable {
   /** Returns whether a bridge key is in the current validator set. */
   boolean isActive(BridgeAddress key) throws IOException;
 
+  /** Returns whether a key takes part in the first epoch only if the administrator admits it. */
+  boolean admitsKeys();
+
   /** Reads the candidates, and plans the first epoch. Its plan fails if they change meanwhile. */
-  Activation planFirstEpoch(Set<BridgeAddress> excluded) throws IOException;
+  Activation planFirstEpoch(ConnectionTerms terms) throws IOException;
 
   /** Returns the highest price that the Outbox can store. */
   BigInteger weiPerGasMax();

@@ -13,18 +13,21 @@ import java.util.Set;
  * @param coinValue the value of the first chain's native token in native tokens of the second
  * @param weiPerGas the price of gas on the first chain, or empty to use the chains' current costs
  * @param excluded the bridge keys to leave out of a first epoch
+ * @param admitted the only bridge keys of a first epoch, on a chain that {@link
+ *     ConnectionSide#admitsKeys}; empty to consider all
  * @param limits the rate limits, or empty if the user has chosen none
  */
 public record ConnectionTerms(
     Optional<BigDecimal> coinValue,
     Optional<BigInteger> weiPerGas,
     Set<BridgeAddress> excluded,
+    Set<BridgeAddress> admitted,
     Optional<TokenLink.Limits> limits,
     boolean isHandOverRequested) {
   /** Returns the default terms at an exchange rate. */
   public static ConnectionTerms atCoinValue(BigDecimal coinValue) {
     return new ConnectionTerms(
-        Optional.of(coinValue), Optional.empty(), Set.of(), Optional.empty(), false);
+        Optional.of(coinValue), Optional.empty(), Set.of(), Set.of(), Optional.empty(), false);
   }
 
   /** Signals, before any transaction, that the terms do not suit this pair of chains. */

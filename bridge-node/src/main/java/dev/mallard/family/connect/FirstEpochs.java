@@ -12,12 +12,13 @@ public final class FirstEpochs {
   private FirstEpochs() {}
 
   /** Shows each chain's candidates, and begins its first epoch if the administrator approves. */
-  static Dialog.Result begin(List<ConnectionSide> sides, Set<BridgeAddress> excluded, Dialog dialog)
+  static Dialog.Result begin(List<ConnectionSide> sides, ConnectionTerms terms, Dialog dialog)
       throws IOException {
-    checkExcluded(sides, excluded);
+    checkExcluded(sides, terms.excluded());
+    checkAdmitted(sides.stream().filter(ConnectionSide::admitsKeys).toList(), terms.admitted());
     List<Plan> plans = new ArrayList<>();
     for (ConnectionSide side : sides) {
-      ConnectionSide.Activation activation = side.planFirstEpoch(excluded);
+      ConnectionSide.Activation activation = side.planFirstEpoch(terms);
       if (!activation.candidates().all().isEmpty()) {
         dialog.println("Registered validators on chain " + side.id() + ":");
         activation.candidates().lines().forEach(line -> dialog.println("  " + line));
@@ -25,6 +26,17 @@ public final class FirstEpochs {
       plans.add(activation.plan());
     }
     return dialog.execute(plans);
+  }
+
+  private static void checkAdmitted(List<ConnectionSide> sides, Set<BridgeAddress> admitted)
+      throws IOException {
+    if (sides.isEmpty() && !admitted.isEmpty()) {
+      throw new ConnectionTerms.Unsuitable(
+          "this key administers no chain that supports --admit: use --leave-out");
+    }
+    for (BridgeAddress key : admitted) {
+      requireRegistered(sides, key, "admitted");
+    }
   }
 
   /**
@@ -37,8 +49,6 @@ public final class FirstEpochs {
   public static void checkExcluded(List<ConnectionSide> sides, Set<BridgeAddress> excluded)
       throws IOException {
     for (BridgeAddress key : excluded) {
-      boolean isNeeded = false;
-      boolean isKnown = false;
       for (ConnectionSide side : sides) {
         if (side.isActive(key)) {
           throw new IOException(
@@ -48,15 +58,24 @@ public final class FirstEpochs {
                   + key.toHex()
                   + ": it can no longer be excluded");
         }
-        isNeeded |= side.view().epoch().signum() == 0;
-        isKnown |= side.isRegistered(key);
       }
-      if (isNeeded && !isKnown) {
-        throw new IOException(
-            "no validator has registered "
-                + key.toHex()
-                + ", which is to be excluded: check the list of candidates");
-      }
+      requireRegistered(sides, key, "excluded");
+    }
+  }
+
+  /** Fails if no chain knows the key, unless every first epoch has begun. */
+  private static void requireRegistered(
+      List<ConnectionSide> sides, BridgeAddress key, String action) throws IOException {
+    boolean isNeeded = false;
+    boolean isKnown = false;
+    for (ConnectionSide side : sides) {
+      isNeeded |= side.view().epoch().signum() == 0;
+      isKnown |= side.isRegistered(key);
+    }
+    if (isNeeded && !isKnown) {
+      throw new IOException(
+          ("no validator has registered " + key.toHex() + ", which is to be " + action)
+              + ": check the list of candidates");
     }
   }
 }

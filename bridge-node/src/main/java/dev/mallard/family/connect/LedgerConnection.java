@@ -23,7 +23,7 @@ public record LedgerConnection(
             + ledger.table().rsm()
             + " pays no fees: this chain's validators pay the gas for all its messages.");
     side.describeStake(terms.excluded()).forEach(dialog::println);
-    Dialog.Result end = FirstEpochs.begin(List.of(side), terms.excluded(), dialog);
+    Dialog.Result end = FirstEpochs.begin(List.of(side), terms, dialog);
     if (end.isDone()) {
       new Finality(dialog).awaitEpoch(side.view());
       BigInteger price = terms.weiPerGas().orElse(side.view().gasCosts().weiPerGas());

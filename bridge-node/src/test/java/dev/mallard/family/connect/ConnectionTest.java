@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.family.chain.Currency;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -21,7 +22,7 @@ final class ConnectionTest {
   private static final Optional<BigDecimal> RATE = Optional.of(BigDecimal.TEN);
   private static final ConnectionTerms USUAL = ConnectionTerms.atCoinValue(BigDecimal.TEN);
   private static final ConnectionTerms HAND_OVER =
-      new ConnectionTerms(RATE, Optional.empty(), Set.of(), Optional.empty(), true);
+      new ConnectionTerms(RATE, Optional.empty(), Set.of(), Set.of(), Optional.empty(), true);
 
   private final FakeChain evm = new FakeChain(101);
   private final FakeChain algorand = new FakeChain(102);
@@ -73,11 +74,26 @@ final class ConnectionTest {
     assertRefused(priced(RATE, 1L << 56), "native tokens, more than the Outbox can charge");
     assertRefused(
         new ConnectionTerms(
-            RATE, Optional.empty(), Set.of(), Optional.of(TokenLink.Limits.DEFAULT), false),
+            RATE,
+            Optional.empty(),
+            Set.of(),
+            Set.of(),
+            Optional.of(TokenLink.Limits.DEFAULT),
+            false),
         "no tokens cross");
     algorand.isAdmin = false;
     algorand.objections = List.of(Finding.error("stream", "it could be blocked", "deploy again"));
     assertRefused(USUAL, "it could be blocked");
+  }
+
+  @Test
+  void anAdmittedKeyNeedsABondOnAChainThatAdmitsKeys() {
+    Set<BridgeAddress> unknown = Set.of(BridgeAddress.fromHex("0x" + "12".repeat(20)));
+    ConnectionTerms terms =
+        new ConnectionTerms(RATE, Optional.empty(), Set.of(), unknown, Optional.empty(), false);
+    assertRefused(terms, "no chain that supports --admit");
+    algorand.admitsKeys = true;
+    assertRefused(terms, "which is to be admitted");
   }
 
   @Test
@@ -93,7 +109,12 @@ final class ConnectionTest {
 
   private static ConnectionTerms priced(Optional<BigDecimal> rate, long weiPerGas) {
     return new ConnectionTerms(
-        rate, Optional.of(BigInteger.valueOf(weiPerGas)), Set.of(), Optional.empty(), false);
+        rate,
+        Optional.of(BigInteger.valueOf(weiPerGas)),
+        Set.of(),
+        Set.of(),
+        Optional.empty(),
+        false);
   }
 
   private void assertRefused(ConnectionTerms terms, String reason) {

@@ -38,6 +38,7 @@ public final class FakeChain implements ChainView, ConnectionSide {
   public Optional<BigInteger> price = Optional.empty();
   public boolean isAdmin = true;
   public boolean hasCouncil = true;
+  public boolean admitsKeys;
   public boolean hasOpening = true;
   public int validatorsMax = 100;
   public long epoch;
@@ -238,7 +239,12 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
-  public Activation planFirstEpoch(Set<BridgeAddress> excluded) {
+  public boolean admitsKeys() {
+    return admitsKeys;
+  }
+
+  @Override
+  public Activation planFirstEpoch(ConnectionTerms terms) {
     return new Activation(
         new Candidates(id, currency, List.of()), plan("begin", epoch > 0, () -> epoch = 1));
   }

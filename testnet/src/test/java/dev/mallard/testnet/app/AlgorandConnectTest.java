@@ -184,6 +184,21 @@ final class AlgorandConnectTest {
   }
 
   @Test
+  void namedKeysBeginTheFirstEpochWhateverOthersHaveBonded() throws Exception {
+    evm.deploy(2);
+    BridgeAddress wanted = algorand.register(2).address();
+    BridgeAddress stranger = algorand.register(50).address();
+    BridgeAddress admittedEarlier = algorand.register(3).address();
+    algorand.send(
+        List.of(algorand.chain.apps().registry().admit(algorand.admin.signer(), admittedEarlier)));
+
+    String output = TestCli.run(connect(RATE, "--admit=" + wanted.toHex()));
+    assertContains(output, CONNECTED, "exclude " + admittedEarlier.toHex());
+    assertFalse(output.contains(stranger.toHex()), output);
+    assertEquals(List.of(wanted), HeldSet.Members.of(algorand.view.finalSet()).keys());
+  }
+
+  @Test
   void unsuitableOptionsAreRefused() throws Exception {
     evm.deploy(2);
     algorand.register(2);

@@ -86,6 +86,15 @@ public final class ConnectCommand extends BaseCommand {
   private List<BridgeAddress> excludedKeys = List.of();
 
   @Option(
+      names = "--admit",
+      paramLabel = "KEY",
+      converter = Converters.Address.class,
+      description =
+          "On Algorand, begin the first epoch with only these bridge keys; give it once for each"
+              + " (default: the largest bonds).")
+  private List<BridgeAddress> admittedKeys = List.of();
+
+  @Option(
       names = "--hand-over",
       description = {
         "After connecting, irreversibly transfer administration to the chain's validators: see"
@@ -137,6 +146,8 @@ public final class ConnectCommand extends BaseCommand {
         println(NodeFolder.remoteOf(ledger.id(), ledger.contacts()));
       }
       return exitCode(end);
+    } catch (ConnectionTerms.Unsuitable unsuitable) {
+      throw usageError(String.valueOf(unsuitable.getMessage()));
     }
   }
 
@@ -145,6 +156,7 @@ public final class ConnectCommand extends BaseCommand {
         Optional.ofNullable(coinValue),
         Optional.ofNullable(weiPerGas),
         Set.copyOf(excludedKeys),
+        Set.copyOf(admittedKeys),
         LimitOptions.NAMES.stream().anyMatch(this::isGiven)
             ? Optional.of(limitOptions)
             : Optional.empty(),
