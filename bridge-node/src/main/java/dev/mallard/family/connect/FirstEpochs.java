@@ -15,7 +15,8 @@ public final class FirstEpochs {
   static Dialog.Result begin(List<ConnectionSide> sides, ConnectionTerms terms, Dialog dialog)
       throws IOException {
     checkExcluded(sides, terms.excluded());
-    checkAdmitted(sides.stream().filter(ConnectionSide::admitsKeys).toList(), terms.admitted());
+    checkAdmitted(
+        sides.stream().filter(ConnectionSide::admitsKeys).toList(), terms.admitted(), dialog);
     List<Plan> plans = new ArrayList<>();
     for (ConnectionSide side : sides) {
       ConnectionSide.Activation activation = side.planFirstEpoch(terms);
@@ -28,14 +29,25 @@ public final class FirstEpochs {
     return dialog.execute(plans);
   }
 
-  private static void checkAdmitted(List<ConnectionSide> sides, Set<BridgeAddress> admitted)
-      throws IOException {
-    if (sides.isEmpty() && !admitted.isEmpty()) {
+  private static void checkAdmitted(
+      List<ConnectionSide> sides, Set<BridgeAddress> admitted, Dialog dialog) throws IOException {
+    if (admitted.isEmpty()) {
+      return;
+    }
+    if (sides.isEmpty()) {
       throw new ConnectionTerms.Unsuitable(
           "this key administers no chain that supports --admit: use --leave-out");
     }
     for (BridgeAddress key : admitted) {
       requireRegistered(sides, key, "admitted");
+    }
+    for (ConnectionSide side : sides) {
+      // This is not an error, because an unfinished connection is resumed with the same options.
+      if (side.view().epoch().signum() > 0) {
+        dialog.println(
+            ("Warning: --admit has no effect on chain " + side.id())
+                + ", whose first epoch has begun. `mallard validator status` lists its validators.");
+      }
     }
   }
 

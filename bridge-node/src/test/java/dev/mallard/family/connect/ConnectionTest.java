@@ -97,6 +97,17 @@ final class ConnectionTest {
   }
 
   @Test
+  void admittingKeysAfterTheFirstEpochGetsAWarning() throws IOException {
+    algorand.admitsKeys = true;
+    Set<BridgeAddress> bonded = Set.of(algorand.id().asAddress());
+    ConnectionTerms terms =
+        new ConnectionTerms(RATE, Optional.empty(), Set.of(), bonded, Optional.empty(), false);
+    assertFalse(run(terms).contains("--admit"));
+    assertTrue(run(terms).contains("Warning: --admit has no effect on chain 102"));
+    assertFalse(run(USUAL).contains("--admit"));
+  }
+
+  @Test
   void aDeletedSetIsForeignUnlessItHasExpired() throws IOException {
     run(USUAL);
     algorand.epoch = 2;
