@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.c3b.receive.ServeBudget;
+import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.certify.Attestations;
 import dev.mallard.certify.RenewedCertificate;
@@ -21,6 +22,7 @@ import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.store.BridgeStore;
@@ -298,6 +300,29 @@ class PendingEntriesTest {
 
     assertEquals(33, status().held());
     assertEquals(List.of(), node.faults);
+  }
+
+  @Test
+  @Tag("EPOCH-8")
+  void anotherPeersForgedCopyDoesNotDisplaceABundleThatAwaitsRenewal() {
+    chain.accepted = 1;
+    chain.epoch = Epoch.FIRST.next();
+    nextBlock();
+    offer(1);
+
+    BuiltBundle bundle = BUNDLES.getFirst();
+    Certificate old = sources.certificate(bundle, 0);
+    Certificate forged =
+        new Certificate(old.attestation().withEpoch(chain.epoch), old.signers(), old.signatures());
+    var copy =
+        new PeerMessage.BundleMessage(
+            new OfferedBundle(bundle.header(), bundle.body(), forged), 0, 0);
+    ReplicaId peer = new ReplicaId(INCOMING.destination(), Validators.key(2).address());
+    assertTrue(node.replica.destination().onBundle(peer, copy, () -> {}));
+    node.settle();
+    reSignFor(2);
+
+    assertEquals(1, status().held());
   }
 
   @Test

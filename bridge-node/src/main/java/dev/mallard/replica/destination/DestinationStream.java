@@ -186,7 +186,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
               && journal.hasCapacity(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
             if (!renewing.isEmpty()
                 && verifier.hasTrustedSigners(message.bundle().proof().attestation())) {
-              renewing.drop(message.bundle().header().sequence());
+              renewing.dropCopyOf(from, message.bundle().header().sequence());
             }
             step(new Input.BundleOffered(from, message.bundle()));
           }

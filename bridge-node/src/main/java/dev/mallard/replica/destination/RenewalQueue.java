@@ -2,6 +2,7 @@ package dev.mallard.replica.destination;
 
 import dev.mallard.c3b.Effect;
 import dev.mallard.c3b.receive.ServeBudget;
+import dev.mallard.stake.ReplicaId;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -46,7 +47,18 @@ final class RenewalQueue {
     return waiting.isEmpty();
   }
 
-  void drop(long sequence) {
+  /**
+   * Drops a peer's copy of a bundle, which that peer is replacing. Another peer's copy stays,
+   * because the replacement is unverified.
+   */
+  void dropCopyOf(ReplicaId peer, long sequence) {
+    Effect.VerifyBundle copy = waiting.get(sequence);
+    if (copy != null && copy.from().equals(peer)) {
+      drop(sequence);
+    }
+  }
+
+  private void drop(long sequence) {
     Effect.VerifyBundle dropped = waiting.remove(sequence);
     if (dropped != null) {
       refuse.accept(dropped);
