@@ -1,8 +1,11 @@
 package dev.mallard.algorand.connect;
 
+import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
@@ -38,6 +41,7 @@ final class SourceRules {
   static List<Finding> check(ChainView source, ChainView destination) throws IOException {
     SourceRules rules = new SourceRules("stream " + source.id() + "-" + destination.id());
     if (source.hasOpening()) {
+      rules.checkOutbox(source.descriptor());
       rules.checkLimits(source, destination.id());
       rules.checkOpening(source, destination);
     } else {
@@ -46,6 +50,17 @@ final class SourceRules {
           "deploy the current version there, and see `mallard migrate`");
     }
     return List.copyOf(rules.findings);
+  }
+
+  /** The Inbox demands every payload of an Outbox whose address is an application's ([AVM-4]). */
+  private void checkOutbox(ChainDescriptor source) {
+    if (!(source instanceof AlgorandChainFile)
+        && ShortAddresses.applicationId(source.outbox()).isPresent()) {
+      refuse(
+          ("the Outbox's address on chain " + source.id() + " begins with 12 zero bytes, as an")
+              + " Algorand application's does, so an oversized message would block the stream",
+          "deploy again there, with `mallard deploy`");
+    }
   }
 
   private void checkLimits(ChainView source, RsmId destination) throws IOException {

@@ -56,6 +56,12 @@ final class SourceRulesTest {
   }
 
   @Test
+  void anEvmOutboxMustNotLookLikeAnApplication() throws IOException {
+    source.outbox = BridgeAddress.fromHex("0x" + "00".repeat(12) + "ff".repeat(8));
+    assertFound(Severity.ERROR, "begins with 12 zero bytes");
+  }
+
+  @Test
   void theFirstSetMustNotHaveExpired() throws IOException {
     source.epoch = 1;
     algorand.now = FakeChain.TRUSTING_SECONDS;

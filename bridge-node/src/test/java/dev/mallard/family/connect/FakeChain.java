@@ -44,6 +44,7 @@ public final class FakeChain implements ChainView, ConnectionSide {
   public long epoch;
   public long oldestStoredEpoch = 1;
   public long now;
+  public BridgeAddress outbox = BridgeAddress.fromHex("0x" + "b0".repeat(20));
 
   private final RsmId id;
   private final BridgeAddress address;
@@ -66,7 +67,7 @@ public final class FakeChain implements ChainView, ConnectionSide {
   @Override
   public ChainDescriptor descriptor() {
     return new ChainFile(
-        id, URI.create("http://unused.invalid"), address, address, address, address, 1, List.of());
+        id, URI.create("http://unused.invalid"), outbox, address, address, address, 1, List.of());
   }
 
   @Override
