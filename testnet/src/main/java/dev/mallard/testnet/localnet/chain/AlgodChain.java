@@ -60,11 +60,16 @@ public final class AlgodChain extends LocalChain {
   private static final Duration ASSEMBLY_TIME = Duration.ofMillis(100);
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final String TOKEN_FILE = "algod.token";
+
+  /**
+   * With the default key dilution of 10,000, an algod rewrites megabytes of keys in every round.
+   */
   private static final String TEMPLATE =
       """
       {
         "Genesis": {
           "NetworkName": "mallard", "RewardsPoolBalance": 0, "LastPartKeyRound": LAST_ROUND,
+          "PartKeyDilution": 100,
           "Wallets": [
             {"Name": "voter0", "Stake": 15, "Online": true},
             {"Name": "voter1", "Stake": 15, "Online": true},

@@ -31,11 +31,15 @@ public final class DevAlgod implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofMinutes(2);
   private static final JsonMapper JSON = new JsonMapper();
 
+  /**
+   * With the default key dilution of 10,000, an algod rewrites megabytes of keys in every round.
+   */
   private static final String TEMPLATE =
       """
       {
         "Genesis": {
           "NetworkName": "mallard", "DevMode": DEV_MODE, "RewardsPoolBalance": 0, "LastPartKeyRound": 100,
+          "PartKeyDilution": 100,
           "Wallets": [
             {"Name": "online", "Stake": 50, "Online": true},
             {"Name": "faucet", "Stake": 50, "Online": false}
@@ -50,7 +54,8 @@ public final class DevAlgod implements AutoCloseable {
       """
       {
         "EndpointAddress": "localhost:0", "NetAddress": "", "DNSBootstrapID": "",
-        "EnableP2P": false, "EnableMetricReporting": false, "EnableDeveloperAPI": true
+        "EnableP2P": false, "EnableMetricReporting": false, "EnableDeveloperAPI": true,
+        "DeadlockDetection": -1, "DisableLedgerLRUCache": true
       }
       """;
 
