@@ -2,6 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TextFile;
+import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -156,8 +157,9 @@ public final class BridgeOptions extends CommandSupport {
   /**
    * Reads the chain files given with {@code --chain}, or else those in the folder; the result may
    * be empty. A second file for the same deployment is skipped, because {@code mallard init} copies
-   * chain files. A second file with different contracts on the same chain is an error, or a warning
-   * for {@link #COMMANDS_USING_FIRST_DEPLOYMENT}.
+   * chain files; but if its URL has an API token, it replaces a public URL. A second file with
+   * different contracts on the same chain is an error, or a warning for {@link
+   * #COMMANDS_USING_FIRST_DEPLOYMENT}.
    */
   public List<ChainDescriptor> findDescriptors() throws IOException {
     List<ChainDescriptor> chains = new ArrayList<>();
@@ -168,9 +170,15 @@ public final class BridgeOptions extends CommandSupport {
         chains.add(chain);
       } else if (!earlier.get().outbox().equals(chain.outbox())) {
         ignoreOrRefuse(file, chain);
+      } else if (lacksTokenOf(earlier.get(), chain)) {
+        chains.set(chains.indexOf(earlier.get()), earlier.get().withPrivateRpc(chain.rpc()));
       }
     }
     return chains;
+  }
+
+  private static boolean lacksTokenOf(ChainDescriptor first, ChainDescriptor copy) {
+    return first.rpc().equals(first.publicRpc()) && TokenUrl.token(copy.rpc()).isPresent();
   }
 
   /** Returns the EVM chains among {@link #findDescriptors}. */
