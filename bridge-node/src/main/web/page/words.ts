@@ -28,6 +28,14 @@ export function outcomeOf({ state, outcome, transfer }: Message): 'executed' | '
   return known === 'executed' && transfer?.waits ? undefined : known;
 }
 
+/** The longest payload that Algorand can return to its sender with a failure. */
+const RETURNED_BYTES_MAX = 3_962;
+
+/** Whether a failure reaches the sender's callback only through a claim. Nodes do not track claims. */
+function needsClaim({ destinationFamily, wantsReceipt, payloadBytes = 0 }: Message): boolean {
+  return destinationFamily === 'algorand' && !!wantsReceipt && payloadBytes > RETURNED_BYTES_MAX;
+}
+
 export function storyOf(deployment: Deployment, message: Shown): Story {
   const { transfer, state, wantsReceipt, untakenAnswer, error } = message;
   const outcome = outcomeOf(message);
@@ -43,7 +51,7 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
   const last = steps[3] as Step;
   if (isBad) last.state = 'bad';
   else if (transfer?.waits) last.state = 'waits';
-  if (isBad && (transfer || wantsReceipt) && error?.name !== 'Cancelled') {
+  if (isBad && (transfer || wantsReceipt) && error?.name !== 'Cancelled' && !needsClaim(message)) {
     const isHeldUp = transfer?.waits || untakenAnswer;
     const isDone = at('receipt') && !isHeldUp;
     const label = !transfer ? 'Sender told' : isDone ? 'Refunded' : 'Refund';
@@ -84,7 +92,9 @@ function tell(
     return { mood: 'good', headline: 'Arrived', text };
   }
   if (isBad && !transfer) {
-    return { mood: 'bad', headline: outcome === 'expired' ? 'Came too late' : `${destination} refused it`, text: why };
+    const claim = `Its payload is too long for Algorand, so its sender is told only by a claim: mallard claim ${message.id}`;
+    const text = needsClaim(message) ? `${why} ${claim}` : why;
+    return { mood: 'bad', headline: outcome === 'expired' ? 'Came too late' : `${destination} refused it`, text };
   }
   if (isBad && isReported)
     return { mood: 'bad', headline: 'Refunded', text: `${why} Everything is back on ${source}.` };
@@ -113,9 +123,11 @@ function tellWaiting({ why, untilMillis }: Waits, chain: string, refusal: string
   };
 }
 
-export function reasonOf({ error, reason }: Message): string {
+export function reasonOf({ error, reason, destinationFamily }: Message): string {
+  // Algorand's Inbox gives its own reasons in the same form as a recipient.
+  const author = destinationFamily === 'algorand' ? 'The Inbox or the recipient' : 'The recipient';
   // Whoever wrote the recipient chooses these words. They are plain ASCII, so that they can't end the quotes.
-  if (error?.name === 'Error') return `The recipient says: “${error.text.replace(/^it says: /, '')}”.`;
+  if (error?.name === 'Error') return `${author} says: “${error.text.replace(/^it says: /, '')}”.`;
   return sentence(error?.text ?? reason ?? 'Its recipient gave no reason');
 }
 

@@ -253,6 +253,24 @@ test('a bridge with Algorand opens on the explorer, and uses Algorand’s notati
   await close(page);
 });
 
+test('a failure on Algorand does not blame the recipient, and names the claim that a long payload needs', async () => {
+  const error = { name: 'Error', text: 'it says: the payload is too long', data: '0x' };
+  for (const [payloadBytes, needsClaim] of [
+    [3_962, false],
+    [3_963, true],
+  ]) {
+    const page = await openPage(browser, node.url);
+    await showAlgorand(page, node.url, { state: 'failed', wantsReceipt: true, error, payloadBytes });
+    await page.goto(`${node.url}/#/message/31338-31337-1`);
+    await page.getByText('“the payload is too long”').waitFor(PATIENCE);
+    const text = await page.locator('body').innerText();
+    assert.match(text, /The Inbox or the recipient says/);
+    assert.equal(text.includes('mallard claim 31338-31337-1'), needsClaim);
+    assert.equal(text.includes('Sender told'), !needsClaim);
+    await close(page);
+  }
+});
+
 test('the client addresses applications on Algorand, but does not sign there', async () => {
   const recipient = client.applicationAddress(1004);
   assert.equal(recipient, `0x${'3ec'.padStart(40, '0')}`);

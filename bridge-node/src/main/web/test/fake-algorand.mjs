@@ -13,7 +13,8 @@ function messageOf(stream, fields) {
   return { id: `${stream}-1`, stream, stages, sender: CONTRACT, recipient: CONTRACT, ...common, ...fields };
 }
 
-export async function showAlgorand(page, url) {
+/** @param changes fields that replace those of the message to Algorand */
+export async function showAlgorand(page, url, changes = {}) {
   const read = (path) => fetch(`${url}/v1/${path}`).then((response) => response.json());
   const [deployment, status] = await Promise.all([read('deployment'), read('status')]);
   const nativeToken = { symbol: 'ALGO', name: 'Algo', decimals: 6 };
@@ -24,21 +25,23 @@ export async function showAlgorand(page, url) {
     destinationFamily: 'algorand',
     recipient: numberToHex(1004, { size: 20 }),
     display: { recipient: '1004', deliveryTransaction: TRANSACTION },
+    ...changes,
   });
   const costs = { source: { gasUsed: 0, messages: 1 }, delivery: { gasUsed: 187_530, messages: 1 } };
   const details = { payload: '0x6869', gasLimit: 50_000, fee: '130040', display: { sender: ACCOUNT }, ...costs };
   const found = { [ACCOUNT]: [outgoing], [TRANSACTION]: [outgoing], 1004: [incoming], '': [incoming, outgoing] };
   await page.route('**/v1/**', (route) => {
     const { pathname, searchParams: query } = new URL(route.request().url());
-    if (pathname.endsWith('/events')) return route.fulfill({ body: `data: ${JSON.stringify(outgoing)}\n\n` });
+    const shown = pathname.includes(incoming.id) ? incoming : outgoing;
+    if (pathname.endsWith('/events')) return route.fulfill({ body: `data: ${JSON.stringify(shown)}\n\n` });
     const messages = found[query.get('tx') ?? query.get('account') ?? ''] ?? [];
     const json = {
       '/v1/deployment': { ...deployment, tokens: [] },
       '/v1/status': status,
       '/v1/messages': { messages },
       '/v1/messages/search': { messages },
-      [`/v1/messages/${outgoing.id}`]: outgoing,
-      [`/v1/messages/${outgoing.id}/details`]: details,
+      [`/v1/messages/${shown.id}`]: shown,
+      [`/v1/messages/${shown.id}/details`]: details,
     }[pathname];
     return json ? route.fulfill({ json }) : route.continue();
   });
