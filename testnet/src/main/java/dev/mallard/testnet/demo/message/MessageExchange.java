@@ -5,14 +5,13 @@ import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Sends messages between the two chains of a network, and reads both streams. */
 final class MessageExchange implements AutoCloseable {
   private final NetworkState state;
   private final List<MessageUser> users;
-  private final Queue<MessageOrder> submitted = new ConcurrentLinkedQueue<>();
+  private final List<MessageOrder> submitted = new CopyOnWriteArrayList<>();
 
   /** Deploys a recipient on each chain. */
   MessageExchange(NetworkState state) throws IOException {
