@@ -28,14 +28,6 @@ export function outcomeOf({ state, outcome, transfer }: Message): 'executed' | '
   return known === 'executed' && transfer?.waits ? undefined : known;
 }
 
-/** The longest payload that Algorand can return to its sender with a failure. */
-const RETURNED_BYTES_MAX = 3_962;
-
-/** Whether a failure reaches the sender's callback only through a claim. Nodes do not track claims. */
-function needsClaim({ destinationFamily, wantsReceipt, payloadBytes = 0 }: Message): boolean {
-  return destinationFamily === 'algorand' && !!wantsReceipt && payloadBytes > RETURNED_BYTES_MAX;
-}
-
 export function storyOf(deployment: Deployment, message: Shown): Story {
   const { transfer, state, wantsReceipt, untakenAnswer, error } = message;
   const outcome = outcomeOf(message);
@@ -51,7 +43,7 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
   const last = steps[3] as Step;
   if (isBad) last.state = 'bad';
   else if (transfer?.waits) last.state = 'waits';
-  if (isBad && (transfer || wantsReceipt) && error?.name !== 'Cancelled' && !needsClaim(message)) {
+  if (isBad && (transfer || wantsReceipt) && error?.name !== 'Cancelled' && !message.isReportedByClaim) {
     const isHeldUp = transfer?.waits || untakenAnswer;
     const isDone = at('receipt') && !isHeldUp;
     const label = !transfer ? 'Sender told' : isDone ? 'Refunded' : 'Refund';
@@ -93,7 +85,7 @@ function tell(
   }
   if (isBad && !transfer) {
     const claim = `Its payload is too long for Algorand, so its sender is told only by a claim: mallard claim ${message.id}`;
-    const text = needsClaim(message) ? `${why} ${claim}` : why;
+    const text = message.isReportedByClaim ? `${why} ${claim}` : why;
     return { mood: 'bad', headline: outcome === 'expired' ? 'Came too late' : `${destination} refused it`, text };
   }
   if (isBad && isReported)

@@ -255,12 +255,9 @@ test('a bridge with Algorand opens on the explorer, and uses Algorand’s notati
 
 test('a failure on Algorand does not blame the recipient, and names the claim that a long payload needs', async () => {
   const error = { name: 'Error', text: 'it says: the payload is too long', data: '0x' };
-  for (const [payloadBytes, needsClaim] of [
-    [3_962, false],
-    [3_963, true],
-  ]) {
+  for (const needsClaim of [false, true]) {
     const page = await openPage(browser, node.url);
-    await showAlgorand(page, node.url, { state: 'failed', wantsReceipt: true, error, payloadBytes });
+    await showAlgorand(page, node.url, { state: 'failed', wantsReceipt: true, error, isReportedByClaim: needsClaim });
     await page.goto(`${node.url}/#/message/31338-31337-1`);
     await page.getByText('“the payload is too long”').waitFor(PATIENCE);
     const text = await page.locator('body').innerText();

@@ -32,6 +32,11 @@ public interface ChainTraits {
     return true;
   }
 
+  /** Returns the longest payload whose failure reaches its sender without a claim ([AVM-4]). */
+  default int answeredBytesMax() {
+    return Integer.MAX_VALUE;
+  }
+
   /** Returns the configuration key that lists the chain's nodes. */
   default String rpcKey() {
     return "chain.rpc-urls";

@@ -826,6 +826,11 @@ components:
         isRetryable:
           type: boolean
           description: Present if the message failed and was sent as retryable (flag 16). Its details include the retry deadline. Algorand keeps no failed message.
+        isReportedByClaim:
+          type: boolean
+          description: |
+            Present if the sender asked for the outcome of a payload that is too long for Algorand to return. The message fails,
+            and the sender's callback runs only after `mallard claim ID`. Nodes do not track claims, so the field stays afterwards.
         payloadBytes: { type: integer }
         sourceTransaction: { type: string }
         deliveryTransaction: { type: string }

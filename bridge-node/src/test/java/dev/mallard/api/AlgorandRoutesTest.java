@@ -79,17 +79,27 @@ final class AlgorandRoutesTest {
   /** Returns a message with FLAG_KEEP that its recipient has rejected with plain text. */
   private static MessageRecord failed(
       StreamId stream, BridgeAddress sender, BridgeAddress recipient) {
+    return failed(stream, 1, sender, recipient, OutboxEntry.KEEP, 5);
+  }
+
+  private static MessageRecord failed(
+      StreamId stream,
+      long index,
+      BridgeAddress sender,
+      BridgeAddress recipient,
+      int flags,
+      int payloadBytes) {
     Optional<Hash32> transaction = Optional.of(FakeMessageIndex.TRANSACTION);
     return new MessageRecord(
         stream,
-        1,
+        index,
         1,
         1,
         Bytes.wrap(sender.toBytes()),
         Bytes.wrap(recipient.toBytes()),
-        OutboxEntry.KEEP,
+        flags,
         0,
-        5,
+        payloadBytes,
         Optional.empty(),
         transaction,
         new MessageOutcome(
@@ -126,6 +136,24 @@ final class AlgorandRoutesTest {
       assertEquals("algorand", incoming.getString("destinationFamily"));
       assertFalse(incoming.containsKey("sourceFamily"));
     }
+  }
+
+  @Test
+  void aFailureThatAlgorandCannotAnswerIsReportedByAClaim() throws Exception {
+    try (RestFixture rest = start()) {
+      assertTrue(isReportedByClaim(rest, OUT.reverse(), 2, OutboxEntry.RECEIPT, 3_963));
+      assertTrue(isReportedByClaim(rest, OUT.reverse(), 3, OutboxEntry.REFUND, 3_963));
+      assertFalse(isReportedByClaim(rest, OUT.reverse(), 4, OutboxEntry.RECEIPT, 3_962));
+      assertFalse(isReportedByClaim(rest, OUT.reverse(), 5, 0, 3_963));
+      assertFalse(isReportedByClaim(rest, OUT, 6, OutboxEntry.RECEIPT, 3_963));
+    }
+  }
+
+  private static boolean isReportedByClaim(
+      RestFixture rest, StreamId stream, long index, int flags, int payloadBytes) throws Exception {
+    MessageRecord message = failed(stream, index, APPLICATION, APPLICATION, flags, payloadBytes);
+    rest.view().index().insert(message);
+    return rest.json("/v1/messages/" + message.id()).containsKey("isReportedByClaim");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.spi.Notation;
@@ -28,6 +29,11 @@ final class AlgorandTraits implements ChainTraits {
   @Override
   public boolean keepsFailedMessages() {
     return false;
+  }
+
+  @Override
+  public int answeredBytesMax() {
+    return new AlgorandMessages().answeredBytesMax().orElseThrow();
   }
 
   @Override

@@ -41,6 +41,7 @@ public record MessageJson(
     boolean isSystem,
     Optional<String> deadlineAt,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isRetryable,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isReportedByClaim,
     long payloadBytes,
     Optional<Transfer> transfer,
     Optional<Hash32> sourceTransaction,
@@ -105,6 +106,7 @@ public record MessageJson(
         message.has(OutboxEntry.SYSTEM),
         Json.unlessZero(message.deadlineSeconds()).map(Json::timeOfSeconds),
         message.isRetryable(),
+        isReportedByClaim(message, destination),
         message.payloadBytes(),
         message.transfer().map(transfer -> transferOf(transfer, message)),
         message.sourceTransaction(),
@@ -125,6 +127,12 @@ public record MessageJson(
         || transfer
             .filter(t -> List.of(t.sender(), t.recipient(), t.refundTo()).contains(account))
             .isPresent();
+  }
+
+  private static boolean isReportedByClaim(MessageRecord message, ChainTraits destination) {
+    return !message.has(OutboxEntry.SYSTEM)
+        && message.has(OutboxEntry.RECEIPT | OutboxEntry.REFUND)
+        && message.payloadBytes() > destination.answeredBytesMax();
   }
 
   private static Optional<Failure> error(MessageRecord message, BridgeGuide guide) {
