@@ -242,9 +242,9 @@ public final class MessageLifecycle {
     lines.addAll(table.lines());
     fields.forEach(
         (name, value) -> lines.add("  " + name + ": " + display.getOrDefault(name, value)));
-    // The command supports only pairs of EVM chains, for which nodes name no family.
+    // The command retries only on EVM chains, for which nodes name no family.
     String retry =
-        !fields.containsKey("sourceFamily") && !fields.containsKey("destinationFamily")
+        !fields.containsKey("sourceFamily")
             ? "`mallard retry " + id + "`"
             : "the method `retry` of the source's Inbox";
     untakenAnswer.ifPresent(answer ->

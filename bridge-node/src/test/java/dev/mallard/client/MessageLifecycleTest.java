@@ -25,10 +25,21 @@ final class MessageLifecycleTest {
         """);
     List<String> lines = lifecycle.lines();
     assertTrue(lines.contains("  recipient: 1001"), lines::toString);
-    assertFalse(lines.toString().contains("mallard retry"), lines::toString);
+    assertTrue(lines.toString().contains("mallard retry"), lines::toString);
     assertEquals(
         "{destinationFamily=\"algorand\", display={\"recipient\":\"1001\"}, recipient=\"0x03e9\"}",
         lifecycle.summary().fields().toString());
+  }
+
+  @Test
+  void anAnswerThatAlgorandKeepsIsLeftToItsInbox() {
+    add(
+        "a",
+        """
+        {"stages": [{"stage": "sent", "millis": 1}], "untakenAnswer": "2-1-3", "sourceFamily": "algorand"}
+        """);
+    String text = lifecycle.lines().toString();
+    assertTrue(text.contains("retry 2-1-3 with the method `retry`"), text);
   }
 
   @Test

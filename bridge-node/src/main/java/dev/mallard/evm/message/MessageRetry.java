@@ -1,7 +1,9 @@
 package dev.mallard.evm.message;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.SentSearch;
@@ -10,12 +12,16 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.message.Arrival;
+import dev.mallard.family.message.Lookup;
+import dev.mallard.family.message.MessageReader;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.Log;
 
 /**
  * Retries an entry that an Inbox has stored after a failure. That is either a message whose sender
@@ -31,14 +37,17 @@ public final class MessageRetry {
 
   private final WritableChain destinationChain;
   private final Inbox inbox;
-  private final Sent sent;
+  private final MessageId id;
+  private final OutboxEntry entry;
   private final RemoteFunctionCall<?> call;
 
-  private MessageRetry(Sent sent, WritableChain destination) {
+  private MessageRetry(MessageId id, OutboxEntry entry, WritableChain destination) {
     this.destinationChain = destination;
     this.inbox = destination.inbox();
-    this.sent = sent;
-    this.call = inbox.retry(BigInteger.valueOf(sent.stream().source().value()), sent.forInbox());
+    this.id = id;
+    this.entry = entry;
+    this.call =
+        inbox.retry(BigInteger.valueOf(id.stream().source().value()), InboxCalls.entry(entry));
   }
 
   /**
@@ -52,7 +61,7 @@ public final class MessageRetry {
   public static Optional<TransactionPlan> plan(
       MessageId id, WritableChain source, WritableChain destination) throws IOException {
     Sent sent = SentSearch.of(id, source);
-    MessageRetry message = new MessageRetry(sent, destination);
+    MessageRetry message = new MessageRetry(id, sent.entry(), destination);
     // If the message cannot be retried, the error is postponed: a retry of its receipt on the
     // source may still be possible.
     Optional<String> obstacle = Optional.empty();
@@ -62,16 +71,10 @@ public final class MessageRetry {
         return Optional.of(message.toPlan("retry message " + id));
       }
     }
-    Optional<MessageRetry> response = unhandledResponse(id, source, destination);
-    if (response.isPresent()) {
-      String name = "the response to " + id + " (message " + response.get().sent.id() + ")";
-      Optional<String> refusal = response.get().obstacle();
-      if (refusal.isEmpty()) {
-        return Optional.of(response.get().toPlan("retry " + name));
-      }
-      if (obstacle.isEmpty()) {
-        throw new IOException(name + " cannot be retried: " + refusal.get());
-      }
+    Optional<MessageRetry> response =
+        unhandledResponse(id, source, new EvmMessageReader(destination));
+    if (response.isPresent() && (obstacle.isEmpty() || response.get().obstacle().isEmpty())) {
+      return Optional.of(response.get().planAsResponseTo(id));
     }
     if (obstacle.isPresent()) {
       throw new IOException("message " + id + " cannot be retried: " + obstacle.get());
@@ -80,20 +83,57 @@ public final class MessageRetry {
     return Optional.empty();
   }
 
+  /**
+   * Returns a plan that retries the response to a message whose destination is of any family.
+   *
+   * @return empty if the source keeps no response to the message
+   * @throws IOException with the reason, if the response cannot be read or retried
+   */
+  public static Optional<TransactionPlan> planResponse(
+      MessageId id, WritableChain source, MessageReader destination) throws IOException {
+    if (id.index() > new EvmMessageReader(source).sentTo(id.stream().destination())) {
+      throw new IOException("message " + id + " has not been sent: check the ID");
+    }
+    Optional<MessageRetry> response = unhandledResponse(id, source, destination);
+    return response.isEmpty() ? Optional.empty() : Optional.of(response.get().planAsResponseTo(id));
+  }
+
+  private TransactionPlan planAsResponseTo(MessageId message) throws IOException {
+    String name = describeResponse(message, id);
+    Optional<String> refusal = obstacle();
+    if (refusal.isPresent()) {
+      throw new IOException(name + " cannot be retried: " + refusal.get());
+    }
+    return toPlan("retry " + name);
+  }
+
+  private static String describeResponse(MessageId message, MessageId response) {
+    return "the response to " + message + " (message " + response + ")";
+  }
+
   private static Optional<MessageRetry> unhandledResponse(
-      MessageId id, WritableChain source, WritableChain destination) throws IOException {
-    BigInteger index = BigInteger.valueOf(id.index());
-    Optional<Inbox.AnswerReceivedEventResponse> unhandled =
+      MessageId id, WritableChain source, MessageReader destination) throws IOException {
+    BigInteger remote = BigInteger.valueOf(id.stream().destination().value());
+    Optional<Log> unhandled =
         source
-            .events(source.inbox(), Inbox.ANSWERRECEIVED_EVENT, destination.number(), index)
+            .events(
+                source.inbox(), Inbox.ANSWERRECEIVED_EVENT, remote, BigInteger.valueOf(id.index()))
             .newest()
-            .map(Inbox::getAnswerReceivedEventFromLog)
-            .filter(answer -> !answer.handled);
+            .filter(log -> !Inbox.getAnswerReceivedEventFromLog(log).handled);
     if (unhandled.isEmpty()) {
       return Optional.empty();
     }
-    MessageId back = new MessageId(id.stream().reverse(), unhandled.get().entry.longValueExact());
-    MessageRetry response = new MessageRetry(SentSearch.of(back, destination), source);
+    long index = Inbox.getAnswerReceivedEventFromLog(unhandled.get()).entry.longValueExact();
+    MessageId back = new MessageId(id.stream().reverse(), index);
+    Instant arrived = new EvmMessageReader(source).locationOf(unhandled.get()).at();
+    Lookup<OutboxEntry> lookup = destination.entry(back, Optional.of(arrived));
+    if (!(lookup instanceof Lookup.Found<OutboxEntry>(OutboxEntry sent))) {
+      throw new IOException(
+          describeResponse(id, back)
+              + " cannot be read: "
+              + lookup.obstacle().orElse("chain " + remote + " does not show it as sent"));
+    }
+    MessageRetry response = new MessageRetry(back, sent, source);
     return response.isKept() ? Optional.of(response) : Optional.empty();
   }
 
@@ -137,12 +177,16 @@ public final class MessageRetry {
     }
   }
 
+  private BigInteger keptUntil() throws IOException {
+    return SentSearch.keptUntil(inbox, id.stream().source(), entry);
+  }
+
   private boolean isKept() throws IOException {
-    return sent.keptUntil(inbox).signum() > 0;
+    return keptUntil().signum() > 0;
   }
 
   private Optional<String> obstacle() throws IOException {
-    BigInteger until = sent.keptUntil(inbox);
+    BigInteger until = keptUntil();
     if (until.compareTo(ChainTime.now(destinationChain.chain())) < 0) {
       return Optional.of("the Inbox kept it only until " + ChainTime.instant(until));
     }

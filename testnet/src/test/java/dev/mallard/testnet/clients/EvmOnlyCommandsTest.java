@@ -69,7 +69,6 @@ final class EvmOnlyCommandsTest {
         "pause --at 9",
         "resume --at 9",
         "deliver 1-9-1",
-        "retry 1-9-1",
         "retry 9-1-1",
         "release --at 9",
         "release 1-9-1",
@@ -83,6 +82,12 @@ final class EvmOnlyCommandsTest {
     writeEvmChain(2);
     String output = new FolderCli(temp).expect(1, command);
     assertTrue(output.strip().endsWith(REFUSAL), output);
+  }
+
+  @Test
+  void retryOfAMessageToAlgorandAsksItsAlgod() throws IOException {
+    FolderCli cli = new FolderCli(temp);
+    cli.expect(1, "retry 1-9-1" + cli.keyOptions(0), "algod at ");
   }
 
   @Test

@@ -10,6 +10,9 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.MessageRetry;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.message.MessageReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +46,27 @@ public final class RetryCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     MessageId id = messageId(text);
+    Optional<ChainDescriptor> otherFamily =
+        ChainDescriptor.find(bridge.skipped(), id.stream().destination());
+    return otherFamily.isPresent() ? retryResponse(id, otherFamily.get()) : retry(id);
+  }
+
+  private int retryResponse(MessageId id, ChainDescriptor destination) throws IOException {
+    ChainFile source = bridge.named(id.stream().source());
+    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()));
+        MessageReader reader = Families.of(destination).messages().open(destination)) {
+      Optional<TransactionPlan> retry = MessageRetry.planResponse(id, chains.open(source), reader);
+      if (retry.isEmpty()) {
+        println(
+            ("Chain " + source.id() + " keeps no response to " + id)
+                + (": there is nothing to retry. For its outcome:  mallard message " + id));
+        return ExitCode.OK;
+      }
+      return options.execute(retry.get()).exitCode();
+    }
+  }
+
+  private int retry(MessageId id) throws IOException {
     List<ChainFile> files = bridge.of(id);
     try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
       List<WritableChain> ends = chains.open(files);
