@@ -189,11 +189,25 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
           "--fund: --key is the bridge key itself; fund " + address + " from another account");
     }
     return plan(
-        step(
+        new Step(
             "send " + algo(missing) + " to " + address + ", which pays for deliveries",
-            missing,
+            missing + FEE,
             () -> chain.algod().account(address).amount() >= target,
-            List.of(Transaction.pay(owner.signer(), address, missing))));
+            () -> fund(address, target, missing)));
+  }
+
+  /**
+   * Tops up an account. An interrupted command's payment may have arrived since planning, or may
+   * still be in the pool: the lease allows one payment for each starting balance.
+   */
+  private void fund(Address address, long target, long paymentMax) throws IOException {
+    long balance = chain.algod().account(address).amount();
+    if (balance < target) {
+      Bytes32 lease =
+          Sha512t256.hash("MallardFund", Bytes.wrap(key.toBytes()), Bytes.ofUnsignedLong(balance));
+      long payment = Math.min(paymentMax, target - balance);
+      send(List.of(Transaction.pay(owner.signer(), address, payment).withLease(lease)));
+    }
   }
 
   @Override
