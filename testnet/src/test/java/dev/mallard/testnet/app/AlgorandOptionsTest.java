@@ -181,6 +181,17 @@ final class AlgorandOptionsTest {
   }
 
   @Test
+  void aKeyCannotBeBothAdmittedAndLeftOut() {
+    assertUsageError(
+        "both name " + EVM_ACCOUNT,
+        "connect",
+        folder.resolve("a.toml").toString(),
+        folder.resolve("b.toml").toString(),
+        "--admit=" + EVM_ACCOUNT,
+        "--leave-out=" + EVM_ACCOUNT);
+  }
+
+  @Test
   void anUnfundedAccountGetsThePlanAndNoFile() {
     assertContains(
         TestCli.runFailing(deploy("--chain-id 7")),

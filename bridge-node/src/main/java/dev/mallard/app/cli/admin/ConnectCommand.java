@@ -115,6 +115,9 @@ public final class ConnectCommand extends BaseCommand {
     require(
         weiPerGas == null || weiPerGas.signum() >= 0,
         "--wei-per-gas " + weiPerGas + " is negative");
+    for (BridgeAddress key : admittedKeys) {
+      require(!excludedKeys.contains(key), "--admit and --leave-out both name " + key.toHex());
+    }
     for (List<Path> pair : List.of(files, files.reversed())) {
       Optional<LedgerFile> ledger = LedgerFile.read(pair.getLast());
       if (ledger.isPresent()) {
