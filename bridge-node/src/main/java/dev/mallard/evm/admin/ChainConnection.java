@@ -25,7 +25,6 @@ import dev.mallard.family.chain.Currency;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.Stages;
-import dev.mallard.family.connect.TrustedSet;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -89,17 +88,14 @@ public final class ChainConnection {
    * @throws IOException if the chain files disagree with the chains
    */
   public TransactionPlan plan(WritableChain remote, BigInteger weiPerGas) throws IOException {
-    TransactionPlan next = planOpening(remote);
-    if (!next.steps().isEmpty()) {
-      return next;
-    }
-    ChainView here = new EvmChainView(local);
     ChainView there = new EvmChainView(remote);
-    Optional<Stages.FirstSet> set = Stages.setToRegister(here, there);
-    if (set.isPresent()) {
-      return planRegistration(there, set.get());
-    }
-    return TrustedSet.areBothValid(here, there) ? planBinding(remote, weiPerGas) : next;
+    return Stages.planNext(
+            new EvmChainView(local),
+            there,
+            planOpening(remote),
+            set -> planRegistration(there, set),
+            () -> planBinding(remote, weiPerGas))
+        .orElseGet(() -> local.plan(List.of()));
   }
 
   /**

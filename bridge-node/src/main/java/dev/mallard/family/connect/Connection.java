@@ -165,18 +165,13 @@ public final class Connection {
   }
 
   private Optional<Plan> planNextStage(ConnectionSide side, MessagePrice price) throws IOException {
-    Plan opening = planOpening(side, price);
-    if (!opening.descriptions().isEmpty()) {
-      return Optional.of(opening);
-    }
     ChainView remote = remoteOf(side);
-    Optional<Stages.FirstSet> set = Stages.setToRegister(side.view(), remote);
-    if (set.isPresent()) {
-      return Optional.of(side.planRegistration(remote, set.get()));
-    }
-    return TrustedSet.areBothValid(side.view(), remote)
-        ? Optional.of(planLastStage(side, price))
-        : Optional.empty();
+    return Stages.planNext(
+        side.view(),
+        remote,
+        planOpening(side, price),
+        set -> side.planRegistration(remote, set),
+        () -> planLastStage(side, price));
   }
 
   /** Compares the chains again first, because the other administrator may have acted meanwhile. */

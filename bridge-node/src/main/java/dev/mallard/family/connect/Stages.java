@@ -2,6 +2,7 @@ package dev.mallard.family.connect;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -80,8 +81,40 @@ public final class Stages {
         && !remote.isOpenInFinalBlock(local.id());
   }
 
+  /** Plans the second stage. */
+  @FunctionalInterface
+  public interface Registration<P> {
+    /** Returns the plan that registers the set. */
+    P plan(FirstSet set) throws IOException;
+  }
+
+  /** Plans the third stage. */
+  @FunctionalInterface
+  public interface LastStage<P> {
+    /** Returns the stage's remaining steps. */
+    P plan() throws IOException;
+  }
+
+  /**
+   * Returns the plan of the stage that the local chain can take now, or empty if it must wait.
+   *
+   * @param opening the remaining steps of the first stage
+   */
+  public static <P extends Plan> Optional<P> planNext(
+      ChainView local, ChainView remote, P opening, Registration<P> registration, LastStage<P> last)
+      throws IOException {
+    if (!opening.descriptions().isEmpty()) {
+      return Optional.of(opening);
+    }
+    Optional<FirstSet> set = setToRegister(local, remote);
+    if (set.isPresent()) {
+      return Optional.of(registration.plan(set.get()));
+    }
+    return TrustedSet.areBothValid(local, remote) ? Optional.of(last.plan()) : Optional.empty();
+  }
+
   /** Returns the remote validator set to register now, or empty if that is done or must wait. */
-  public static Optional<FirstSet> setToRegister(ChainView local, ChainView remote)
+  private static Optional<FirstSet> setToRegister(ChainView local, ChainView remote)
       throws IOException {
     TrustedSet set = TrustedSet.read(remote, local);
     if (!set.needsRegistration()) {
