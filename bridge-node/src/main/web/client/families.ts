@@ -10,7 +10,7 @@ export function isEvm(chain: Chain | undefined): boolean {
   return (chain?.family ?? 'evm') === 'evm';
 }
 
-/** What a text denotes in Algorand's notation, by its form alone: the node verifies checksums. */
+/** Classifies a text in Algorand's notation, by its form alone: the node verifies checksums. */
 export function algorandKindOf(text: string): 'address' | 'tx' | 'application' | undefined {
   if (/^[A-Z2-7]{58}$/.test(text)) return 'address';
   if (/^[A-Z2-7]{52}$/.test(text)) return 'tx';

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What Algorand's Inbox requires of a source, so that nothing it sends can block the stream. */
+/** Checks that nothing a source sends can block its stream to Algorand's Inbox. */
 final class SourceRules {
   private static final int PAGE_ENTRIES = 64;
   private static final int PAGES_MAX = 63;

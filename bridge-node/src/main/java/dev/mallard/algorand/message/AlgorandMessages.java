@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 
 /** Algorand's operations for finding and counting messages. */
 public final class AlgorandMessages implements Messages {
-  /** What a failure's answer adds to the payload: its head, and an ABI-encoded reason. */
+  /** The overhead of a failure's answer: its head, and an ABI-encoded reason. */
   private static final int ANSWER_BYTES = 32 + 100;
 
   @Override

@@ -25,7 +25,7 @@ record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
   private static final BigInteger GAS_PER_PRICE = BigInteger.valueOf(1_000_000);
   private static final int SEGMENTS_MAX = 8;
 
-  /** What a message's recipient is on Algorand. */
+  /** The kind of a message's recipient on Algorand. */
   enum Recipient {
     UNKNOWN,
     APPLICATION,

@@ -118,7 +118,10 @@ public interface ChainView extends AutoCloseable {
   @Override
   void close();
 
-  /** What an Outbox fixed when it opened a stream. An address that it was not given is zero. */
+  /**
+   * The values that an Outbox fixed when it opened a stream. An address that it was not given is
+   * zero.
+   */
   record Opening(BigInteger firstEpoch, BridgeAddress remoteOutbox, BridgeAddress remoteInbox) {
     /** Returns whether attestations name the source's Outbox, as version 2 does ([CERT-1]). */
     public boolean namesOutbox() {

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /** Shows a connection's progress to the administrator, who approves each batch of transactions. */
 public interface Dialog {
-  /** What became of a batch of plans. */
+  /** The outcome of a batch of plans. */
   enum Result {
     DONE,
     ONLY_SHOWN,

@@ -3,7 +3,7 @@ package dev.mallard.family.connect;
 import java.math.BigInteger;
 
 /**
- * What deliveries cost on a chain. On every family, a wei is 10^-18 of the native token.
+ * The cost of deliveries on a chain. On every family, a wei is 10^-18 of the native token.
  *
  * @param weiPerGas the current price of a unit of gas, with a margin
  * @param weiPerGasMin the least that a unit of gas can cost; zero if the protocol has no minimum

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a probe has found out about a chain.
+ * A probe's findings about a chain.
  *
  * @param headline names the chain and its node
  * @param chain the chain id; empty if it is chosen at deployment

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What its two chains show of a message that was sent.
+ * The state of a sent message on its two chains.
  *
  * @param pending what the message waits for, while it is accepted without an outcome
  */

@@ -187,14 +187,14 @@ final class AlgorandConnectTest {
   void namedKeysBeginTheFirstEpochWhateverOthersHaveBonded() throws Exception {
     evm.deploy(2);
     BridgeAddress wanted = algorand.register(2).address();
-    BridgeAddress stranger = algorand.register(50).address();
+    BridgeAddress unlisted = algorand.register(50).address();
     BridgeAddress admittedEarlier = algorand.register(3).address();
     algorand.send(
         List.of(algorand.chain.apps().registry().admit(algorand.admin.signer(), admittedEarlier)));
 
     String output = TestCli.run(connect(RATE, "--admit=" + wanted.toHex()));
     assertContains(output, CONNECTED, "exclude " + admittedEarlier.toHex());
-    assertFalse(output.contains(stranger.toHex()), output);
+    assertFalse(output.contains(unlisted.toHex()), output);
     assertEquals(List.of(wanted), HeldSet.Members.of(algorand.view.finalSet()).keys());
   }
 

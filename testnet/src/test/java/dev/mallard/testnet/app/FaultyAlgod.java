@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 
 /** A loopback proxy for an algod, which mishandles one chosen transaction group. */
 final class FaultyAlgod implements AutoCloseable {
-  /** What happens to the group. Its sender always gets an error. */
+  /** The way in which the group is mishandled. Its sender always gets an error. */
   enum Fault {
     /** The group never arrives. */
     LOST,

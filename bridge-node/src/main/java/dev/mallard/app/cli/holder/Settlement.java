@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What remains to be done for a message whose destination executes entries after it has accepted
- * them. The components are fields of the {@code --json} report.
+ * The remaining steps of a message whose destination executes entries after it has accepted them.
+ * The components are fields of the {@code --json} report.
  *
  * @param pending what the message waits for, while it is accepted without an outcome
  * @param settlementError why a chain could not be read

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the demo's script has observed of nodes and faults, whatever its traffic.
+ * The demo script's observations of nodes and faults, whatever its traffic.
  *
  * @param killed the names of the nodes that were killed
  * @param phaseMillis the duration of each phase, in order

@@ -30,7 +30,7 @@ import org.apache.tuweni.bytes.Bytes;
  * Sends the demo's messages on Algorand, and receives them with the example application Greeter.
  */
 final class AlgorandUser implements MessageUser {
-  /** What a message offers the Outbox, which returns the excess. */
+  /** A message's payment to the Outbox, which returns the excess. */
   private static final long FEE_MAX = 10_000 * AlgodChain.ALGO;
 
   private static final int ATTEMPTS_MAX = 5;

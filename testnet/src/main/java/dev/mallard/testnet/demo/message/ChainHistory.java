@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What one chain's blocks record of its streams to and from the other chain. Each list is in block
- * order.
+ * The events in one chain's blocks for its streams to and from the other chain. Each list is in
+ * block order.
  *
  * @param sent the outgoing entries
  * @param accepted the indexes of the incoming entries
