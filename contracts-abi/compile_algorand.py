@@ -20,6 +20,7 @@ APPLICATIONS = {
     "Outbox": "mallard/outbox/application.py",
     "Inbox": "mallard/inbox/application.py",
     "StakeRegistry": "mallard/registry/application.py",
+    "TokenBridge": "mallard/tokens/application.py",
     "Greeter": "examples/greeter.py",
 }
 AVM_VERSION = 12

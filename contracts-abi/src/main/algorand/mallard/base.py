@@ -1,4 +1,4 @@
-"""What the three applications share: opcode budget, payments, and the accounts of bridge keys."""
+"""Code that all applications share: opcode budget, payments, and the accounts of bridge keys."""
 
 from algopy import (
     Account,

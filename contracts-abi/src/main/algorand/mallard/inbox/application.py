@@ -51,6 +51,8 @@ class Inbox(SystemEntries):
     def __init__(self) -> None:
         super().__init__()
         self.is_funded = False
+        # While an application is called: the hash of the incoming entry that caused the call.
+        self.current_entry = Bytes()
 
     @arc4.abimethod(create="require")
     def create(self, outbox: Application, window_rounds: UInt64) -> None:
@@ -179,6 +181,7 @@ class Inbox(SystemEntries):
         """
         self._require_isolated(source)
         hashed = entry_hash(source, self.chain, index, header)
+        self.current_entry = hashed
         _due = self._remove_pending(source, index, hashed, page_hashes)
         assert is_payload_of(header, payload), "the payload differs from its hash"
         if not has_flag(header, UInt64(FLAG_SYSTEM)):
@@ -232,6 +235,7 @@ class Inbox(SystemEntries):
         assert is_payload_of(header, payload), "the payload differs from its hash"
         assert kind_of(payload) != CANCELLATION, "a cancellation is settled by a claim"
         arc4.abi_call(Outbox.release, source, Hash(hashed), app_id=self.outbox)
+        self.current_entry = hashed
         _is_valid = self._execute_system(source, index, header, hashed, payload)
 
     @arc4.abimethod
@@ -269,6 +273,7 @@ class Inbox(SystemEntries):
             assert kind_of(payload) in (UInt64(ANSWER), UInt64(CANCELLATION)), "this entry cannot be cancelled"
             self._send(chain, payload)
         else:
+            self.current_entry = cause
             self._tell_sender(chain, index, UInt64(FAILED), header.sender, encode_reason(Bytes(b"cancelled")), payload)
             arc4.emit(AnswerReceived(chain, index, UInt64(FAILED), cancellation_index))
 

@@ -136,6 +136,7 @@ class Sources(BridgeApplication):
         self.sources[source].total_stake = Uint96(total)
         self.sources[source].certificate_stake = Uint96(total - validator_sets.u_of(table))
         self.tables.box(source).replace(0, table)
+        arc4.abi_call(Outbox.note_table_end, source, self.sources[source].table_end, app_id=self.outbox)
         arc4.emit(TableAdopted(source, epoch))
         return True
 

@@ -1,6 +1,6 @@
 """The Outbox: its set-up, `send`, and the entries that the Inbox and the StakeRegistry write."""
 
-from algopy import Account, Application, Bytes, Global, UInt64, arc4, gtxn, op, size_of, urange, zero_bytes
+from algopy import Account, Application, Bytes, Global, UInt64, arc4, gtxn, op, size_of, subroutine, urange, zero_bytes
 
 from mallard.arithmetic import DAY, smaller
 from mallard.base import box_deposit, take
@@ -14,12 +14,13 @@ from mallard.entries import (
     Hash,
     Header,
     Uint96,
+    entry_hash,
 )
 from mallard.outbox.backlog import SEGMENTS_MAX
 from mallard.outbox.fees import SHARES_BYTES
-from mallard.outbox.kept import KeptEntries
 from mallard.outbox.prices import KEPT_DEPOSIT, LONE_GAS, MESSAGE_GAS_MAX, PRICE_MAX
 from mallard.outbox.streams import BundleLimits, Stream, caller_address, system_header
+from mallard.outbox.token_calls import TokenCalls
 from mallard.system_payloads import encode_confirmation
 
 # The list of destinations must fit one value of the global state.
@@ -35,7 +36,7 @@ BUNDLE_ENTRIES_MAX = 64
 BUNDLE_PAYLOAD_BYTES_MAX = 65_536
 
 
-class Outbox(KeptEntries):
+class Outbox(TokenCalls):
     """Where messages leave Algorand."""
 
     @arc4.abimethod(create="require")
@@ -54,20 +55,23 @@ class Outbox(KeptEntries):
         self.notice_seconds = notice_seconds
 
     @arc4.abimethod
-    def set_writers(self, deposit: gtxn.PaymentTransaction, inbox: Application, registry: Application) -> None:
-        """Name the Inbox and the StakeRegistry, once, and pay the account's minimum balance."""
+    def set_writers(
+        self, deposit: gtxn.PaymentTransaction, inbox: Application, registry: Application, token_bridge: Application
+    ) -> None:
+        """Name the other three applications, once, and pay the account's minimum balance."""
         self._require_admin()
         assert self.inbox.id == 0, "the Inbox and the StakeRegistry are already set"
-        for writer in (inbox, registry):
+        for writer in (inbox, registry, token_bridge):
             outbox, _exists = op.AppGlobal.get_ex_uint64(writer, b"outbox")
             assert outbox == Global.current_application_id.id, "the application belongs to another Outbox"
         take(deposit, Global.min_balance)
         self.inbox = inbox
         self.registry = registry
+        self.token_bridge = token_bridge
 
     @arc4.abimethod
     def set_admin(self, admin: Account) -> None:
-        """Hand the administration of all three applications over. The zero address ends it."""
+        """Hand the administration of all applications over. The zero address ends it."""
         self._require_admin()
         self.admin = admin
 
@@ -121,6 +125,7 @@ class Outbox(KeptEntries):
         stream.message_gas = message_gas
         stream.price = price
         stream.price_centre = price
+        stream.lowest_price = price
         stream.price_set_at = Global.latest_timestamp
         stream.price_centre_moved_at = Global.latest_timestamp
         stream.reserve = UInt64(FIRST_RESERVE)
@@ -150,6 +155,42 @@ class Outbox(KeptEntries):
             deadline: the latest time of execution, in seconds since 1970; 0 for none
             payload: at most 3,000 bytes
         """
+        index, _header = self._send(payment, destination, recipient, gas_limit, flags, deadline, payload)
+        return index
+
+    @arc4.abimethod
+    def send_transfer(
+        self,
+        payment: gtxn.PaymentTransaction,
+        destination: UInt64,
+        peer: Address20,
+        gas_limit: UInt64,
+        deadline: UInt64,
+        is_deposit: bool,  # noqa: FBT001
+        payload: Bytes,
+    ) -> tuple[UInt64, Hash]:
+        """Send a transfer, and return its index and entry hash; for the TokenBridge.
+
+        A deposit is refused if it could not return, or only at the administrator's discretion.
+        """
+        self._require_caller(self.token_bridge)
+        if is_deposit:
+            assert Global.latest_timestamp <= self.streams[destination].table_end, "the validator set has expired"
+            assert not self._is_under_notice(destination), "a replacement is announced"
+        index, header = self._send(payment, destination, peer, gas_limit, UInt64(FLAG_RECEIPT), deadline, payload)
+        return index, Hash(entry_hash(self.chain, destination, index, header))
+
+    @subroutine
+    def _send(
+        self,
+        payment: gtxn.PaymentTransaction,
+        destination: UInt64,
+        recipient: Address20,
+        gas_limit: UInt64,
+        flags: UInt64,
+        deadline: UInt64,
+        payload: Bytes,
+    ) -> tuple[UInt64, Header]:
         now = Global.latest_timestamp
         assert payload.length <= PAYLOAD_BYTES_MAX, "the payload is longer than 3,000 bytes"
         assert GAS_LIMIT_MIN <= gas_limit <= GAS_LIMIT_MAX, "the gas limit is out of range"
@@ -158,8 +199,9 @@ class Outbox(KeptEntries):
         if flags & (FLAG_ANSWER | FLAG_ASK):
             flags |= FLAG_ANSWER | FLAG_RECEIPT
         fee, total = self._quote(destination, gas_limit, flags, payload.length)
-        assert now >= self.streams[destination].paused_until, "the stream is paused"
-        assert self.streams[destination].segments < SEGMENTS_MAX, "the stream is full"
+        self.require_unpaused(destination)
+        segments_max = UInt64(2 * SEGMENTS_MAX) if self._is_exit(destination) else UInt64(SEGMENTS_MAX)
+        assert self.streams[destination].segments < segments_max, "the stream is full"
         take(payment, total)
         self.streams[destination].held += fee
         self.streams[destination].reserve += total - fee
@@ -174,7 +216,7 @@ class Outbox(KeptEntries):
         )
         index = self._append(destination, header, payload)
         self._count_message(destination)
-        return index
+        return index, header
 
     @arc4.abimethod
     def send_system(self, destination: UInt64, recipient: Address20, payload: Bytes) -> None:
@@ -193,6 +235,12 @@ class Outbox(KeptEntries):
         """Return the Outbox that `open` named."""
         assert chain in self.streams, "the chain is not connected"
         return self.streams[chain].remote_outbox
+
+    @arc4.abimethod
+    def note_table_end(self, chain: UInt64, end: UInt64) -> None:
+        """Record until when a chain's validator set is trusted; for the Inbox."""
+        self._require_caller(self.inbox)
+        self.streams[chain].table_end = end
 
     @arc4.abimethod
     def note_adoption(self, chain: UInt64, epoch: UInt64) -> None:

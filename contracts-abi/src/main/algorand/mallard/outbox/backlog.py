@@ -11,7 +11,7 @@ from mallard.outbox.notices import Notices
 from mallard.outbox.streams import SegmentEnds
 
 SEGMENT_MESSAGES = 500
-# Messages are refused while this many segments wait.
+# Messages are refused while this many segments wait. Exits under a notice may fill as many again.
 SEGMENTS_MAX = 8
 
 
@@ -31,7 +31,7 @@ class Backlog(Notices):
         self.streams[destination].segments = segments + 1
         self.streams[destination].segment_messages = UInt64(0)
         self._request_receipt(destination)
-        if segments + 1 == SEGMENTS_MAX:
+        if segments + 1 >= SEGMENTS_MAX:
             self._disturb(destination)
 
     @subroutine
@@ -43,5 +43,5 @@ class Backlog(Notices):
             ends = self.streams[destination].segment_ends.bytes
             if op.extract_uint64(ends, 0) > receipted:
                 return
-            self.streams[destination].segment_ends = SegmentEnds(op.extract(ends, 8, 56) + op.bzero(8))
+            self.streams[destination].segment_ends = SegmentEnds(op.extract(ends, 8, ends.length - 8) + op.bzero(8))
             self.streams[destination].segments -= 1

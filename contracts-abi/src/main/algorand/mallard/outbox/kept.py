@@ -1,14 +1,24 @@
 """Incoming system entries that wait for a retry or a claim, without a time limit ([AVM-5]).
 
-The Outbox stores them because it holds the reserve, which senders fill.
+The Outbox stores them because it holds the reserve, which senders fill. Some cancellations have no sender here, and
+can empty the reserve. Entries then go onto a stack of which only a hash is stored, so the stream never waits.
 """
 
-from algopy import BoxMap, Bytes, UInt64, arc4, gtxn
+from algopy import BoxMap, Bytes, Global, UInt64, arc4, gtxn, op, subroutine
 
-from mallard.base import amount_of
+from mallard.base import amount_of, take
 from mallard.entries import Hash
 from mallard.outbox.history import History
 from mallard.outbox.prices import KEPT_DEPOSIT
+
+
+class Overflowed(arc4.Struct, frozen=True):
+    """An entry is kept without a box. The stack's hash and round were `below` and `below_round`."""
+
+    chain: UInt64
+    entry_hash: Hash
+    below: Hash
+    below_round: UInt64
 
 
 class KeptEntries(History):
@@ -27,14 +37,31 @@ class KeptEntries(History):
     def keep(self, chain: UInt64, entry_hash: Hash) -> None:
         """Keep an entry from a chain; for the Inbox."""
         self._require_caller(self.inbox)
-        assert self.streams[chain].reserve >= KEPT_DEPOSIT, "the reserve is empty: call add_reserve"
-        self.streams[chain].reserve -= KEPT_DEPOSIT
-        self.kept[entry_hash] = Bytes()
+        if self.streams[chain].reserve >= KEPT_DEPOSIT:
+            self.streams[chain].reserve -= KEPT_DEPOSIT
+            self.kept[entry_hash] = Bytes()
+        else:
+            top = Overflowed(chain, entry_hash, self.streams[chain].overflow, self.streams[chain].overflow_round)
+            self._set_overflow(chain, Hash(op.sha256(top.bytes)), Global.round)
+            arc4.emit(top)
+
+    @arc4.abimethod
+    def restore_kept(self, deposit: gtxn.PaymentTransaction, top: Overflowed) -> None:
+        """Move the top of a chain's stack into a box, so that it can be retried or claimed. Any account may call."""
+        assert op.sha256(top.bytes) == self.streams[top.chain].overflow.bytes, "the entry is not the top of the stack"
+        take(deposit, UInt64(KEPT_DEPOSIT))
+        self._set_overflow(top.chain, top.below, top.below_round)
+        self.kept[top.entry_hash] = Bytes()
 
     @arc4.abimethod
     def release(self, chain: UInt64, entry_hash: Hash) -> None:
-        """Forget a kept entry, and abort if it is not kept; for the Inbox."""
-        self._require_caller(self.inbox)
+        """Forget a kept entry, and abort if it is not kept; for the Inbox and the TokenBridge."""
+        self._require_caller(self.inbox if Global.caller_application_id == self.inbox.id else self.token_bridge)
         assert entry_hash in self.kept, "the entry is not kept"
         del self.kept[entry_hash]
         self.streams[chain].reserve += KEPT_DEPOSIT
+
+    @subroutine
+    def _set_overflow(self, chain: UInt64, stack: Hash, top_round: UInt64) -> None:
+        self.streams[chain].overflow = stack
+        self.streams[chain].overflow_round = top_round

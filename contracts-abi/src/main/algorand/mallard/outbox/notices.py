@@ -1,6 +1,6 @@
 """The notice that precedes the replacement of a remote validator set ([EPOCH-8]).
 
-Only undisturbed time counts. A pause, a move of the price range or a full stream on either chain
+Only undisturbed time counts. A pause, a cancelled payout, a move of the price range or a full stream on either chain
 restarts the notice, because users may be unable to leave.
 """
 
@@ -76,6 +76,15 @@ class Notices(Streams):
         """Restart the notices on both chains."""
         self._restart(chain, Global.latest_timestamp)
         self._append_system(chain, encode_disturbance())
+
+    @subroutine
+    def _is_under_notice(self, chain: UInt64) -> bool:
+        return self.streams[chain].is_announced or self.streams[chain].is_announced_there
+
+    @subroutine
+    def _is_exit(self, chain: UInt64) -> bool:
+        """Return whether the TokenBridge calls under a notice. It takes no deposits then, so tokens only return."""
+        return Global.caller_application_id == self.token_bridge.id and self._is_under_notice(chain)
 
     @subroutine
     def _quiet_since(self, chain: UInt64) -> UInt64:

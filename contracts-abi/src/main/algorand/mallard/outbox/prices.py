@@ -33,8 +33,9 @@ class Prices(Backlog):
     def set_price(self, destination: UInt64, price: UInt64) -> None:
         """Set the price of messages to a chain.
 
-        Once the stream has an entry, the price changes at most twofold a day, and stays within a
-        factor of ten of its range's centre. The centre moves at most twofold in 30 undisturbed days.
+        Once the stream has an entry or tokens can arrive, the price changes at most twofold, and stays within a
+        factor of ten of its range's centre. The centre moves at most twofold in 30 undisturbed days. Once the
+        stream has an entry, each price stands for a day.
 
         Args:
             destination: the chain
@@ -43,11 +44,14 @@ class Prices(Backlog):
         self._require_admin()
         assert price <= PRICE_MAX, "the price is too high"
         now = Global.latest_timestamp
-        if self.streams[destination].count == 0:
+        is_empty = self.streams[destination].count == 0
+        if is_empty and not self.streams[destination].has_tokens:
+            self.streams[destination].lowest_price = price
             self.streams[destination].price_centre = price
             self.streams[destination].price_centre_moved_at = now
         else:
-            assert now >= self.streams[destination].price_set_at + DAY, "the price is less than a day old"
+            self.streams[destination].lowest_price = smaller(self.streams[destination].lowest_price, price)
+            assert is_empty or now >= self.streams[destination].price_set_at + DAY, "the price is less than a day old"
             present = self.streams[destination].price
             assert present // 2 <= price <= larger(2 * present, UInt64(PRICE_SMALL)), "the price changes too much"
             if not self._is_in_range(destination, price):
@@ -70,13 +74,16 @@ class Prices(Backlog):
 
         The rest of the total goes to the stream's reserve: a surcharge of one more fee for each
         segment of the backlog, and the deposit for keeping an answer that the sender does not take.
+        An exit pays the stream's lowest price without a surcharge, so that the administrator cannot price it out.
         """
         assert destination in self.streams, "the chain is not connected"
         if flags & (FLAG_ANSWER | FLAG_ASK):
             payload_bytes += ANSWER_BYTES_MAX
+        is_exit = self._is_exit(destination)
+        price = self.streams[destination].lowest_price if is_exit else self.streams[destination].price
         gas = gas_limit + payload_bytes * BYTE_GAS + self.streams[destination].message_gas
-        fee = (gas * self.streams[destination].price + (GAS_PER_PRICE - 1)) // GAS_PER_PRICE
-        total = fee * (1 + self.streams[destination].segments)
+        fee = (gas * price + (GAS_PER_PRICE - 1)) // GAS_PER_PRICE
+        total = fee if is_exit else fee * (1 + self.streams[destination].segments)
         if flags & (FLAG_RECEIPT | FLAG_REFUND | FLAG_ANSWER | FLAG_ASK):
             total += KEPT_DEPOSIT
         return fee, total

@@ -21,7 +21,7 @@ from mallard.system_payloads import encode_confirmation
 # A call logs at most 1,024 bytes, so only payloads up to this length are logged.
 LOGGED_PAYLOAD_BYTES_MAX = 33
 
-SegmentEnds: typing.TypeAlias = FixedBytes[typing.Literal[64]]
+SegmentEnds: typing.TypeAlias = FixedBytes[typing.Literal[128]]
 
 
 class BundleLimits(Struct, frozen=True):
@@ -73,6 +73,14 @@ class Stream(Struct, kw_only=True):
     segment_messages: UInt64
     segments: UInt64
     segment_ends: SegmentEnds
+    # When the Inbox stops trusting the other chain's validator set.
+    table_end: UInt64
+    # Whether the TokenBridge has bound a peer there, and the lowest price since the price is bounded.
+    has_tokens: bool
+    lowest_price: UInt64
+    # The hash of the stack of kept entries that have no box, and the round of its top; zeros if it is empty.
+    overflow: Hash
+    overflow_round: UInt64
 
 
 class Sent(arc4.Struct):
@@ -94,6 +102,7 @@ class Streams(BridgeApplication):
         self.guardian = Txn.sender
         self.inbox = Application(0)
         self.registry = Application(0)
+        self.token_bridge = Application(0)
         self.notice_seconds = UInt64(0)
         # The newest epoch of this chain, and the connected chains as 8 bytes each.
         self.epoch = UInt64(0)

@@ -4,6 +4,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.keys.BridgeSigner;
@@ -56,6 +57,11 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
 
   public BridgeReader reader() {
     return new BridgeReader(algod, apps());
+  }
+
+  /** Finds the deployment's TokenBridge, with one request. */
+  public TokenReader tokens() throws IOException {
+    return TokenReader.of(reader());
   }
 
   /** Returns the account that the key controls on this network. */

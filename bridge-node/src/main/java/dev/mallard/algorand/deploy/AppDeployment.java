@@ -35,10 +35,10 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * Creates and links the three applications. It can be interrupted at any instant.
+ * Creates and links the four applications. It can be interrupted at any instant.
  *
  * <p>Application ids cannot be predicted, so a repeated run finds its applications through {@link
- * CreatedApps} until all three exist. The chain file is written then, before the step that links
+ * CreatedApps} until all four exist. The chain file is written then, before the step that links
  * them. A complete deployment therefore always has its file.
  */
 public final class AppDeployment {
@@ -161,6 +161,11 @@ public final class AppDeployment {
                 CompiledApp.INBOX,
                 CreatedApps::inbox,
                 outbox -> InboxClient.create(admin, outbox, settings.windowRounds())),
+            creation(
+                before,
+                CompiledApp.TOKEN_BRIDGE,
+                CreatedApps::tokenBridge,
+                outbox -> Deployer.createTokenBridge(admin, outbox)),
             linking(
                 () -> false,
                 () -> {
@@ -235,8 +240,8 @@ public final class AppDeployment {
   private AlgorandPlan.Step linking(AlgorandPlan.Check isDone, AlgorandPlan.Task task)
       throws IOException {
     return step(
-        "register the Inbox and the StakeRegistry with the Outbox",
-        linkCalls(PLACEHOLDERS, false),
+        "register the other applications with the Outbox",
+        linkCalls(PLACEHOLDERS, 0, false),
         node.shortfall(admin.address()),
         isDone,
         task);
@@ -244,22 +249,25 @@ public final class AppDeployment {
 
   private void link(BridgeApps apps) throws IOException {
     BridgeReader reader = new BridgeReader(node.algod(), apps);
+    long tokenBridge =
+        created().tokenBridgeOf(apps.outbox().id()).orElseThrow(AppDeployment::lagging);
     try {
       new LeasedSender(node)
           .complete(
               "link " + apps.outbox().id(),
               () -> isLinked(apps),
               apps.planner(node.algod(), admin),
-              () -> linkCalls(apps, reader.registryState().isPresent()));
+              () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()));
     } catch (AlgodException.Rejected refused) {
       throw new AlgodException.Rejected(apps.explain(String.valueOf(refused.getMessage())));
     }
   }
 
   /** Any account can initialize the StakeRegistry, and a second initialization fails. */
-  private List<Transaction> linkCalls(BridgeApps apps, boolean isInitialized) {
+  private List<Transaction> linkCalls(BridgeApps apps, long tokenBridge, boolean isInitialized) {
     List<Transaction> calls =
-        new ArrayList<>(apps.outbox().setWriters(admin, apps.inbox().id(), apps.registry().id()));
+        new ArrayList<>(
+            apps.outbox().setWriters(admin, apps.inbox().id(), apps.registry().id(), tokenBridge));
     if (!isInitialized) {
       calls.addAll(apps.registry().initialize(admin, settings.rules()));
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record CreatedApps(
     NavigableMap<Long, Application> created, Address admin, Deployer.Settings settings) {
-  /** Returns whether an Outbox names its Inbox and StakeRegistry, which completes a deployment. */
+  /** Returns whether an Outbox names the other applications, which completes a deployment. */
   static boolean isLinked(Application outbox) {
     return outbox.uint64("inbox").orElse(0L) != 0;
   }
@@ -49,7 +49,15 @@ record CreatedApps(
     return ofOutbox(CompiledApp.INBOX, app -> has(app, "window_rounds", settings.windowRounds()));
   }
 
-  /** Returns the three applications, if all of them exist. */
+  Optional<Long> tokenBridge() {
+    return outbox().flatMap(this::tokenBridgeOf);
+  }
+
+  Optional<Long> tokenBridgeOf(long outbox) {
+    return find(CompiledApp.TOKEN_BRIDGE, app -> has(app, "outbox", outbox)).findFirst();
+  }
+
+  /** Returns the applications that a chain file names, if all of them exist. */
   Optional<BridgeApps> apps() {
     return inbox()
         .flatMap(inbox ->
@@ -57,7 +65,9 @@ record CreatedApps(
   }
 
   List<Long> adopted() {
-    return Stream.of(outbox(), registry(), inbox()).flatMap(Optional::stream).toList();
+    return Stream.of(outbox(), registry(), inbox(), tokenBridge())
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Returns the Outboxes of complete deployments that have the same chain id. */
@@ -74,6 +84,7 @@ record CreatedApps(
     List<Long> unused = new ArrayList<>(unlinked);
     find(CompiledApp.REGISTRY, isUnlinked).forEach(unused::add);
     find(CompiledApp.INBOX, isUnlinked).forEach(unused::add);
+    find(CompiledApp.TOKEN_BRIDGE, isUnlinked).forEach(unused::add);
     unused.removeAll(adopted());
     return unused;
   }

@@ -113,7 +113,11 @@ record NetworkProbe(AlgodEndpoint node) {
    */
   private Optional<String> missingFeature(TransactionParams params) throws AlgodException {
     Programs largest =
-        Stream.of(CompiledApp.OUTBOX, CompiledApp.INBOX, CompiledApp.REGISTRY)
+        Stream.of(
+                CompiledApp.OUTBOX,
+                CompiledApp.INBOX,
+                CompiledApp.REGISTRY,
+                CompiledApp.TOKEN_BRIDGE)
             .map(CompiledApp::programs)
             .max(Comparator.comparingInt(programs -> programs.approval().size()))
             .orElseThrow();

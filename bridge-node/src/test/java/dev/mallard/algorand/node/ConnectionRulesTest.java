@@ -73,7 +73,12 @@ final class ConnectionRulesTest {
             0,
             0,
             segments,
-            Bytes.EMPTY);
+            Bytes.EMPTY,
+            trustedUntil * DAY,
+            false,
+            price,
+            Hash32.ZERO,
+            0);
     return new ConnectionState(stream, day(trustedUntil), day(blockTime), day(wallTime));
   }
 

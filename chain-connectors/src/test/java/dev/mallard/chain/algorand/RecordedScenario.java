@@ -50,7 +50,11 @@ abstract class RecordedScenario {
   /** Returns the hash of all programs that the recording depends on. */
   static String programsHash() {
     Stream<Bytes> applications =
-        Stream.of(CompiledApp.OUTBOX, CompiledApp.INBOX, CompiledApp.REGISTRY)
+        Stream.of(
+                CompiledApp.OUTBOX,
+                CompiledApp.INBOX,
+                CompiledApp.REGISTRY,
+                CompiledApp.TOKEN_BRIDGE)
             .flatMap(app -> Stream.of(app.programs().approval(), app.programs().clearState()));
     Stream<Bytes> accounts =
         Stream.of(CertificateVerifier.ADDRESS.bytes(), Deployment.NODE.account().address().bytes());

@@ -47,7 +47,7 @@ final class SpecMapTest {
           Map.entry("CATCH", 3),
           Map.entry("DLV", 6),
           Map.entry("EPOCH", 10),
-          Map.entry("AVM", 5),
+          Map.entry("AVM", 8),
           Map.entry("WIRE", 1));
 
   @Test

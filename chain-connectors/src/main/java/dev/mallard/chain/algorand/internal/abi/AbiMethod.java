@@ -21,7 +21,8 @@ import org.apache.tuweni.bytes.Bytes;
  * An ARC-4 method. Arguments are given as {@code Long} (unsigned), {@code Integer}, {@code
  * BigInteger}, {@link RsmId} or {@link Epoch} (uintN); {@link Bytes}, {@link Hash32} or {@link
  * BridgeAddress} (byte[] and byte[N]); {@code Boolean}, {@link Address}, {@code String}, and {@link
- * List} (tuples). A {@code pay} argument is not among them: it is the transaction before the call.
+ * List} (tuples). A {@code pay} or {@code txn} argument is not among them: it is a transaction
+ * before the call.
  */
 public final class AbiMethod {
   private static final Pattern SIGNATURE = Pattern.compile("\\w+\\((.*?)\\)(\\(.*\\)|\\w[^(),]*)");
@@ -45,7 +46,7 @@ public final class AbiMethod {
     this.selector = selectorOf(signature);
     this.parameters =
         AbiType.split(parts.group(1)).stream()
-            .filter(name -> !name.equals("pay"))
+            .filter(name -> !name.equals("pay") && !name.equals("txn"))
             .map(AbiType::of)
             .toList();
     this.result = resultDecoder(parts.group(2));

@@ -18,6 +18,13 @@ public record AbiValues(List<Object> values) {
     return (Long) values.get(index);
   }
 
+  /**
+   * Returns a number of up to 64 bits that may exceed a {@code long}, such as an asset's amount.
+   */
+  public BigInteger unsigned(int index) {
+    return new BigInteger(Long.toUnsignedString(uint64(index)));
+  }
+
   /** Returns a number of more than 64 bits. */
   public BigInteger wide(int index) {
     return (BigInteger) values.get(index);

@@ -94,21 +94,38 @@ public final class Algod {
 
   /** Returns a box at the last round, or empty if algod says that it does not exist. */
   public Optional<Box> box(long applicationId, Bytes name) throws AlgodException {
+    return jsonIfFound(
+        "/v2/applications/" + Long.toUnsignedString(applicationId) + "/box?name=" + parameter(name),
+        "box not found",
+        json -> {
+          if (!json.bytes("name").equals(name)) {
+            throw new IllegalArgumentException("algod returned another box");
+          }
+          return new Box(json.uint63("round"), json.bytes("value"));
+        });
+  }
+
+  /** Returns an asset's parameters, or empty if it was never created or is destroyed. */
+  public Optional<Asset> asset(long id) throws AlgodException {
+    return jsonIfFound(
+        "/v2/assets/" + Long.toUnsignedString(id), "asset does not exist", Asset::of);
+  }
+
+  /** Returns an account's holding of an asset, or empty if it has not opted in. */
+  public Optional<Holding> holding(Address account, long asset) throws AlgodException {
+    return jsonIfFound(
+        "/v2/accounts/" + account + "/assets/" + Long.toUnsignedString(asset),
+        "account asset info not found",
+        Holding::of);
+  }
+
+  /** Returns empty only for algod's own message, because a proxy's 404 proves no absence. */
+  private <T> Optional<T> jsonIfFound(String path, String absent, Function<Json, T> read)
+      throws AlgodException {
     try {
-      return json(
-          "/v2/applications/"
-              + Long.toUnsignedString(applicationId)
-              + "/box?name="
-              + parameter(name),
-          json -> {
-            if (!json.bytes("name").equals(name)) {
-              throw new IllegalArgumentException("algod returned another box");
-            }
-            return Optional.of(new Box(json.uint63("round"), json.bytes("value")));
-          });
+      return Optional.of(json(path, read));
     } catch (AlgodException.NotFound e) {
-      // A proxy's 404 says nothing about the box.
-      if (String.valueOf(e.getMessage()).endsWith("box not found")) {
+      if (String.valueOf(e.getMessage()).endsWith(absent)) {
         return Optional.empty();
       }
       throw e;

@@ -21,6 +21,7 @@ public record ExecutedTransaction(
     String type,
     Address sender,
     long applicationId,
+    long createdAsset,
     OnCompletion onCompletion,
     List<Bytes> arguments,
     Address receiver,
@@ -50,6 +51,7 @@ public record ExecutedTransaction(
     return of(
         entry.get("txn").map(),
         entry.get("apid").uint64(),
+        entry.get("caid").uint64(),
         effects.get("lg"),
         effects.get("itx").list(each -> ofBlockEntry(each.map(), count)));
   }
@@ -60,17 +62,23 @@ public record ExecutedTransaction(
     return of(
         result.get("txn").map().get("txn").map(),
         result.get("application-index").uint64(),
+        result.get("asset-index").uint64(),
         result.get("logs"),
         result.get("inner-txns").list(each -> ofResult(each.map(), count)));
   }
 
   private static ExecutedTransaction of(
-      MsgpackMap fields, long createdId, MsgpackValue logs, List<ExecutedTransaction> inner) {
+      MsgpackMap fields,
+      long createdId,
+      long createdAsset,
+      MsgpackValue logs,
+      List<ExecutedTransaction> inner) {
     long calledId = fields.get("apid").uint64();
     return new ExecutedTransaction(
         fields.get("type").text(),
         new Address(fields.get("snd").bytes32()),
         calledId == 0 ? createdId : calledId,
+        createdAsset,
         OnCompletion.of(fields.get("apan").uint64()),
         fields.get("apaa").list(MsgpackValue::bytes),
         new Address(fields.get("rcv").bytes32()),

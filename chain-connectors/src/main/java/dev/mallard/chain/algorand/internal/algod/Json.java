@@ -1,5 +1,6 @@
 package dev.mallard.chain.algorand.internal.algod;
 
+import java.math.BigInteger;
 import java.util.Base64;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
@@ -61,6 +62,18 @@ record Json(JsonNode node) {
       throw new IllegalArgumentException(field + " is too large");
     }
     return value;
+  }
+
+  BigInteger unsigned(String field) {
+    return new BigInteger(Long.toUnsignedString(uint64(field)));
+  }
+
+  /** Returns a boolean, which algod may omit if it is false. */
+  boolean isTrue(String field) {
+    if (has(field) && !node.path(field).isBoolean()) {
+      throw new IllegalArgumentException(field + " is not a boolean");
+    }
+    return has(field) && node.path(field).booleanValue();
   }
 
   String text(String field) {

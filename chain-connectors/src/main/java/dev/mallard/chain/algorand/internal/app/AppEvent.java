@@ -66,4 +66,13 @@ public sealed interface AppEvent {
 
   /** A new local validator set is in force. */
   record EpochBegun(long epoch, long validators, long totalStake) implements AppEvent {}
+
+  /**
+   * An entry was kept without a box, because the reserve was empty ([AVM-5]).
+   *
+   * @param below the hash of the stack before this entry
+   * @param belowRound the round in which the entry below it overflowed, or 0 if there is none
+   */
+  record Overflowed(RsmId source, Hash32 entryHash, Hash32 below, long belowRound)
+      implements AppEvent {}
 }

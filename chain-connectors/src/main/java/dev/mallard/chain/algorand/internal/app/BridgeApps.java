@@ -2,6 +2,7 @@ package dev.mallard.chain.algorand.internal.app;
 
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.Signer;
@@ -13,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes32;
 
-/** The three applications of one deployment. */
+/** The three applications that carry a deployment's messages. Its Outbox names the TokenBridge. */
 public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient registry) {
   /** Algod appends one such text for each failed call, beginning with the innermost. */
   private static final Pattern FAILED_AT =
@@ -60,8 +61,17 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
     try {
       return planner(algod, payer).execute(calls, genesisHash);
     } catch (AlgodException.Rejected e) {
-      throw new AlgodException.Rejected(explain(String.valueOf(e.getMessage())));
+      throw new AlgodException.Rejected(explain(algod, String.valueOf(e.getMessage())));
     }
+  }
+
+  /** Reads the TokenBridge's id, which is zero until the deployment is complete. */
+  public long tokenBridge(Algod algod) throws AlgodException {
+    return tokenBridge(algod.application(outbox.id()));
+  }
+
+  static long tokenBridge(Application outbox) {
+    return outbox.uint64("token_bridge").orElse(0L);
   }
 
   /** Locates a failure by algod's reason. Returns empty if no application was running. */
@@ -75,6 +85,15 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
    */
   public String explain(String reason) {
     return explain(reason, this::program);
+  }
+
+  /** Also explains a failure in the TokenBridge, whose id it reads if necessary. */
+  public String explain(Algod algod, String reason) throws AlgodException {
+    Optional<Long> other =
+        failure(reason).map(Failure::applicationId).filter(id -> program(id).isEmpty());
+    return other.isPresent() && other.get() == tokenBridge(algod)
+        ? explain(reason, _ -> Optional.of(CompiledApp.TOKEN_BRIDGE))
+        : explain(reason);
   }
 
   /** Explains a failure in any application whose program the function knows by its id. */

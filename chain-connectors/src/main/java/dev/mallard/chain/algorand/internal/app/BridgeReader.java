@@ -34,7 +34,7 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
   public record Globals(Deployer.Settings settings, Address admin, List<RsmId> destinations) {}
 
   /**
-   * Finds a deployment by its Outbox. Returns empty unless all three applications have this
+   * Finds a deployment by its Outbox. Returns empty unless all four applications have this
    * release's programs.
    */
   public static Optional<BridgeApps> find(Algod algod, long outboxId) throws AlgodException {
@@ -45,7 +45,8 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
         CompiledApp.OUTBOX.matches(outbox)
             && inbox != 0
             && CompiledApp.INBOX.matches(algod.application(inbox))
-            && CompiledApp.REGISTRY.matches(algod.application(registry));
+            && CompiledApp.REGISTRY.matches(algod.application(registry))
+            && CompiledApp.TOKEN_BRIDGE.matches(algod.application(BridgeApps.tokenBridge(outbox)));
     return isBridge ? Optional.of(BridgeApps.of(outboxId, inbox, registry)) : Optional.empty();
   }
 
@@ -148,7 +149,8 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
         value -> StoredTable.decode(chain, value.slice(Math.min(Bytes32.SIZE, value.size()))));
   }
 
-  private <T> Optional<At<T>> box(long application, Bytes name, Function<Bytes, T> decode)
+  /** Reads and decodes a box of any application. */
+  public <T> Optional<At<T>> box(long application, Bytes name, Function<Bytes, T> decode)
       throws AlgodException {
     Optional<Box> box = algod.box(application, name);
     return decoded(() -> box.map(found -> new At<>(found.round(), decode.apply(found.value()))));

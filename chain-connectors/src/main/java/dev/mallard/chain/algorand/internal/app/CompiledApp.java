@@ -17,6 +17,7 @@ public final class CompiledApp {
   public static final CompiledApp OUTBOX = load("Outbox");
   public static final CompiledApp INBOX = load("Inbox");
   public static final CompiledApp REGISTRY = load("StakeRegistry");
+  public static final CompiledApp TOKEN_BRIDGE = load("TokenBridge");
 
   private final String name;
   private final Programs programs;

@@ -1,6 +1,7 @@
 package dev.mallard.chain.algorand.internal.app;
 
 import dev.mallard.chain.TableUpdate;
+import dev.mallard.chain.algorand.internal.abi.AbiMethod;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -15,11 +16,13 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
 /**
- * Creates the three applications, and connects them to other chains, with the administrator's key.
+ * Creates the four applications, and connects them to other chains, with the administrator's key.
  *
  * @param genesisHash the network for which the key may sign, or empty to trust algod with that
  */
 public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash) {
+  private static final AbiMethod CREATE_TOKEN_BRIDGE = AbiMethod.of("create(uint64)void");
+
   /** Creates a deployer for the network that algod names. */
   public Deployer(Algod algod, Signer admin) {
     this(algod, admin, Optional.empty());
@@ -42,7 +45,12 @@ public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash)
     }
   }
 
-  /** Deploys in four groups. After an interruption, the unfinished applications are never used. */
+  public static Transaction createTokenBridge(Signer sender, long outbox) {
+    return Transaction.create(
+        sender, CompiledApp.TOKEN_BRIDGE.programs(), CREATE_TOKEN_BRIDGE.encode(outbox));
+  }
+
+  /** Deploys in five groups. After an interruption, the unfinished applications are never used. */
   public BridgeApps deploy(Settings settings) throws AlgodException {
     long outbox =
         create(
@@ -53,10 +61,11 @@ public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash)
         create(CompiledApp.REGISTRY, RegistryClient.create(admin, outbox, settings.rules()));
     long inbox =
         create(CompiledApp.INBOX, InboxClient.create(admin, outbox, settings.windowRounds()));
+    long tokenBridge = create(CompiledApp.TOKEN_BRIDGE, createTokenBridge(admin, outbox));
     BridgeApps apps = BridgeApps.of(outbox, inbox, registry);
     execute(
         apps,
-        apps.outbox().setWriters(admin, apps.inbox().id(), apps.registry().id()),
+        apps.outbox().setWriters(admin, inbox, registry, tokenBridge),
         apps.registry().initialize(admin, settings.rules()));
     return apps;
   }

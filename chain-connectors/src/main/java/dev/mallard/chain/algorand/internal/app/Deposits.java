@@ -50,7 +50,8 @@ public final class Deposits {
     return box(NAME_BYTES + Bytes32.SIZE + StoredTable.size(validators));
   }
 
-  private static long box(long nameAndValueBytes) {
+  /** Returns the minimum balance that a box locks. */
+  public static long box(long nameAndValueBytes) {
     return 2_500 + 400 * nameAndValueBytes;
   }
 }

@@ -19,7 +19,7 @@ public record EntryHeader(
     long deadline,
     BigInteger fee,
     Hash32 payloadHash) {
-  static final String TYPE = "(byte[20],byte[20],uint32,uint8,uint64,uint96,byte[32])";
+  public static final String TYPE = "(byte[20],byte[20],uint32,uint8,uint64,uint96,byte[32])";
 
   /**
    * Returns an entry's header.
@@ -65,7 +65,7 @@ public record EntryHeader(
             payload.copy()));
   }
 
-  List<Object> fields() {
+  public List<Object> fields() {
     return List.of(sender, recipient, gasLimit, flags, deadline, fee, payloadHash);
   }
 }

@@ -29,6 +29,8 @@ public final class EventDecoder {
   private static final AbiEvent ANSWER_RECEIVED =
       AbiEvent.of("AnswerReceived(uint64,uint64,uint64,uint64)");
   private static final AbiEvent KEPT = AbiEvent.of("Kept(uint64,uint64)");
+  private static final AbiEvent OVERFLOWED =
+      AbiEvent.of("Overflowed(uint64,byte[32],byte[32],uint64)");
   private static final AbiEvent BONDED = AbiEvent.of("Bonded(byte[20],uint64)");
   private static final AbiEvent LEFT = AbiEvent.of("Left(byte[20])");
   private static final AbiEvent SLASHED = AbiEvent.of("Slashed(byte[20],uint64)");
@@ -78,6 +80,11 @@ public final class EventDecoder {
                 log,
                 v -> new AppEvent.AnswerReceived(chain(v), v.uint64(1), outcome(v), v.uint64(3))))
         .or(() -> ofStream(KEPT, log, v -> new AppEvent.Kept(chain(v), v.uint64(1))))
+        .or(() ->
+            ofStream(
+                OVERFLOWED,
+                log,
+                v -> new AppEvent.Overflowed(chain(v), v.hash(1), v.hash(2), v.uint64(3))))
         .or(() -> BONDED.decode(log).map(v -> new AppEvent.Bonded(v.bridgeAddress(0), v.uint64(1))))
         .or(() -> LEFT.decode(log).map(v -> new AppEvent.Left(v.bridgeAddress(0))))
         .or(() ->

@@ -26,13 +26,16 @@ public record OutboxClient(long id) {
   public static final AbiMethod CONFIRMED_EPOCH = AbiMethod.of("confirmed_epoch()uint64");
 
   private static final AbiMethod CREATE = AbiMethod.of("create(uint64,address,uint64)void");
-  private static final AbiMethod SET_WRITERS = AbiMethod.of("set_writers(pay,uint64,uint64)void");
+  private static final AbiMethod SET_WRITERS =
+      AbiMethod.of("set_writers(pay,uint64,uint64,uint64)void");
   private static final AbiMethod SET_ADMIN = AbiMethod.of("set_admin(address)void");
   private static final AbiMethod SET_GUARDIAN = AbiMethod.of("set_guardian(address)void");
   private static final AbiMethod OPEN =
       AbiMethod.of("open(pay,uint64,byte[20],byte[20],(uint64,uint64,uint64),uint64,uint64)void");
   private static final AbiMethod SET_PRICE = AbiMethod.of("set_price(uint64,uint64)void");
   private static final AbiMethod ADD_RESERVE = AbiMethod.of("add_reserve(pay,uint64)void");
+  private static final AbiMethod RESTORE_KEPT =
+      AbiMethod.of("restore_kept(pay,(uint64,byte[32],byte[32],uint64))void");
   private static final AbiMethod NOTE_ACC = AbiMethod.of("note_acc(pay,uint64)void");
   private static final AbiMethod NOTE_FORMER_ACC =
       AbiMethod.of("note_former_acc(pay,uint64,uint64,byte[32],byte[])void");
@@ -78,8 +81,8 @@ public record OutboxClient(long id) {
         admin, CompiledApp.OUTBOX.programs(), CREATE.encode(chain, guardian, noticeSeconds));
   }
 
-  public List<Transaction> setWriters(Signer admin, long inbox, long registry) {
-    return SET_WRITERS.payAndCall(admin, id, Deposits.ACCOUNT, inbox, registry);
+  public List<Transaction> setWriters(Signer admin, long inbox, long registry, long tokenBridge) {
+    return SET_WRITERS.payAndCall(admin, id, Deposits.ACCOUNT, inbox, registry, tokenBridge);
   }
 
   public Transaction setAdmin(Signer admin, Address successor) {
@@ -142,6 +145,17 @@ public record OutboxClient(long id) {
 
   public List<Transaction> addReserve(Signer sender, RsmId chain, long microAlgos) {
     return ADD_RESERVE.payAndCall(sender, id, microAlgos, chain);
+  }
+
+  /**
+   * Pays for the box of the entry that has overflowed last, so that it can be retried or claimed.
+   */
+  public List<Transaction> restoreKept(Signer sender, AppEvent.Overflowed top) {
+    return RESTORE_KEPT.payAndCall(
+        sender,
+        id,
+        Deposits.KEPT_ENTRY,
+        List.of(top.source(), top.entryHash(), top.below(), top.belowRound()));
   }
 
   /** Records a stream's current accumulator, for a claim or a report. */

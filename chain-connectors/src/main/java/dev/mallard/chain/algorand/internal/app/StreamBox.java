@@ -21,6 +21,11 @@ import org.apache.tuweni.bytes.Bytes;
  * @param reserve what pays for the boxes of kept entries ([AVM-5])
  * @param segments how many complete segments of 500 messages lack a receipt
  * @param segmentEnds the last index of each of those, in 8 bytes, oldest first
+ * @param tableEnd when the Inbox stops trusting the other chain's validator set
+ * @param hasTokens whether the TokenBridge has bound a peer there
+ * @param lowestPrice the price of returning wrapped tokens under a notice
+ * @param overflow the hash of the stack of kept entries that have no box, or zero
+ * @param overflowRound the round in which the top of that stack overflowed
  */
 public record StreamBox(
     long count,
@@ -49,13 +54,18 @@ public record StreamBox(
     long reserve,
     long segmentMessages,
     long segments,
-    Bytes segmentEnds) {
+    Bytes segmentEnds,
+    long tableEnd,
+    boolean hasTokens,
+    long lowestPrice,
+    Hash32 overflow,
+    long overflowRound) {
   static final AbiTuple LAYOUT =
       AbiTuple.of(
           "(uint64,byte[32],uint64,uint64,uint64,byte[20],byte[20],(uint64,uint64,uint64),"
               + "uint64,uint64,bool,bool"
               + ",uint64".repeat(14)
-              + ",byte[64])");
+              + ",byte[128],uint64,bool,uint64,byte[32],uint64)");
 
   public static StreamBox decode(Bytes box) {
     AbiValues v = LAYOUT.decode(box);
@@ -87,6 +97,11 @@ public record StreamBox(
         v.uint64(23),
         v.uint64(24),
         v.uint64(25),
-        v.bytes(26));
+        v.bytes(26),
+        v.uint64(27),
+        v.bool(28),
+        v.uint64(29),
+        v.hash(30),
+        v.uint64(31));
   }
 }

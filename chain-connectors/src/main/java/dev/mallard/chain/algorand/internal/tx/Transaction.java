@@ -3,15 +3,19 @@ package dev.mallard.chain.algorand.internal.tx;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Msgpack;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import java.math.BigInteger;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
 /**
- * An immutable payment or application call, with the signer of its sender. Its fee is zero until it
- * is set. A {@link Group} adds the network and the valid rounds.
+ * An immutable payment, asset transaction or application call, with the signer of its sender. Its
+ * fee is zero until it is set. A {@link Group} adds the network and the valid rounds.
  */
 public final class Transaction {
+  /** The microALGO that holding or creating an asset adds to an account's minimum balance. */
+  public static final long ASSET_DEPOSIT = 100_000;
+
   private static final String APPLICATION_CALL = "appl";
 
   private final Signer sender;
@@ -33,6 +37,29 @@ public final class Transaction {
             .withFixedBytes("rcv", receiver.bytes())
             .with("amt", microAlgos);
     return new Transaction(sender, fields, References.NONE, microAlgos);
+  }
+
+  /** Transfers an amount of an asset, which must fit 64 bits. */
+  public static Transaction transferAsset(
+      Signer sender, long asset, Address receiver, BigInteger amount) {
+    return ofFields(
+        sender,
+        MsgpackMap.EMPTY
+            .with("type", "axfer")
+            .with("xaid", asset)
+            .withFixedBytes("arcv", receiver.bytes())
+            .with("aamt", Long.parseUnsignedLong(amount.toString())));
+  }
+
+  /** Lets the sender's account receive an asset. */
+  public static Transaction optIn(Signer sender, long asset) {
+    MsgpackMap fields = transferAsset(sender, asset, sender.address(), BigInteger.ZERO).fields;
+    return new Transaction(sender, fields, References.NONE, ASSET_DEPOSIT);
+  }
+
+  /** Returns a transaction of any type, given its fields without the sender, network and rounds. */
+  public static Transaction ofFields(Signer sender, MsgpackMap fields) {
+    return new Transaction(sender, fields, References.NONE, 0);
   }
 
   public static Transaction call(Signer sender, long applicationId, List<Bytes> arguments) {

@@ -75,7 +75,11 @@ class CostsTest {
   void theDepositsAreExactlyWhatTheApplicationsLock() throws IOException {
     TestBridge bridge = new TestBridge(algod, TestBridge.RULES, TestBridge.WINDOW_ROUNDS);
     long programs =
-        Stream.of(CompiledApp.OUTBOX, CompiledApp.INBOX, CompiledApp.REGISTRY)
+        Stream.of(
+                CompiledApp.OUTBOX,
+                CompiledApp.INBOX,
+                CompiledApp.REGISTRY,
+                CompiledApp.TOKEN_BRIDGE)
             .mapToLong(app -> app.programs().creatorMinBalance())
             .sum();
     assertEquals(

@@ -201,7 +201,13 @@ class DeploymentTest {
         "does not have this role", bridge.inbox().pause(bridge.admin(), remote.chain()));
     bridge.assertRefused(
         "already set",
-        bridge.outbox().setWriters(bridge.admin(), bridge.inbox().id(), bridge.registry().id()));
+        bridge
+            .outbox()
+            .setWriters(
+                bridge.admin(),
+                bridge.inbox().id(),
+                bridge.registry().id(),
+                bridge.apps().tokenBridge(bridge.algod().client())));
     bridge.assertRefused(
         "already initialized", bridge.registry().initialize(user, TestBridge.RULES));
     bridge.assertRefused(

@@ -1,0 +1,65 @@
+package dev.mallard.chain.algorand.internal.token;
+
+import dev.mallard.chain.algorand.internal.abi.AbiTuple;
+import dev.mallard.chain.algorand.internal.abi.AbiValues;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The record of a sent transfer, or a payout that waits ([AVM-7], [AVM-8]).
+ *
+ * @param chain the other chain
+ * @param index the transfer's index: in the incoming stream for an arrival, else in the outgoing
+ *     one
+ * @param account the recipient of an arrival, or the owner of a refund
+ * @param amount the amount in the asset's smallest unit
+ * @param readyAt when the rate limit allows a payout, in seconds; zero if it need not wait
+ * @param cause the hash of the incoming entry that caused the latest payout
+ * @param payloadHash the SHA-256 of a sent transfer's payload
+ */
+public record TransferBox(
+    State state,
+    RsmId chain,
+    long index,
+    Address account,
+    long asset,
+    BigInteger amount,
+    long readyAt,
+    Hash32 cause,
+    Hash32 entryHash,
+    Hash32 payloadHash) {
+  static final AbiTuple LAYOUT =
+      AbiTuple.of("(uint64,uint64,uint64,address,uint64,uint64,uint64,byte[32],byte[32],byte[32])");
+
+  /** The states, in the order of their codes, from 1. */
+  public enum State {
+    /** Sent, and not known to have failed. A transfer that has arrived stays in this state. */
+    SENT,
+    REFUNDED,
+    DELAYED_ARRIVAL,
+    DELAYED_REFUND,
+    /** A refund whose amount is not yet taken from its route, which had too little. */
+    UNFUNDED_REFUND
+  }
+
+  public static TransferBox decode(Bytes box) {
+    AbiValues v = LAYOUT.decode(box);
+    if (v.uint64(0) < 1 || v.uint64(0) > State.values().length) {
+      throw new IllegalArgumentException("a transfer has the unknown state " + v.uint64(0));
+    }
+    return new TransferBox(
+        State.values()[(int) v.uint64(0) - 1],
+        new RsmId(v.uint64(1)),
+        v.uint64(2),
+        v.address(3),
+        v.uint64(4),
+        v.unsigned(5),
+        v.uint64(6),
+        v.hash(7),
+        v.hash(8),
+        v.hash(9));
+  }
+}

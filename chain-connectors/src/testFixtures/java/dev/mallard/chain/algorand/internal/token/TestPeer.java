@@ -1,0 +1,87 @@
+package dev.mallard.chain.algorand.internal.token;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.TestBridge;
+import dev.mallard.chain.algorand.internal.app.TestRemote;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import org.apache.tuweni.bytes.Bytes;
+import org.bouncycastle.util.BigIntegers;
+
+/** The token bridge of a {@link TestRemote}, bound to a deployment's TokenBridge. */
+public record TestPeer(TestBridge bridge, TestRemote remote, TokenReader tokens) {
+  public static final BridgeAddress ADDRESS = BridgeAddress.fromHex("0x" + "7b".repeat(20));
+  public static final Bytes HOLDER = Bytes.repeat((byte) 0x4a, 20);
+
+  /** Connects a new chain, binds its token bridge, and pays for slots for delayed arrivals. */
+  public static TestPeer connect(TestBridge bridge, long slots) throws IOException {
+    TestPeer peer = new TestPeer(bridge, bridge.connect(1, 4), TokenReader.of(bridge.reader()));
+    bridge.run(peer.client().bindPeer(bridge.admin(), peer.chain(), ADDRESS, 150_000));
+    bridge.run(peer.client().addSlots(bridge.admin(), peer.chain(), slots));
+    return peer;
+  }
+
+  public RsmId chain() {
+    return remote.chain();
+  }
+
+  public TokenClient client() {
+    return tokens.client();
+  }
+
+  public Origin registerHome(long asset) throws IOException {
+    bridge.run(client().registerHome(bridge.admin(), asset, chain()));
+    return Origin.ofAsset(TestBridge.CHAIN, asset);
+  }
+
+  /** Wraps a token of 18 decimals in an asset of 8. */
+  public Origin registerWrapped(BridgeAddress token) throws IOException {
+    Origin origin = new Origin(chain(), token);
+    bridge.run(
+        client()
+            .registerWrapped(
+                bridge.admin(), origin, new TokenClient.Wrapping("Token", "TOK", 8, 10)));
+    return origin;
+  }
+
+  /** Sends tokens to {@link #HOLDER}, and returns the transfer's entry. */
+  public OutboxEntry send(Signer sender, long asset, long amount) throws IOException {
+    long nonce = bridge.round();
+    TokenClient.Transfer transfer =
+        new TokenClient.Transfer(
+            asset, BigInteger.valueOf(amount), chain(), HOLDER, sender.address(), nonce, 0, 0);
+    bridge.run(client().send(sender, TestBridge.ALGO, transfer));
+    return remote.sent().getLast();
+  }
+
+  /** Appends a transfer from {@link #HOLDER}, whose amount is in the origin chain's unit. */
+  public OutboxEntry transfer(Origin origin, BigInteger amount, Address recipient) {
+    return message(
+        Bytes.concatenate(
+            origin.bytes(),
+            Bytes.wrap(BigIntegers.asUnsignedByteArray(32, amount)),
+            HOLDER,
+            Bytes.wrap(ShortAddresses.ofAccount(recipient).toBytes()),
+            HOLDER,
+            recipient.bytes()));
+  }
+
+  /** Appends a message between the two token bridges, with the gas of an ordinary transfer. */
+  public OutboxEntry message(Bytes payload) {
+    return remote.append(
+        new OutboxEntry(
+            0,
+            Bytes.wrap(ADDRESS.toBytes()),
+            Bytes.wrap(ShortAddresses.ofApplication(client().id()).toBytes()),
+            170_000,
+            OutboxEntry.RECEIPT,
+            0,
+            BigInteger.ONE,
+            payload));
+  }
+}
