@@ -3,6 +3,7 @@ package dev.mallard.testnet.clients;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.FirstEpoch;
@@ -22,6 +23,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -67,11 +69,19 @@ final class AnvilSide {
 
   /** Deploys the contracts on a running chain. */
   AnvilSide(AnvilChain anvil, ChainClient client, RsmId remote) throws IOException {
+    this(anvil, client, remote, ContractsVersion.CURRENT);
+  }
+
+  AnvilSide(AnvilChain anvil, ChainClient client, RsmId remote, ContractsVersion version)
+      throws IOException {
     this.anvil = anvil;
     this.remote = BigInteger.valueOf(remote.value());
     Wallet admin = Wallet.open(client, 0);
     ChainFile file = ContractDeployment.predictChainFile(client, anvil.rpcUrl(), admin, List.of());
     this.chain = new WritableChain(file, client, admin);
+    if (version.isOutdated()) {
+      ReleasedContracts.deploy(version, file, client, admin, RULES, 4);
+    }
     Safeguards safeguards = Safeguards.forTestNetwork(Duration.ofDays(1));
     execute(new ContractDeployment(chain, admin.address(), RULES, safeguards).transactionPlan());
   }

@@ -21,6 +21,7 @@ import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.http.TokenUrl;
@@ -75,11 +76,17 @@ final class ManualBridge {
   /** Deploys both sides with a notice of one day, and connects them. */
   ManualBridge(DevAlgod algod, AnvilChain anvil, ChainClient client, Path folder)
       throws IOException {
+    this(algod, anvil, client, folder, ContractsVersion.CURRENT);
+  }
+
+  ManualBridge(
+      DevAlgod algod, AnvilChain anvil, ChainClient client, Path folder, ContractsVersion version)
+      throws IOException {
     this.algod = algod;
     this.anvil = anvil;
     cli = new FolderCli(folder);
     asAdmin = cli.keyOptions(0);
-    evm = new AnvilSide(anvil, client, ALGORAND);
+    evm = new AnvilSide(anvil, client, ALGORAND, version);
     evm.register(KEY, new Endpoint("127.0.0.1", 1), 10);
     evm.activate();
     anvil.makeFinal();
