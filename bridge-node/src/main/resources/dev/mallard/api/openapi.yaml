@@ -563,6 +563,7 @@ components:
             type: object
             required: [address, symbol, decimals, amount]
             properties:
+              asset: { type: string, pattern: "^[0-9]{1,20}$", description: "On Algorand, the asset id; 0 for ALGO." }
               address: { $ref: "#/components/schemas/Address" }
               symbol: { type: string, description: Chosen by the token's issuer and untrusted. Display it as plain text. }
               decimals: { type: integer }
@@ -577,7 +578,7 @@ components:
         slashableStake:
           type: string
           pattern: "^[0-9]{1,78}$"
-          description: The minimum stake that a quorum of the trusted validator set would lose to slashing, in wei of the remote chain.
+          description: The minimum stake that a quorum of the trusted validator set would lose to slashing, in wei of the remote chain. For Algorand a wei is 10^-18 ALGO.
         comparison:
           type: object
           description: Compares only the native token's escrow with the slashable stake. Absent unless the basis is `bonds` and an exchange rate is known.
@@ -625,12 +626,12 @@ components:
         text: { type: string, description: May contain untrusted text from a proposer. Display it as plain text. }
     DeployedChain:
       type: object
-      description: "`bridge` is the zero address on a chain without a TokenBridge, which carries only messages."
+      description: "`bridge` is the zero address on a chain without an EVM TokenBridge. Algorand's is `display.bridge`."
       required: [id, name, rpc, outbox, inbox, registry, bridge]
       properties:
         id: { type: integer }
         name: { type: string }
-        rpc: { type: string, description: An RPC endpoint of the chain that wallets may use. }
+        rpc: { type: string, description: An RPC endpoint of the chain that wallets may use. It never includes an API token of algod. }
         outbox: { $ref: "#/components/schemas/Address" }
         inbox: { $ref: "#/components/schemas/Address" }
         registry: { $ref: "#/components/schemas/Address" }
@@ -639,6 +640,8 @@ components:
         nativeToken: { $ref: "#/components/schemas/NativeToken" }
         explorer: { type: string, description: "Base URL of a block explorer, which serves `/tx/…` and `/address/…` (EIP-3091)." }
         family: { type: string, examples: [evm, algorand], description: Nodes before 0.3.0 omit it and serve only EVM chains. }
+        genesisHash: { type: string, description: "An Algorand network's genesis hash, in base64." }
+        genesisId: { type: string, examples: [mainnet-v1.0], description: An Algorand network's genesis id. Absent until its algod has answered. }
         display:
           title: ContractsDisplay
           type: object
@@ -648,6 +651,7 @@ components:
             outbox: { type: string }
             inbox: { type: string }
             registry: { type: string }
+            bridge: { type: string, description: The TokenBridge. Absent until the chain has answered. }
     NativeToken:
       type: object
       description: The token that pays for a chain's gas.
@@ -667,14 +671,25 @@ components:
         home: { $ref: "#/components/schemas/TokenPlace" }
         at:
           type: array
-          description: The token's address on every chain where it exists, the origin chain first.
+          description: The token's address on every EVM chain where it exists, an EVM origin first.
           items: { $ref: "#/components/schemas/TokenPlace" }
+        assets:
+          type: array
+          description: The token's asset on every Algorand network where it exists. Absent if there is none.
+          items: { $ref: "#/components/schemas/TokenAsset" }
+    TokenAsset:
+      type: object
+      required: [chain, id, decimals]
+      properties:
+        chain: { type: integer }
+        id: { type: string, pattern: "^[0-9]{1,20}$", description: The asset id; 0 for ALGO. }
+        decimals: { type: integer, description: A wrapped asset may have fewer decimals than its token. }
     TokenPlace:
       type: object
       required: [chain, address]
       properties:
         chain: { type: integer }
-        address: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: The zero address for a native token on its origin chain. }
+        address: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: The zero address for a native token on its origin chain. An asset's id is padded with zeros. }
     Quote:
       type: object
       required: [warnings]
@@ -922,7 +937,7 @@ components:
           properties:
             homeChain: { type: integer, description: The token's origin chain. }
             homeToken: { type: string, description: The token's address on its origin chain; the zero address for the native token. }
-        amount: { type: string, description: In the token's smallest unit. }
+        amount: { type: string, description: In the token's smallest unit on its origin chain. }
         sender:
           type: string
           description: |
@@ -931,6 +946,18 @@ components:
         recipient: { type: string }
         refundTo: { type: string, description: The account that is refunded if the transfer fails. }
         hasCall: { type: boolean, description: Whether the recipient contract is called when the tokens arrive. }
+        ticket:
+          type: string
+          pattern: "^0x[0-9a-fA-F]{40}$"
+          description: The name of the record of a transfer from Algorand. It stands in for `sender` and `refundTo` while they are unknown.
+        display:
+          title: TransferDisplay
+          type: object
+          description: The addresses of the transfer's Algorand accounts, where the node knows them. The fields of the same names hold their hashes.
+          properties:
+            sender: { type: string }
+            recipient: { type: string }
+            refundTo: { type: string }
         waits:
           type: object
           description: |
@@ -941,7 +968,11 @@ components:
             why: { type: string, enum: [limit, pause] }
             until: { type: string, description: "ISO 8601 UTC, by the chain's clock. Absent if no time is set." }
             untilMillis: { type: integer }
-            id: { type: string, description: The decimal number to pass to the TokenBridge's `release`. }
+            id: { type: string, description: The decimal number to pass to an EVM TokenBridge's `release`. }
+            payout: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: "On Algorand, the name to pass to `release`." }
+            isUnpayable:
+              type: boolean
+              description: Present if Algorand could not pay a refund, as when its owner has opted out of the asset. `why` is then `pause`.
     TransferPage:
       type: object
       required: [transfers]
