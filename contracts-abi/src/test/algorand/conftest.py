@@ -1,4 +1,4 @@
-"""Fixtures: an empty chain, a bridge in its first epoch, and a connected remote chain."""
+"""Fixtures: an empty chain, a bridge in its first epoch, a connected remote chain, and tokens."""
 
 import pytest
 from algopy import Account
@@ -7,6 +7,7 @@ from algopy_testing import algopy_testing_context
 from harness import codec
 from harness.bridge import Bridge
 from harness.chain import Chain
+from harness.tokens import Token, bind
 
 
 @pytest.fixture
@@ -25,3 +26,18 @@ def bridge(chain):
 @pytest.fixture
 def link(bridge):
     return bridge.connect()
+
+
+@pytest.fixture(params=["algo", "asset", "wrapped"])
+def token(request, link):
+    return Token(bind(link), request.param)
+
+
+@pytest.fixture
+def asset(link):
+    return Token(bind(link), "asset")
+
+
+@pytest.fixture
+def wrapped(link):
+    return Token(bind(link), "wrapped")

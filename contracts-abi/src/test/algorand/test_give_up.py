@@ -155,18 +155,29 @@ def test_a_message_from_algorand_is_never_cancelled(chain, link, monkeypatch):
     assert algorand.sent_payloads() == [evm.answer(1, FAILED, REMOTE_SENDER, reason, entry.payload)]
 
 
-def test_keeping_waits_for_the_reserve(link):
+def test_entries_are_kept_on_a_stack_while_the_reserve_is_empty(link):
     """[AVM-5]"""
     for _ in range(16):
         link.deliver_system(b"\x06" + bytes(32))
     assert link.outbox.balance() == link.outbox.min_balance()
-    entry = link.pending_system(b"\x06" + bytes(32))
     link.outbox.add_reserve(KEPT_DEPOSIT - 1, THERE)
-    with aborts("the reserve is empty"):
-        link.execute(entry)
+    entries = [link.deliver_system(b"\x06" + bytes(32)) for _ in range(2)]
+    bottom, top = (
+        THERE.to_bytes(8) + event.entry_hash + event.below + event.below_round.to_bytes(8)
+        for event in link.chain.emitted("Overflowed")
+    )
+    with aborts("not the top of the stack"):
+        link.outbox.restore_kept(PLENTY, bottom)
+    with aborts("the payment is too low"):
+        link.outbox.restore_kept(KEPT_DEPOSIT - 1, top)
+    for item in (top, bottom):
+        link.outbox.restore_kept(PLENTY, item)
+        with aborts("not the top of the stack"):
+            link.outbox.restore_kept(PLENTY, item)
+    assert all(b"k" + entry.hash in link.outbox.data.boxes for entry in entries)
     link.outbox.add_reserve(1, THERE)
-    link.execute(entry)
-    assert link.stream().reserve == 0
+    link.deliver_system(b"\x06" + bytes(32))
+    assert (link.stream().reserve, link.stream().overflow) == (0, bytes(32))
 
 
 def test_a_claim_tells_the_sender_once(chain, link):

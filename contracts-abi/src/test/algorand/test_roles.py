@@ -1,12 +1,14 @@
 """Who may call what. Each ABI method must appear here, so that a new one cannot go without a decision."""
 
+import functools
+
 import pytest
 from algopy import Bytes, String
 
 from harness import codec
 from harness.applications import Proxy
 from harness.bridge import PLENTY, THERE
-from harness.chain import ADMIN, GUARDIAN, OTHER, USER, aborts
+from harness.chain import ADMIN, GUARDIAN, OTHER, USER, Pay, aborts
 
 NOT_ADMIN = "only the administrator may call this"
 NO_ROLE = "the sender does not have this role"
@@ -17,7 +19,10 @@ GUARDED = [
     ("outbox", "admin", NOT_ADMIN, "set_writers set_admin set_guardian open set_price announce_replacement"),
     ("outbox", "inbox", NOT_BRIDGE, "send_system request_receipt note_adoption receive_confirmation keep release"),
     ("outbox", "inbox", NOT_BRIDGE, "end_notice receive_notice receive_disturbance note_pause"),
-    ("outbox", "inbox", NOT_BRIDGE, "receive_receipt pay_validator"),
+    ("outbox", "inbox", NOT_BRIDGE, "receive_receipt pay_validator note_table_end"),
+    ("outbox", "tokens", NOT_BRIDGE, "send_transfer note_binding send_cancellation note_refused_transfer"),
+    ("tokens", "admin", NO_ROLE, "bind_peer register_home register_wrapped set_limit cancel"),
+    ("tokens", "inbox", "only the Inbox may call this", "on_message on_receipt"),
     ("outbox", "registry", NOT_BRIDGE, "begin_epoch announce"),
     ("inbox", "admin", NO_ROLE, "add_source renew_table"),
     ("inbox", "guardian", NO_ROLE, "pause"),
@@ -28,7 +33,8 @@ GUARDED = [
 # `withdraw_replacement` and `resume` need a role only for a time: see the tests of notices and pauses.
 OPEN = {
     "outbox": "send quote remote_outbox confirmed_epoch add_reserve note_acc note_former_acc false_attestation_digest "
-    "require_sent is_first_epoch withdraw_replacement",
+    "require_sent is_first_epoch withdraw_replacement restore_kept require_unpaused",
+    "tokens": "send quote add_slots release claim",
     "inbox": "note_signers accept execute give_up retry claim add_pages pay_fees resume",
     "registry": "initialize register shorten_unbonding report end_epoch forget_table",
 }
@@ -37,7 +43,7 @@ OPEN = {
 def any_call(bridge, app, name, sender):
     """Build a call with well-formed arguments, which name the connected chain and a registered key."""
     method = app.methods[name]
-    values = [PLENTY] * method.takes_payment
+    values = [PLENTY] * method.payments
     for kind in method.kinds:
         size = 0 if kind in (Bytes, String, bool) else codec.size_of(kind)
         values.append({8: THERE, 20: bridge.keys[0].address}.get(size, bytes(size)))
@@ -63,10 +69,13 @@ def test_other_accounts_are_refused(chain, bridge, app, role, reason, names):
 @pytest.mark.usefixtures("link")
 def test_other_applications_cannot_write_for_the_bridge(chain, bridge):
     proxy = chain.deploy(Proxy)
-    for name in " ".join(names for _app, _role, reason, names in GUARDED if reason == NOT_BRIDGE).split():
-        proxy.contract.arguments = any_call(bridge, bridge.outbox, name, USER).arguments
-        with aborts(NOT_BRIDGE):
-            proxy.forward(bridge.outbox.id)
+    chain.submit(Pay(PLENTY, proxy.account, USER))
+    for app, role, reason, names in GUARDED:
+        for name in names.split() if role in ("inbox", "registry", "tokens") else ():
+            call = any_call(bridge, getattr(bridge, app), name, proxy.account)
+            proxy.contract.action = functools.partial(chain._run_group, [call])
+            with aborts(reason):
+                proxy.act()
 
 
 def test_roles_are_handed_over_for_all_applications(link):

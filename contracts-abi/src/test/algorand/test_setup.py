@@ -21,6 +21,7 @@ from harness.chain import ADMIN, GUARDIAN, OTHER, Pay, aborts
 from mallard.inbox.application import Inbox
 from mallard.outbox.application import Outbox
 from mallard.registry.application import StakeRegistry
+from mallard.tokens.application import TokenBridge
 
 
 def test_creation_refuses_bad_parameters(chain, bridge):
@@ -56,11 +57,16 @@ def test_registry_refuses_bad_rules(chain, rules, reason):
 
 def test_writers_are_set_once_and_must_belong_to_the_outbox(chain, bridge):
     with aborts("already set"):
-        bridge.outbox.set_writers(PLENTY, bridge.inbox.id, bridge.registry.id, sender=ADMIN)
+        bridge.outbox.set_writers(PLENTY, bridge.inbox.id, bridge.registry.id, bridge.tokens.id, sender=ADMIN)
     outbox = chain.deploy(Outbox, HERE, GUARDIAN, DAY)
     inbox = chain.deploy(Inbox, outbox.id, 10)
     registry = chain.deploy(StakeRegistry, outbox.id, words(*RULES.values()))
-    for writers in ((inbox.id, bridge.registry.id), (bridge.inbox.id, registry.id)):
+    tokens = chain.deploy(TokenBridge, outbox.id)
+    for writers in (
+        (inbox.id, bridge.registry.id, tokens.id),
+        (bridge.inbox.id, registry.id, tokens.id),
+        (inbox.id, registry.id, bridge.tokens.id),
+    ):
         with aborts("belongs to another Outbox"):
             outbox.set_writers(PLENTY, *writers, sender=ADMIN)
     with aborts("are not set"):

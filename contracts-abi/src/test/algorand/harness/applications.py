@@ -96,3 +96,8 @@ class Proxy(ARC4Contract):
     def forward(self, target: Application) -> None:
         """Call the target with the arguments that the test has put into `arguments`."""
         itxn.ApplicationCall(app_id=target, app_args=tuple(map(Bytes, self.arguments))).submit()
+
+    @arc4.abimethod
+    def act(self) -> None:
+        """Run the function that the test has put into `action`, such as an inner group with a payment."""
+        self.action()

@@ -1,4 +1,4 @@
-"""The three applications, and a remote chain whose validators sign whatever the test appends."""
+"""The four applications, and a remote chain whose validators sign whatever the test appends."""
 
 import hashlib
 
@@ -12,6 +12,7 @@ from harness.codec import plain
 from mallard.inbox.application import Inbox
 from mallard.outbox.application import Outbox
 from mallard.registry.application import StakeRegistry
+from mallard.tokens.application import TokenBridge
 
 HOUR = 3_600
 DAY = 24 * HOUR
@@ -52,7 +53,8 @@ class Bridge:
         self.outbox = chain.deploy(Outbox, HERE, GUARDIAN, NOTICE)
         self.inbox = chain.deploy(Inbox, self.outbox.id, WINDOW)
         self.registry = chain.deploy(StakeRegistry, self.outbox.id, words(*(RULES | rules).values()))
-        self.outbox.set_writers(PLENTY, self.inbox.id, self.registry.id, sender=ADMIN)
+        self.tokens = chain.deploy(TokenBridge, self.outbox.id)
+        self.outbox.set_writers(PLENTY, self.inbox.id, self.registry.id, self.tokens.id, sender=ADMIN)
         self.registry.initialize(PLENTY)
         self.keys = ()
 

@@ -5,12 +5,13 @@ budgets, references or transaction fees, which only a real algod can test.
 """
 
 import base64
+import copy
 import functools
 import hashlib
 import inspect
 import json
 from collections import Counter
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pytest
@@ -18,9 +19,10 @@ from _algopy_testing import itxn
 from _algopy_testing.context_helpers.txn_context import TransactionGroup
 from _algopy_testing.decorators.arc4 import _type_to_arc4, maybe_arc4_metadata
 from _algopy_testing.models.txn_fields import get_txn_defaults, narrow_field_type
-from algopy import Account, Application, Bytes, OnCompleteAction, TransactionType, UInt64, arc4, gtxn
+from algopy import Account, Application, Asset, Bytes, OnCompleteAction, TransactionType, UInt64, arc4, gtxn, op
 
 from harness import codec
+from harness.assets import Assets
 from harness.codec import plain
 from mallard.logic_signatures import certificate_verifier
 
@@ -67,6 +69,9 @@ class Pay:
     amount: int
     receiver: bytes | None = None
     sender: bytes | None = None
+    # Zero stands for ALGO. The application sees the further fields, but they have no effect.
+    asset: int = 0
+    fields: dict | None = None
 
 
 @dataclass
@@ -76,7 +81,7 @@ class Call:
     app: "App"
     sender: bytes
     arguments: list[bytes]
-    payment: Pay | None = None
+    payments: tuple[Pay, ...] = ()
     signatures: tuple[bytes, ...] = ()
     on_completion: OnCompleteAction = OnCompleteAction.NoOp
 
@@ -92,8 +97,8 @@ class Method:
         self.selector = sha512_256(self.signature.encode())[:4]
         kinds = inspect.get_annotations(self.body)
         self.result = kinds.pop("return")
-        self.kinds = [kind for kind in kinds.values() if kind is not gtxn.PaymentTransaction]
-        self.takes_payment = len(self.kinds) != len(kinds)
+        self.kinds = [kind for kind in kinds.values() if kind not in (gtxn.PaymentTransaction, gtxn.Transaction)]
+        self.payments = len(kinds) - len(self.kinds)
 
 
 @functools.cache
@@ -119,13 +124,11 @@ class App:
     def call(self, name, *values, sender=USER):
         """Build a call. An int in place of a payment argument is its amount."""
         method = self.methods[name]
-        payment = None
-        if method.takes_payment:
-            payment, *values = values
-            payment = payment if isinstance(payment, Pay) else Pay(payment)
-            payment = Pay(payment.amount, payment.receiver or self.account, payment.sender or sender)
+        given = (value if isinstance(value, Pay) else Pay(value) for value in values[: method.payments])
+        payments = [replace(pay, receiver=pay.receiver or self.account, sender=pay.sender or sender) for pay in given]
+        values = values[method.payments :]
         encoded = [codec.encode(kind, value) for kind, value in zip(method.kinds, values, strict=True)]
-        return Call(self, sender, [method.selector, *encoded], payment)
+        return Call(self, sender, [method.selector, *encoded], tuple(payments))
 
     def __getattr__(self, name):
         """Return a function that submits a call, and returns its result."""
@@ -142,8 +145,9 @@ class App:
         return self.chain.balances[self.account]
 
     def min_balance(self):
-        """Return what the account must hold for itself and its boxes."""
-        return MIN_BALANCE + sum(2_500 + 400 * (len(name) + len(value)) for name, value in self.data.boxes.items())
+        """Return what the account must hold for itself, its assets and its boxes."""
+        boxes = sum(2_500 + 400 * (len(name) + len(value)) for name, value in self.data.boxes.items())
+        return self.chain.min_balance(self.account) + boxes
 
 
 class Chain:
@@ -169,6 +173,19 @@ class Chain:
         patch.setattr(arc4, "emit", self._emit)
         patch.setitem(itxn._TXN_HANDLERS, TransactionType.Payment, self._inner_payment)
         patch.setitem(itxn._TXN_HANDLERS, TransactionType.ApplicationCall, self._inner_call)
+        patch.setitem(itxn._TXN_HANDLERS, TransactionType.AssetTransfer, self._inner_asset_transfer)
+        patch.setitem(itxn._TXN_HANDLERS, TransactionType.AssetConfig, self._inner_asset_creation)
+        patch.setattr(op, "balance", lambda account: UInt64(self.balances[plain(account)]))
+        patch.setattr(op, "min_balance", lambda account: UInt64(self.min_balance(plain(account))))
+        self.assets = Assets()
+        self.assets.install(patch)
+        # The emulator's defaults differ from the protocol's.
+        deposit = UInt64(MIN_BALANCE)
+        context.ledger.patch_global_fields(asset_create_min_balance=deposit, asset_opt_in_min_balance=deposit)
+
+    def min_balance(self, account):
+        """Return what an account must hold for itself and its assets."""
+        return MIN_BALANCE * (1 + self.assets.count(account))
 
     def deploy(self, contract_class, *values, sender=ADMIN):
         """Create an application, with the arguments of its method `create`."""
@@ -183,12 +200,14 @@ class Chain:
     def submit(self, *transactions):
         """Run a group atomically, and return the last call's result."""
         balances, events, calls = self.balances.copy(), len(self.events), len(self.calls)
+        assets = copy.deepcopy(vars(self.assets))
         saved = [(app.data, dict(app.data.global_state), dict(app.data.boxes)) for app in self.apps.values()]
         self.context.ledger.patch_global_fields(latest_timestamp=UInt64(self.now), round=UInt64(self.round))
         try:
             return self._run_group(transactions)[0]
         except (AssertionError, ArithmeticError, IndexError, RuntimeError, ValueError) as error:
             self.balances = balances
+            vars(self.assets).update(assets)
             del self.events[events:], self.calls[calls:]
             for data, global_state, boxes in saved:
                 data.global_state, data.boxes = global_state, boxes
@@ -199,8 +218,8 @@ class Chain:
         return [fields for event, fields in self.events if event == name]
 
     def _run_group(self, transactions):
-        steps = [step for item in transactions for step in (getattr(item, "payment", None), item) if step]
-        group = [self._transaction(step) for step in steps]
+        steps = [step for item in transactions for step in (*getattr(item, "payments", ()), item)]
+        group = [self._transaction(step, place) for place, step in enumerate(steps)]
         outer, result = self.context.txn._active_group, (None, [])
         try:
             for place, step in enumerate(steps):
@@ -234,7 +253,7 @@ class Chain:
         self._stack.append(app)
         self.calls.append(call)
         try:
-            result = method.body(app.contract, *([group[place - 1]] if method.takes_payment else []), *values)
+            result = method.body(app.contract, *group[place - method.payments : place], *values)
         finally:
             self._stack.pop()
         logs = group[place].fields["logs"]
@@ -243,9 +262,14 @@ class Chain:
         assert sum(map(len, logs)) <= LOG_BYTES_MAX, "the logs are too long"
         return result, logs
 
-    def _transaction(self, step):
-        fields = {**self._defaults, "sender": _account(step.sender)}
+    def _transaction(self, step, place):
+        fields = {**self._defaults, "sender": _account(step.sender), "group_index": UInt64(place)}
         if isinstance(step, Pay):
+            fields |= step.fields or {}
+            if step.asset:
+                fields |= {"asset_receiver": _account(step.receiver), "asset_amount": UInt64(step.amount)}
+                fields |= {"xfer_asset": Asset(step.asset), "type": TransactionType.AssetTransfer}
+                return gtxn.AssetTransferTransaction(fields)
             fields |= {"receiver": _account(step.receiver), "amount": UInt64(step.amount)}
             return gtxn.PaymentTransaction(fields | {"type": TransactionType.Payment})
         fields |= {"app_id": Application(step.app.id), "on_completion": step.on_completion}
@@ -256,6 +280,9 @@ class Chain:
         self.context.ledger.patch_global_fields(caller_application_id=UInt64(stack[-1].id if stack else 0))
 
     def _move(self, payment):
+        if payment.asset:
+            self.assets.move(payment.sender, payment.receiver, payment.asset, payment.amount)
+            return
         assert self.balances[payment.sender] >= payment.amount, "the sender overspends"
         self.balances[payment.sender] -= payment.amount
         self.balances[payment.receiver] += payment.amount
@@ -284,6 +311,14 @@ class Chain:
     def _inner_payment(self, fields):
         self._move(_payment(fields))
         return fields
+
+    def _inner_asset_transfer(self, fields):
+        self.assets.move(*(plain(fields[name]) for name in ("sender", "asset_receiver", "xfer_asset", "asset_amount")))
+        return fields
+
+    def _inner_asset_creation(self, fields):
+        asset = self.assets.create(*(plain(fields[name]) for name in ("sender", "total", "metadata_hash")))
+        return {**fields, "created_asset": Asset(asset)}
 
     def _inner_call(self, fields):
         # `pad` creates and deletes applications that only approve.

@@ -12,7 +12,7 @@ import algopy
 import pytest
 from _algopy_testing import serialize
 from _algopy_testing.utils import get_static_size_of
-from algopy import Account, Application, BigUInt, Bytes, String, UInt64, arc4
+from algopy import Account, Application, Asset, BigUInt, Bytes, String, UInt64, arc4
 
 STRUCTS = (algopy.Struct, arc4.Struct)
 size_of = functools.cache(get_static_size_of)
@@ -25,7 +25,7 @@ def plain(value):
         return value
     if isinstance(value, UInt64 | BigUInt):
         return value.value
-    if isinstance(value, Application):
+    if isinstance(value, Application | Asset):
         return value.id.value
     if isinstance(value, STRUCTS):
         return SimpleNamespace(**{name: plain(vars(value)[name]) for name, *_ in _layout(type(value))})
@@ -40,6 +40,8 @@ def encode(kind, value):
         return encode_struct(value)
     if kind == tuple[bool, Bytes]:
         return encode(bool, value[0]) + (3).to_bytes(2) + encode(Bytes, value[1])
+    if isinstance(value, tuple):
+        return b"".join(map(encode, kind.__args__, value))
     value = plain(value)
     if kind is bool:
         return b"\x80" if value else b"\x00"
