@@ -10,6 +10,7 @@ import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.algorand.node.AlgorandNodeFeeds;
 import dev.mallard.algorand.replace.AlgorandReplacements;
 import dev.mallard.algorand.setup.AlgorandNodeSetup;
+import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.algorand.validator.AlgorandValidators;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
@@ -26,6 +27,7 @@ import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
+import dev.mallard.family.token.Tokens;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
@@ -80,6 +82,11 @@ public final class AlgorandFamily implements Family {
   @Override
   public Connections connections() {
     return new AlgorandConnections();
+  }
+
+  @Override
+  public Tokens tokens() {
+    return AlgorandTokenView::open;
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.mallard.evm.message.EvmMessages;
 import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.replace.EvmReplacements;
 import dev.mallard.evm.setup.EvmNodeSetup;
+import dev.mallard.evm.token.EvmTokenView;
 import dev.mallard.evm.validator.EvmValidators;
 import dev.mallard.family.Family;
 import dev.mallard.family.account.Accounts;
@@ -24,6 +25,7 @@ import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
+import dev.mallard.family.token.Tokens;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -79,6 +81,11 @@ public final class EvmFamily implements Family {
   @Override
   public Connections connections() {
     return new EvmConnections();
+  }
+
+  @Override
+  public Tokens tokens() {
+    return EvmTokenView::open;
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
+import dev.mallard.family.token.TokenCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +43,12 @@ public final class Families {
   public static Family require(NodeConfig.Chain chain) throws IOException {
     String message = "chain " + chain.id() + " has no contracts, which this command requires";
     return of(chain).orElseThrow(() -> new IOException(message));
+  }
+
+  /** Connects to the token bridges of chains of any family. */
+  public static TokenCatalog tokenCatalog(List<? extends ChainDescriptor> files)
+      throws IOException {
+    return TokenCatalog.open(files, file -> of(file).tokens().open(file));
   }
 
   /** Reads a chain file of any family. */

@@ -13,6 +13,7 @@ import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
+import dev.mallard.family.token.Tokens;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
@@ -53,6 +54,9 @@ public interface Family {
 
   /** Returns the operations for connecting a chain to another. */
   Connections connections();
+
+  /** Returns the operations for reading the tokens of a chain. */
+  Tokens tokens();
 
   /** Returns the operations for checking a node's configuration against its chain. */
   Checks checks();

@@ -1,9 +1,12 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.transfer.TokenCatalog;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.token.TokenCatalog;
+import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -32,8 +35,63 @@ public record TokenChoice(CommandSupport command) {
         : Optional.empty();
   }
 
+  /** Also accepts the notation of the given chain, such as an asset's id. */
+  public Optional<BridgeAddress> address(String option, String text, TokenView chain) {
+    return chain.parse(text.strip()).or(() -> address(option, text));
+  }
+
+  /**
+   * Returns the registered token that a text names. No match, or more than one, is a usage error.
+   *
+   * @param preferred the chain on which an address, an id or {@code native} is looked up first.
+   *     Another chain's native token never stands in for its own.
+   */
+  public TokenCatalog.Entry resolve(
+      String option, String text, TokenCatalog catalog, Optional<RsmId> preferred)
+      throws IOException {
+    if (preferred.isPresent()) {
+      Optional<BridgeAddress> address = address(option, text, catalog.view(preferred.get()));
+      if (address.isPresent()) {
+        Optional<TokenCatalog.Entry> local = catalog.at(preferred.get(), address.get());
+        if (local.isPresent() || address.get().equals(BridgeAddress.ZERO)) {
+          return single(option, text, local.stream().toList());
+        }
+      }
+    }
+    return single(option, text, matches(option, text, catalog));
+  }
+
+  /** Returns all registered tokens that a text may name. */
+  public List<TokenCatalog.Entry> matches(String option, String text, TokenCatalog catalog)
+      throws IOException {
+    for (TokenView chain : catalog.views()) {
+      Optional<BridgeAddress> address = address(option, text, chain);
+      if (address.isPresent()) {
+        return catalog.withAddress(address.get());
+      }
+    }
+    return catalog.withSymbol(text.strip());
+  }
+
   /** Returns the only token in {@code found}. No match, or more than one, is a usage error. */
-  public TokenCatalog.Entry only(String option, String text, List<TokenCatalog.Entry> found) {
+  public TokenCatalog.Entry single(String option, String text, List<TokenCatalog.Entry> found) {
+    String subject = option + " '" + text + "' ";
+    command.require(
+        !found.isEmpty(), subject + "is not a token of this bridge: see `mallard token list`");
+    command.require(
+        found.size() == 1,
+        subject
+            + "may be "
+            + found.stream()
+                .map(entry -> entry.origin().label(entry.address()))
+                .collect(Collectors.joining(" or "))
+            + ": name it by an address that `mallard token list` shows");
+    return found.getFirst();
+  }
+
+  /** Returns the only token in {@code found}. No match, or more than one, is a usage error. */
+  public dev.mallard.evm.transfer.TokenCatalog.Entry only(
+      String option, String text, List<dev.mallard.evm.transfer.TokenCatalog.Entry> found) {
     String subject = option + " '" + text + "' ";
     command.require(
         !found.isEmpty(), subject + "is not a token of this bridge: see `mallard token list`");
@@ -49,13 +107,13 @@ public record TokenChoice(CommandSupport command) {
   }
 
   /** Returns the file of the chain whose id an option gives. */
-  public ChainFile chain(String option, long id, List<ChainFile> chains) {
+  public <T extends ChainDescriptor> T chain(String option, long id, List<T> chains) {
     return chains.stream()
         .filter(chain -> chain.id().value() == id)
         .findFirst()
         .orElseThrow(() ->
             command.usageError(
                 (option + " " + id + " is not one of the known chains: ")
-                    + chains.stream().map(ChainFile::id).toList()));
+                    + chains.stream().map(ChainDescriptor::id).toList()));
   }
 }

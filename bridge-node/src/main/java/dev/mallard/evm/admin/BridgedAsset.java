@@ -1,9 +1,10 @@
 package dev.mallard.evm.admin;
 
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.NativeToken;
-import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.connect.TokenLink;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -31,10 +32,10 @@ public record BridgedAsset(WritableChain origin, BridgeAddress address, TokenMet
     assets.add(
         new BridgedAsset(origin, BridgeAddress.ZERO, NativeToken.orPlaceholder(origin.file())));
     for (BridgeAddress address : origin.file().tokens().stream().distinct().toList()) {
-      TokenMetadata metadata = TokenMetadata.read(origin, address);
+      TokenMetadata metadata = Erc20Metadata.read(origin, address);
       Optional<BridgeAddress> wrapped = other.wrapped(origin.number(), address);
       if (wrapped.isPresent() && !metadata.missing().isEmpty()) {
-        metadata = metadata.or(TokenMetadata.read(other, wrapped.get()));
+        metadata = metadata.or(Erc20Metadata.read(other, wrapped.get()));
       }
       if (metadata.missing().isEmpty()) {
         assets.add(new BridgedAsset(origin, address, metadata));

@@ -4,7 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -87,7 +87,7 @@ record DefaultLimit(BigInteger capacity, String basis) {
   /** Returns the token's total supply, or zero if the token does not report it. */
   private static BigInteger supply(DeployedChain origin, BridgeAddress token) throws IOException {
     Bytes response =
-        TokenMetadata.callRaw(origin.chain(), token, origin.token(token).totalSupply());
+        Erc20Metadata.callRaw(origin.chain(), token, origin.token(token).totalSupply());
     return response.size() < Hash32.HASH_BYTES
         ? BigInteger.ZERO
         : response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger();

@@ -5,10 +5,10 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.EventQuery;
-import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.connect.LimitChoice;
+import dev.mallard.family.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -143,7 +143,7 @@ public final class LimitSetup {
                   : limit + choice.describe(direction.asset().metadata()::format, capacity) + basis,
               TokenSetup.CALL_GAS,
               () ->
-                  RateLimit.read(to, token, from).isPresent()
+                  to.limit(token, from).isPresent()
                       || (choice.isNone() && !laterCalls.all().isEmpty()))
           .after(registration);
     }
@@ -157,7 +157,7 @@ public final class LimitSetup {
   private boolean isAlreadyDecided(Direction direction, BridgeAddress token, LimitChoice choice)
       throws IOException {
     String chain = ChainText.label(direction.to().file());
-    Optional<RateLimit> limit = RateLimit.read(direction.to(), token, direction.from().number());
+    Optional<RateLimit> limit = direction.to().limit(token, direction.from().number());
     if (limit.isPresent()) {
       BigInteger capacity = limit.get().capacity();
       BigInteger perSecond = limit.get().perSecond();

@@ -7,7 +7,8 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -35,7 +36,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
     if (!address.equals(BridgeAddress.ZERO)) {
       requireOriginal(origin, address);
     }
-    return new OriginToken(origin.file(), address, TokenMetadata.read(origin, address));
+    return new OriginToken(origin.file(), address, Erc20Metadata.read(origin, address));
   }
 
   private static void requireOriginal(DeployedChain origin, BridgeAddress address)
@@ -46,7 +47,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
       throw new IOException(token + " has no contract code");
     }
     var balanceOf = origin.token(address).balanceOf(origin.file().bridge().toHex());
-    if (TokenMetadata.callRaw(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {
+    if (Erc20Metadata.callRaw(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {
       throw new IOException(token + " is not an ERC-20 token: it does not implement balanceOf");
     }
     var home = callView(origin.bridge().homeOf(address.toHex()));

@@ -5,10 +5,11 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.transfer.TokenCatalog;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -114,7 +115,7 @@ public final class TokenSetup {
     if (wrapped.isEmpty()) {
       return Optional.empty();
     }
-    TokenMetadata found = TokenMetadata.read(destination, wrapped.get());
+    TokenMetadata found = Erc20Metadata.read(destination, wrapped.get());
     Optional<String> mismatch =
         new TokenMetadata("", "", token.reported().decimals())
             .mismatch(found, "the original")

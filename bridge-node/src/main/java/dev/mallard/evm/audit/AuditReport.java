@@ -1,8 +1,8 @@
 package dev.mallard.evm.audit;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.family.token.RateLimit;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.StakeCoverage;

@@ -8,8 +8,7 @@ import dev.mallard.evm.audit.AuditReport.InFlight;
 import dev.mallard.evm.audit.AuditReport.Token;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.client.RateLimit;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -86,7 +85,7 @@ final class TokenAudit {
             remote.id(),
             address,
             callView(wrapped.totalSupply()),
-            RateLimit.read(remote, address.get(), origin.number())),
+            remote.limit(address.get(), origin.number())),
         inFlight);
   }
 
@@ -105,7 +104,7 @@ final class TokenAudit {
             .add(obligations.delayedElsewhere(origin.id(), token)),
         otherEscrow,
         balance(token),
-        RateLimit.read(origin, token, remote.number()));
+        origin.limit(token, remote.number()));
   }
 
   private BigInteger escrow(BridgeAddress token, BigInteger chain) throws IOException {

@@ -11,8 +11,7 @@ public final class ChainText {
 
   /** Returns a label such as "Ethereum (chain 1)", or "chain 1" if the chain file has no name. */
   public static String label(ChainFile file) {
-    String id = "chain " + file.id();
-    return file.listing().name().map(name -> name + " (" + id + ")").orElse(id);
+    return file.label();
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
@@ -169,6 +170,13 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
       throws IOException {
     return Optional.of(callAddressView(bridge.bridged(origin, token.toHex())))
         .filter(address -> !address.equals(BridgeAddress.ZERO));
+  }
+
+  /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
+  public Optional<RateLimit> limit(BridgeAddress token, BigInteger from) throws IOException {
+    var limit = callView(bridge.limitOf(token.toHex(), from));
+    return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
+        .filter(set -> set.capacity().signum() != 0);
   }
 
   /** Returns whether a token on this chain is the wrapped form of a token of the given chain. */

@@ -3,6 +3,7 @@ package dev.mallard.evm.client;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.token.TokenMetadata;
 import java.util.Map;
 import java.util.OptionalInt;
 

@@ -2,7 +2,7 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
-import dev.mallard.evm.client.RateLimit;
+import dev.mallard.family.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -44,7 +44,7 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
    */
   static Optional<LimitBucket> read(DeployedChain deployment, BridgeAddress token, BigInteger from)
       throws IOException {
-    Optional<RateLimit> found = RateLimit.read(deployment, token, from);
+    Optional<RateLimit> found = deployment.limit(token, from);
     if (found.isEmpty()) {
       return Optional.empty();
     }

@@ -5,8 +5,9 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.RateLimit;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -162,15 +163,15 @@ public final class TokenCatalog implements AutoCloseable {
             new Wrapped(
                 other.file(),
                 address.get(),
-                TokenMetadata.read(other, address.get()),
-                RateLimit.read(other, address.get(), origin.number()),
-                RateLimit.read(origin, token, other.number())));
+                Erc20Metadata.read(other, address.get()),
+                other.limit(address.get(), origin.number()),
+                origin.limit(token, other.number())));
       }
     }
     return new Entry(
         origin.file(),
         token,
-        TokenMetadata.read(origin, token),
+        Erc20Metadata.read(origin, token),
         callView(origin.bridge().isHome(token.toHex())),
         wrapped);
   }

@@ -2,11 +2,12 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.BridgeDirectory.ChainAddress;
 import dev.mallard.guide.BridgeDirectory.Token;
 import dev.mallard.stake.BridgeAddress;
@@ -103,7 +104,7 @@ public final class TokenList {
   }
 
   private TokenMetadata metadata(DeployedChain chain, ChainAddress place) {
-    return tryRead(chain, () -> names.get(place, () -> TokenMetadata.read(chain, place.address())))
+    return tryRead(chain, () -> names.get(place, () -> Erc20Metadata.read(chain, place.address())))
         .orElse(UNKNOWN);
   }
 

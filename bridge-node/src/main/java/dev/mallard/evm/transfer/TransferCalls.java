@@ -6,10 +6,11 @@ import dev.mallard.contracts.BridgedToken;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.RemoteSetStatus;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -75,7 +76,7 @@ public record TransferCalls(
                 "",
                 ChainText.nativeUnit(source.file()),
                 NativeToken.declared(source.file()).decimals())
-            : TokenMetadata.read(source, request.token());
+            : Erc20Metadata.read(source, request.token());
     String amount = token.format(request.amount());
     List<Call> calls = new ArrayList<>();
     if (!request.isNativeToken() && isDeposit()) {

@@ -9,7 +9,6 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
-import dev.mallard.evm.client.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -90,7 +89,8 @@ public record TransferPayout(State state, String why) {
     if (callView(bridge.isPaused(delay.source))) {
       why = "until the pause ends";
     } else if (delay.readyAt.compareTo(ChainTime.now(deployment.chain())) > 0
-        && RateLimit.read(deployment, BridgeAddress.fromHex(waiting.component1()), delay.source)
+        && deployment
+            .limit(BridgeAddress.fromHex(waiting.component1()), delay.source)
             .isPresent()) {
       why = "for the rate limit, until " + ChainTime.instant(delay.readyAt);
     }

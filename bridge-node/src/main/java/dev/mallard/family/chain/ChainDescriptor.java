@@ -70,6 +70,12 @@ public interface ChainDescriptor {
     return listing().name().orElse("Chain " + id());
   }
 
+  /** Returns a label such as "Ethereum (chain 1)", or "chain 1" if the file has no name. */
+  default String label() {
+    String id = "chain " + id();
+    return listing().name().map(name -> name + " (" + id + ")").orElse(id);
+  }
+
   /**
    * Replaces a chain file atomically. If {@link #rpc} differs from the public URL, it is written to
    * the {@link PrivateRpcFile} beside the chain file; otherwise that private file is deleted.

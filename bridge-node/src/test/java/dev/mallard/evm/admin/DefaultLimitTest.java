@@ -2,8 +2,8 @@ package dev.mallard.evm.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.family.connect.LimitChoice;
+import dev.mallard.family.token.TokenMetadata;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;

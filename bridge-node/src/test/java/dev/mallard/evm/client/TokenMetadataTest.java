@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -35,9 +36,9 @@ final class TokenMetadataTest {
 
   @Test
   void aNameIsAStringOrABytes32() {
-    assertEquals("Tether USD", TokenMetadata.text(string("Tether USD")));
-    assertEquals("MKR", TokenMetadata.text(Bytes32.rightPad(utf8("MKR"))));
-    assertEquals("x".repeat(32), TokenMetadata.text(utf8("x".repeat(32))));
+    assertEquals("Tether USD", Erc20Metadata.text(string("Tether USD")));
+    assertEquals("MKR", Erc20Metadata.text(Bytes32.rightPad(utf8("MKR"))));
+    assertEquals("x".repeat(32), Erc20Metadata.text(utf8("x".repeat(32))));
   }
 
   @Test
@@ -55,14 +56,14 @@ final class TokenMetadataTest {
             Bytes.concatenate(word(64), word(1)),
             Bytes.concatenate(huge, word(1), word(1)),
             Bytes.concatenate(word(32), huge, word(1)))) {
-      assertEquals("", TokenMetadata.text(returnData), returnData::toHexString);
+      assertEquals("", Erc20Metadata.text(returnData), returnData::toHexString);
     }
   }
 
   @Test
   void aNameIsTruncatedAndStrippedOfControlCharacters() {
-    assertEquals("X[31mY", TokenMetadata.text(string("X\u001b[31m\nY")));
-    assertEquals("a" + "🦆".repeat(15), TokenMetadata.text(string("a" + "🦆".repeat(40))));
+    assertEquals("X[31mY", Erc20Metadata.text(string("X\u001b[31m\nY")));
+    assertEquals("a" + "🦆".repeat(15), Erc20Metadata.text(string("a" + "🦆".repeat(40))));
   }
 
   @Test

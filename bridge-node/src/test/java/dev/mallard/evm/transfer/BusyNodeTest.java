@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;

@@ -13,7 +13,7 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.transfer.QuoteService;
@@ -350,7 +350,7 @@ public final class TransferCommand extends BaseCommand {
   private static int decimals(List<ChainFile> chains, ChainClient source, BridgeAddress token)
       throws IOException {
     OptionalInt reported =
-        TokenMetadata.read(new DeployedChain(chains.getFirst(), source), token).decimals();
+        Erc20Metadata.read(new DeployedChain(chains.getFirst(), source), token).decimals();
     if (reported.isPresent()) {
       return reported.getAsInt();
     }

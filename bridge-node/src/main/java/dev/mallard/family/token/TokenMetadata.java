@@ -1,9 +1,6 @@
-package dev.mallard.evm.client;
+package dev.mallard.family.token;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.contracts.BridgedToken;
-import dev.mallard.stake.BridgeAddress;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -11,8 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import org.apache.tuweni.bytes.Bytes;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * A token's name, symbol and decimals. ERC-20 makes all three optional; a wrapped token has all
@@ -38,84 +33,18 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
    */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
-  private static final int WORD = 32;
-
-  /**
-   * Reads the metadata that a token reports. For address zero, returns what is known about the
-   * chain's native token.
-   *
-   * @throws IOException if the RPC request fails
-   */
-  public static TokenMetadata read(DeployedChain deployment, BridgeAddress address)
-      throws IOException {
-    if (address.equals(BridgeAddress.ZERO)) {
-      return NativeToken.declared(deployment.file());
-    }
-    BridgedToken token = deployment.token(address);
-    return new TokenMetadata(
-        text(callRaw(deployment.chain(), address, token.name())),
-        text(callRaw(deployment.chain(), address, token.symbol())),
-        number(callRaw(deployment.chain(), address, token.decimals()), 0, DECIMALS_MAX));
-  }
-
-  /**
-   * Calls a token's view function and returns the undecoded result, or no bytes if the call
-   * reverts.
-   */
-  public static Bytes callRaw(ChainClient chain, BridgeAddress token, RemoteFunctionCall<?> view)
-      throws IOException {
-    try {
-      return Bytes.fromHexString(chain.call(token.toHex(), view.encodeFunctionCall()));
-    } catch (RefusedException notImplemented) {
-      return Bytes.EMPTY;
-    } catch (IllegalArgumentException notHex) {
-      throw new IOException(
-          "the RPC of chain " + chain.chainId() + " returned invalid hex data", notHex);
-    }
-  }
-
-  /**
-   * Decodes a {@code string}, or a {@code bytes32} as some old tokens such as MKR return. Returns
-   * an empty string if the data is neither.
-   */
-  static String text(Bytes response) {
-    Bytes content = response;
-    if (response.size() != WORD) {
-      OptionalInt offset = number(response, 0, response.size());
-      if (offset.isEmpty()) {
-        return "";
-      }
-      int start = offset.getAsInt() + WORD;
-      OptionalInt length = number(response, offset.getAsInt(), response.size() - start);
-      if (length.orElse(0) == 0) {
-        return "";
-      }
-      content = response.slice(start, length.getAsInt());
-    }
-    return fit(new String(content.toArray(), StandardCharsets.UTF_8));
-  }
-
-  /**
-   * Decodes the ABI word at a byte offset. Returns empty if the data is too short or the value
-   * exceeds {@code max}.
-   */
-  private static OptionalInt number(Bytes response, int at, int max) {
-    if (response.size() - at < WORD) {
-      return OptionalInt.empty();
-    }
-    BigInteger word = response.slice(at, WORD).toUnsignedBigInteger();
-    return word.compareTo(BigInteger.valueOf(max)) <= 0
-        ? OptionalInt.of(word.intValue())
-        : OptionalInt.empty();
-  }
-
   /**
    * Removes invisible characters and outer spaces from a text, and truncates it to the length that
    * a wrapped token allows.
    */
-  static String fit(String text) {
+  public static String fit(String text) {
+    return fit(text, TEXT_BYTES_MAX);
+  }
+
+  /** Like {@link #fit(String)}, for a given maximum length in UTF-8. */
+  public static String fit(String text, int bytesMax) {
     String fitted = sanitize(text).strip();
-    while (fitted.getBytes(StandardCharsets.UTF_8).length > TEXT_BYTES_MAX) {
+    while (fitted.getBytes(StandardCharsets.UTF_8).length > bytesMax) {
       fitted = fitted.substring(0, fitted.offsetByCodePoints(fitted.length(), -1));
     }
     return fitted.strip();

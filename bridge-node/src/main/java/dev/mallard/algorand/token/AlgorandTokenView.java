@@ -1,0 +1,234 @@
+package dev.mallard.algorand.token;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.PeerBox;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.token.TokenView;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Reads Algorand's TokenBridge. An asset's address is its id, padded with zeros. */
+public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) implements TokenView {
+  private static final int NAME_BYTES_MAX = 32;
+  private static final int SYMBOL_BYTES_MAX = 8;
+  private static final AlgorandNotation NOTATION = new AlgorandNotation();
+
+  public static AlgorandTokenView open(ChainDescriptor file) throws IOException {
+    AlgorandChain chain = AlgorandChain.connect((AlgorandChainFile) file);
+    return new AlgorandTokenView(chain, chain.tokens());
+  }
+
+  /** Returns the asset with an address: 0 for ALGO, and empty if no asset can have the address. */
+  public static OptionalLong assetOf(BridgeAddress token) {
+    return token.equals(BridgeAddress.ZERO)
+        ? OptionalLong.of(0)
+        : ShortAddresses.applicationId(token).stream().filter(id -> id > 0).findFirst();
+  }
+
+  /** Returns the name under which the application knows a token. */
+  public static Origin origin(TokenId token) {
+    return new Origin(token.chain(), token.address());
+  }
+
+  @Override
+  public AlgorandChainFile file() {
+    return chain.file();
+  }
+
+  @Override
+  public BridgeAddress bridge() {
+    return ShortAddresses.ofApplication(reader.client().id());
+  }
+
+  @Override
+  public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
+    return reader.peer(remote).map(PeerBox::bridge);
+  }
+
+  @Override
+  public List<BridgeAddress> originals() throws IOException {
+    Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
+    reader.origins().stream()
+        .filter(origin -> origin.chain().equals(id()))
+        .forEach(origin -> tokens.add(origin.token()));
+    return List.copyOf(tokens);
+  }
+
+  @Override
+  public TokenMetadata metadata(BridgeAddress token) throws IOException {
+    if (token.equals(BridgeAddress.ZERO)) {
+      ChainListing listing = file().listing();
+      return new TokenMetadata(
+          TokenMetadata.fit(listing.nativeName().or(listing::nativeSymbol).orElse("Algo")),
+          listing.nativeSymbol().orElse(AlgorandChain.ALGO.label()),
+          OptionalInt.of(AlgorandChain.ALGO.decimals()));
+    }
+    return asset(token)
+        .map(asset ->
+            new TokenMetadata(
+                TokenMetadata.fit(asset.name()),
+                TokenMetadata.fit(asset.symbol()),
+                OptionalInt.of(asset.decimals())))
+        .orElseGet(() -> new TokenMetadata("", "", OptionalInt.empty()));
+  }
+
+  /**
+   * Returns an asset's parameters. They are empty for ALGO, and for an unknown or destroyed asset.
+   */
+  public Optional<Asset> asset(BridgeAddress token) throws IOException {
+    long id = assetOf(token).orElse(0);
+    return id == 0 ? Optional.empty() : chain.algod().asset(id);
+  }
+
+  @Override
+  public TokenId originOf(BridgeAddress token) throws IOException {
+    return reader
+        .wrappedBy(assetOf(token).orElse(0))
+        .map(origin -> new TokenId(origin.chain(), origin.token()))
+        .orElseGet(() -> new TokenId(id(), token));
+  }
+
+  @Override
+  public Optional<LocalToken> find(TokenId token) throws IOException {
+    Optional<TokenBox> box = reader.token(origin(token));
+    if (box.isEmpty()) {
+      return Optional.empty();
+    }
+    BridgeAddress address = ShortAddresses.ofApplication(box.get().asset());
+    return Optional.of(
+        new LocalToken(token, address, metadata(address), box.get().droppedDecimals()));
+  }
+
+  @Override
+  public boolean isRegistered(BridgeAddress token, RsmId remote) throws IOException {
+    return reader.route(new Origin(id(), token), remote).isPresent();
+  }
+
+  @Override
+  public BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException {
+    return reader
+        .route(new Origin(id(), token), remote)
+        .map(RouteBox::available)
+        .orElse(BigInteger.ZERO);
+  }
+
+  /** Units that a holder has sent to the application without a call still count as issued. */
+  @Override
+  public BigInteger wrappedSupply(BridgeAddress token) throws IOException {
+    TokenId wrapped = originOf(token);
+    return reader
+        .token(origin(wrapped))
+        .filter(box -> !wrapped.chain().equals(id()))
+        .map(box -> TokenBox.WRAPPED_TOTAL.subtract(box.required()))
+        .orElse(BigInteger.ZERO);
+  }
+
+  @Override
+  public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {
+    Optional<RouteBox> route =
+        reader.route(origin(originOf(token)), from).filter(box -> box.capacity().signum() != 0);
+    return route.isEmpty() ? Optional.empty() : Optional.of(limitAt(route.get(), now()));
+  }
+
+  private long now() throws IOException {
+    return chain.algod().block(chain.algod().status().lastRound()).timestamp().getEpochSecond();
+  }
+
+  /** Returns a route's limit at a block's time in seconds. */
+  static RateLimit limitAt(RouteBox route, long time) {
+    BigInteger refilled =
+        route.perSecond().multiply(BigInteger.valueOf(Math.max(0, time - route.since())));
+    BigInteger used = route.used().subtract(refilled).max(BigInteger.ZERO);
+    return new RateLimit(
+        route.capacity(), route.perSecond(), route.capacity().subtract(used).max(BigInteger.ZERO));
+  }
+
+  @Override
+  public List<String> issuerWarnings(BridgeAddress token) throws IOException {
+    return token.equals(BridgeAddress.ZERO)
+        ? List.of()
+        : asset(token)
+            .map(AlgorandTokenView::issuerWarnings)
+            .orElse(List.of("it does not exist, or its manager has destroyed it"));
+  }
+
+  static List<String> issuerWarnings(Asset asset) {
+    List<String> warnings = new ArrayList<>();
+    asset
+        .clawback()
+        .ifPresent(role ->
+            warnings.add(
+                "its clawback address "
+                    + role
+                    + " can take the escrow, which leaves the wrapped token without backing"));
+    asset
+        .freeze()
+        .ifPresent(role ->
+            warnings.add(
+                "its freeze address "
+                    + role
+                    + " can freeze the escrow, which stops deposits and payouts"));
+    asset
+        .manager()
+        .ifPresent(role ->
+            warnings.add(
+                "its manager "
+                    + role
+                    + " can reassign the roles that are set, and destroy the asset while its creator holds all units"));
+    if (asset.isFrozenByDefault()) {
+      warnings.add(
+          "it is frozen by default: no transfer works until its issuer unfreezes the TokenBridge's account");
+    }
+    return warnings;
+  }
+
+  @Override
+  public TokenMetadata shorten(TokenMetadata original) {
+    return new TokenMetadata(
+        TokenMetadata.fit(original.name(), NAME_BYTES_MAX),
+        TokenMetadata.fit(original.symbol(), SYMBOL_BYTES_MAX),
+        original.decimals());
+  }
+
+  @Override
+  public Optional<BridgeAddress> parse(String text) {
+    return NOTATION.parseContract(text);
+  }
+
+  @Override
+  public String write(BridgeAddress token) {
+    return token.equals(BridgeAddress.ZERO) ? "0" : NOTATION.address(token);
+  }
+
+  @Override
+  public String label(BridgeAddress token) {
+    return (token.equals(BridgeAddress.ZERO) ? "the native token" : "asset " + write(token))
+        + " of "
+        + file().label();
+  }
+
+  @Override
+  public void close() {}
+}

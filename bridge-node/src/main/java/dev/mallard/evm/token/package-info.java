@@ -1,0 +1,5 @@
+/** Reads and sets up the tokens of an EVM chain's TokenBridge. */
+@NullMarked
+package dev.mallard.evm.token;
+
+import org.jspecify.annotations.NullMarked;

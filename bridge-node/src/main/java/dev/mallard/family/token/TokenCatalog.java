@@ -1,0 +1,196 @@
+package dev.mallard.family.token;
+
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lists a bridge's tokens as its chains have registered them. Closing it closes their views. */
+public final class TokenCatalog implements AutoCloseable {
+  private final List<TokenView> chains;
+
+  /**
+   * An original token with its wrapped tokens.
+   *
+   * @param address the token's address on the origin chain; zero for the native token
+   * @param reported the metadata that the original token reports
+   * @param isRegistered whether the origin chain's TokenBridge has registered the token, so that it
+   *     can be sent
+   */
+  public record Entry(
+      TokenView origin,
+      BridgeAddress address,
+      TokenMetadata reported,
+      boolean isRegistered,
+      List<Wrapped> wrapped) {
+    public Entry {
+      wrapped = List.copyOf(wrapped);
+    }
+
+    /** Returns the original token's metadata, with missing values taken from its wrapped tokens. */
+    public TokenMetadata metadata() {
+      return wrapped.stream()
+          .map(form -> form.token().unscaled())
+          .reduce(reported, TokenMetadata::or);
+    }
+
+    /** A wrapped token's symbol counts only if it is the original's, cut for that chain. */
+    private boolean hasSymbol(String symbol) {
+      return metadata().symbol().equalsIgnoreCase(symbol)
+          || wrapped.stream()
+              .anyMatch(form -> form.chain().shorten(metadata()).symbol().equalsIgnoreCase(symbol));
+    }
+
+    public TokenId id() {
+      return new TokenId(origin.id(), address);
+    }
+
+    /** Returns the token's form on the given chain, or empty if it does not exist there. */
+    public Optional<LocalToken> at(RsmId chain) {
+      return chain.equals(origin.id())
+          ? Optional.of(new LocalToken(id(), address, metadata(), 0))
+          : wrapped.stream()
+              .filter(token -> token.chain().id().equals(chain))
+              .map(Wrapped::token)
+              .findFirst();
+    }
+
+    /**
+     * Returns warnings about problems that prevent transfers of the token, or could mislead its
+     * holders. Only the first metadata problem of each wrapped token is reported.
+     */
+    public List<String> warnings() {
+      List<String> warnings = new ArrayList<>();
+      if (!isRegistered || wrapped.isEmpty()) {
+        warnings.add(
+            (isRegistered ? "it has no wrapped token" : "its origin chain has not registered it")
+                + " yet: see `mallard token add`");
+      }
+      for (Wrapped form : wrapped) {
+        String subject = "the wrapped token on chain " + form.chain().id() + " has ";
+        TokenMetadata shown = form.token().unscaled();
+        form.chain()
+            .shorten(reported)
+            .mismatch(shown, "the original")
+            .or(() -> shown.missing().stream().findFirst().map(value -> "no " + value))
+            .ifPresent(difference -> warnings.add(subject + difference));
+      }
+      return warnings;
+    }
+  }
+
+  /**
+   * A wrapped token on one chain.
+   *
+   * @param limit the rate limit on transfers to this chain, in this chain's unit
+   * @param returnLimit the rate limit on transfers from this chain back to the origin chain, in the
+   *     origin chain's unit
+   */
+  public record Wrapped(
+      TokenView chain,
+      LocalToken token,
+      Optional<RateLimit> limit,
+      Optional<RateLimit> returnLimit) {}
+
+  public TokenCatalog(List<? extends TokenView> chains) {
+    this.chains = List.copyOf(chains);
+  }
+
+  /** Connects to each chain. */
+  public static TokenCatalog open(List<? extends ChainDescriptor> files, Tokens tokens)
+      throws IOException {
+    List<TokenView> views = new ArrayList<>();
+    try {
+      for (ChainDescriptor file : files) {
+        views.add(tokens.open(file));
+      }
+      return new TokenCatalog(views);
+    } catch (IOException unreachable) {
+      views.forEach(TokenView::close);
+      throw unreachable;
+    }
+  }
+
+  public List<TokenView> views() {
+    return chains;
+  }
+
+  /** Returns the view of one of the catalog's chains. */
+  public TokenView view(RsmId chain) {
+    return chains.stream().filter(view -> view.id().equals(chain)).findFirst().orElseThrow();
+  }
+
+  /** Returns the {@link TokenView#originals} of each chain. */
+  public List<Entry> all() throws IOException {
+    List<Entry> entries = new ArrayList<>();
+    for (TokenView origin : chains) {
+      for (BridgeAddress token : origin.originals()) {
+        entries.add(entry(new TokenId(origin.id(), token)));
+      }
+    }
+    return entries;
+  }
+
+  /**
+   * Returns the registered tokens with the given symbol, ignoring case. Several tokens may share a
+   * symbol.
+   */
+  public List<Entry> withSymbol(String symbol) throws IOException {
+    return all().stream().filter(entry -> entry.isRegistered() && entry.hasSymbol(symbol)).toList();
+  }
+
+  /**
+   * Returns the registered tokens whose original or wrapped token has the given address on any
+   * chain. It reads no logs.
+   */
+  public List<Entry> withAddress(BridgeAddress address) throws IOException {
+    Map<TokenId, Entry> entries = new LinkedHashMap<>();
+    for (TokenView chain : chains) {
+      at(chain.id(), address).ifPresent(entry -> entries.putIfAbsent(entry.id(), entry));
+    }
+    return List.copyOf(entries.values());
+  }
+
+  /** Returns the registered token that has the given address on one chain. */
+  public Optional<Entry> at(RsmId chain, BridgeAddress address) throws IOException {
+    TokenId id = view(chain).originOf(address);
+    for (TokenView origin : chains) {
+      if (origin.id().equals(id.chain()) && origin.find(id).isPresent()) {
+        return Optional.of(entry(id));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Reads a token whose origin is one of the catalog's chains. */
+  public Entry entry(TokenId id) throws IOException {
+    TokenView origin = view(id.chain());
+    List<Wrapped> wrapped = new ArrayList<>();
+    for (TokenView other : chains) {
+      Optional<LocalToken> token =
+          other.id().equals(id.chain()) ? Optional.empty() : other.find(id);
+      if (token.isPresent()) {
+        wrapped.add(
+            new Wrapped(
+                other,
+                token.get(),
+                other.limit(token.get().address(), id.chain()),
+                origin.limit(id.address(), other.id())));
+      }
+    }
+    Optional<LocalToken> registered = origin.find(id);
+    TokenMetadata reported =
+        registered.isPresent() ? registered.get().metadata() : origin.metadata(id.address());
+    return new Entry(origin, id.address(), reported, registered.isPresent(), wrapped);
+  }
+
+  @Override
+  public void close() {
+    chains.forEach(TokenView::close);
+  }
+}
