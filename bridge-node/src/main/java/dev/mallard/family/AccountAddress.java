@@ -1,6 +1,9 @@
 package dev.mallard.family;
 
 import dev.mallard.config.input.PastedText;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.RekeyedAccount;
+import dev.mallard.keys.StoredKey;
 import java.util.function.Function;
 
 /** An account's address in its canonical spelling, with the name of the family that uses it. */
@@ -28,5 +31,17 @@ public record AccountAddress(String family, String text) {
               + (", but the chain's family is " + expected.name())
               + "; `mallard key show` prints a key's address for each family");
     }
+  }
+
+  /**
+   * Returns this account with the key that signs for it, or throws if its family has no rekeying.
+   */
+  public AccountKey rekeyedTo(StoredKey key, Function<String, RuntimeException> usageError) {
+    AccountKey rekeyed = new RekeyedAccount(text, key);
+    if (Families.named(family).orElseThrow().accounts().accountOf(rekeyed).isEmpty()) {
+      throw usageError.apply(
+          "--account takes a rekeyed account, and the family " + family + " has none: omit it");
+    }
+    return rekeyed;
   }
 }

@@ -10,7 +10,7 @@ import java.security.SecureRandom;
  * A validator's bridge key, held in this process. The private key is never printed, and is exported
  * only to an encrypted keystore.
  */
-public final class BridgeKey implements BridgeSigner {
+public final class BridgeKey implements BridgeSigner, StoredKey {
   /** The length of a private key in bytes. */
   public static final int BYTES = 32;
 
@@ -62,7 +62,12 @@ public final class BridgeKey implements BridgeSigner {
     return scheme.sign(digest, privateKey, address);
   }
 
-  /** Returns a copy of the private key. Use it only to write an encrypted keystore. */
+  @Override
+  public BridgeKey secp256k1() {
+    return this;
+  }
+
+  @Override
   public byte[] exportPrivateKey() {
     return privateKey.clone();
   }

@@ -25,7 +25,7 @@ import org.web3j.protocol.ObjectMapperFactory;
 /**
  * Reads and writes the bridge key as a Web3 keystore (version 3), whose password is typed or kept
  * in a separate file. It does not use web3j for decryption, because web3j's scrypt needs 256 MiB of
- * heap for a keystore with geth's parameters.
+ * heap for a keystore with geth's parameters. {@link KeyType} defines a variant for Ed25519 keys.
  */
 public final class BridgeKeystore {
   /** The scrypt cost parameter n for new keystores, the same as geth's. */
@@ -63,20 +63,26 @@ public final class BridgeKeystore {
    */
   public static BridgeKey load(Path keystore, Path passwordFile, SignatureScheme scheme)
       throws IOException {
+    return loadAny(keystore, passwordFile, scheme).secp256k1();
+  }
+
+  /** Like {@link #load}, but also accepts an Ed25519 key. */
+  public static StoredKey loadAny(Path keystore, Path passwordFile, SignatureScheme scheme)
+      throws IOException {
     return open(keystore, passwords(passwordFile), "the password in " + passwordFile, scheme);
   }
 
   /**
    * Decrypts a keystore with a password that the user typed.
    *
-   * @throws IOException in the same cases as {@link #load}
+   * @throws IOException in the same cases as {@link #loadAny}
    */
-  public static BridgeKey open(Path keystore, String password, SignatureScheme scheme)
+  public static StoredKey open(Path keystore, String password, SignatureScheme scheme)
       throws IOException {
     return open(keystore, Passwords.typed(password), "this password", scheme);
   }
 
-  private static BridgeKey open(
+  private static StoredKey open(
       Path keystore, List<Bytes> passwords, String passwordName, SignatureScheme scheme)
       throws IOException {
     if (!Files.isReadable(keystore)) {
@@ -89,15 +95,15 @@ public final class BridgeKeystore {
       String json = TextFile.decode(TextFile.bytes(keystore, FILE_BYTES_MAX)).orElseThrow();
       WalletFile file = ObjectMapperFactory.getObjectMapper().readValue(json, WalletFile.class);
       WalletFile.Crypto crypto = file.getCrypto();
-      if (file.getVersion() != 3 || !"aes-128-ctr".equals(crypto.getCipher())) {
-        throw new IllegalArgumentException("unsupported version or cipher");
+      KeyType type = KeyType.ofCipher(crypto.getCipher());
+      if (file.getVersion() != 3) {
+        throw new IllegalArgumentException("unsupported version");
       }
       byte[] secret = HexFormat.of().parseHex(crypto.getCiphertext());
       for (Bytes password : passwords) {
         byte[] derived = derive(keystore, crypto.getKdfparams(), password.toArray());
-        if (mac(derived, secret).equals(Hash32.fromHex("0x" + crypto.getMac()))) {
-          return verifyAddress(
-              keystore, file, BridgeKey.of(scheme, decrypt(crypto, derived, secret)));
+        if (mac(type, derived, secret).equals(Hash32.fromHex("0x" + crypto.getMac()))) {
+          return verifyAddress(keystore, file, type.key(scheme, decrypt(crypto, derived, secret)));
         }
       }
       throw new IOException(
@@ -116,10 +122,10 @@ public final class BridgeKeystore {
    * Returns the key after checking it against the address in the keystore, if there is one. The MAC
    * does not cover the IV, and a corrupt IV decrypts to a different but valid key.
    */
-  private static BridgeKey verifyAddress(Path keystore, WalletFile file, BridgeKey key)
+  private static StoredKey verifyAddress(Path keystore, WalletFile file, StoredKey key)
       throws IOException {
     String named = Objects.requireNonNullElse(file.getAddress(), "").replaceFirst("^0[xX]", "");
-    if (!named.isEmpty() && !key.address().toHex().equalsIgnoreCase("0x" + named)) {
+    if (!named.isEmpty() && !KeyType.address(key).equalsIgnoreCase(named)) {
       throw new IOException(
           "keystore "
               + keystore
@@ -133,7 +139,7 @@ public final class BridgeKeystore {
    *
    * @param work scrypt's n: {@link #WORK}, or less for a key that protects nothing of value
    */
-  public static String encrypt(BridgeKey key, Path passwordFile, int work, SecureRandom random)
+  public static String encrypt(StoredKey key, Path passwordFile, int work, SecureRandom random)
       throws IOException {
     byte[] password = passwords(passwordFile).getFirst().toArray();
     if (new String(password, StandardCharsets.UTF_8).isBlank()) {
@@ -144,15 +150,16 @@ public final class BridgeKeystore {
   }
 
   /** Encrypts a key with a password that the user typed, and returns the keystore's JSON. */
-  public static String encrypt(BridgeKey key, String password, int work, SecureRandom random) {
+  public static String encrypt(StoredKey key, String password, int work, SecureRandom random) {
     return encrypt(key, password.getBytes(StandardCharsets.UTF_8), work, random);
   }
 
-  private static String encrypt(BridgeKey key, byte[] password, int work, SecureRandom random) {
+  private static String encrypt(StoredKey key, byte[] password, int work, SecureRandom random) {
     byte[] salt = new byte[SALT_BYTES];
     byte[] iv = new byte[IV_BYTES];
     random.nextBytes(salt);
     random.nextBytes(iv);
+    KeyType type = KeyType.of(key);
     byte[] plain = key.exportPrivateKey();
     try {
       byte[] derived = new Scrypt(work, SCRYPT_R, 1).derive(password, salt, DERIVED_BYTES);
@@ -162,18 +169,19 @@ public final class BridgeKeystore {
           Locale.ROOT,
           """
           {"version": 3, "id": "%s", "address": "%s",
-           "crypto": {"cipher": "aes-128-ctr", "cipherparams": {"iv": "%s"}, "ciphertext": "%s",
+           "crypto": {"cipher": "%s", "cipherparams": {"iv": "%s"}, "ciphertext": "%s",
             "kdf": "scrypt", "kdfparams": {"dklen": %d, "n": %d, "r": %d, "p": 1, "salt": "%s"}, "mac": "%s"}}
           """,
           UUID.randomUUID(),
-          key.address().toHex().substring(2),
+          KeyType.address(key),
+          type.cipher(),
           hex.formatHex(iv),
           hex.formatHex(secret),
           DERIVED_BYTES,
           work,
           SCRYPT_R,
           hex.formatHex(salt),
-          mac(derived, secret).toHex().substring(2));
+          mac(type, derived, secret).toHex().substring(2));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java runtime does not support AES", e);
     } finally {
@@ -219,10 +227,10 @@ public final class BridgeKeystore {
     }
   }
 
-  private static Hash32 mac(byte[] derived, byte[] secret) {
-    byte[] bytes = Arrays.copyOfRange(derived, CIPHER_KEY_BYTES, DERIVED_BYTES + secret.length);
-    System.arraycopy(secret, 0, bytes, DERIVED_BYTES - CIPHER_KEY_BYTES, secret.length);
-    return KeccakAccumulator.keccak(bytes);
+  private static Hash32 mac(KeyType type, byte[] derived, byte[] secret) {
+    Bytes macKey = Bytes.wrap(derived).slice(CIPHER_KEY_BYTES);
+    return KeccakAccumulator.keccak(
+        Bytes.concatenate(type.macPrefix(), macKey, Bytes.wrap(secret)).toArrayUnsafe());
   }
 
   private static byte[] decrypt(WalletFile.Crypto crypto, byte[] derived, byte[] secret)

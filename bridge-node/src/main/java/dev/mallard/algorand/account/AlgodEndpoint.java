@@ -11,7 +11,7 @@ import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.chain.UnrecognizedNodeException;
-import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -70,7 +70,7 @@ public record AlgodEndpoint(
     }
   }
 
-  public AlgorandWallet wallet(BridgeSigner key) {
+  public AlgorandWallet wallet(AccountKey key) {
     return AlgorandWallet.of(algod, genesisHash, key);
   }
 

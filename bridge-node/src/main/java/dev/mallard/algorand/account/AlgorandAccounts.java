@@ -2,12 +2,14 @@ package dev.mallard.algorand.account;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.account.Accounts;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -48,6 +50,16 @@ public final class AlgorandAccounts implements Accounts {
   @Override
   public boolean resemblesAddress(String text) {
     return text.matches("[A-Za-z0-9]{48,}");
+  }
+
+  @Override
+  public Optional<String> accountOf(AccountKey key) {
+    return Optional.of(requireAccountOf(key));
+  }
+
+  @Override
+  public String requireAccountOf(AccountKey key) {
+    return AlgorandWallet.signerOf(key).address().toString();
   }
 
   @Override

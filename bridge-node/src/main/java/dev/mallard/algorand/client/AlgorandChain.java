@@ -7,7 +7,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.Currency;
-import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.Optional;
@@ -65,7 +65,7 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
   }
 
   /** Returns the account that the key controls on this network. */
-  public AlgorandWallet wallet(BridgeSigner key) {
+  public AlgorandWallet wallet(AccountKey key) {
     return AlgorandWallet.of(algod, file.genesisHash(), key);
   }
 

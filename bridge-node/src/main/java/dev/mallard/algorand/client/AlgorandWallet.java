@@ -1,13 +1,19 @@
 package dev.mallard.algorand.client;
 
+import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.keys.BridgeSigner;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.Ed25519Key;
+import dev.mallard.keys.RekeyedAccount;
+import dev.mallard.keys.StoredKey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -15,26 +21,58 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** An account that signs only for the network with the given genesis hash. */
 public record AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
-  /** Returns the account that a secp256k1 key controls ([AVM-1]). */
-  public static AlgorandWallet of(Algod algod, Bytes32 genesisHash, BridgeSigner key) {
-    return new AlgorandWallet(
-        algod,
-        genesisHash,
-        BridgeKeyAccount.signer(key.address(), text -> key.sign(text).compact()));
+  /** Returns the account that a key acts as. */
+  public static AlgorandWallet of(Algod algod, Bytes32 genesisHash, AccountKey key) {
+    return new AlgorandWallet(algod, genesisHash, signerOf(key));
+  }
+
+  /** Returns a key's signer. A secp256k1 key signs through a logic signature ([AVM-1]). */
+  public static Signer signerOf(AccountKey key) {
+    return switch (key) {
+      case BridgeKey own ->
+          BridgeKeyAccount.signer(own.address(), text -> own.sign(text).compact());
+      case Ed25519Key own -> new Ed25519Signer(Bytes32.wrap(own.exportPrivateKey()));
+      case RekeyedAccount(String address, StoredKey authorizer) ->
+          signerOf(authorizer).signingFor(Address.parse(address));
+    };
   }
 
   public Address address() {
     return signer.address();
   }
 
-  /** Returns the microALGO that the account has above its minimum balance. */
+  /**
+   * Returns the microALGO that the account has above its minimum balance. Fails if the key cannot
+   * sign for it, so that a plan fails before it is shown.
+   */
   public long spendable() throws IOException {
-    return algod.account(address()).spendable();
+    Account state = algod.account(address());
+    Optional<String> obstacle = signingObstacle(state);
+    if (obstacle.isPresent()) {
+      throw new IOException(obstacle.get());
+    }
+    return state.spendable();
   }
 
   /** Sends the calls as one group, waits for their block, and returns one result for each call. */
   public List<ExecutedTransaction> execute(BridgeApps apps, List<Transaction> calls)
       throws IOException {
     return apps.execute(algod, Optional.of(genesisHash), signer, calls);
+  }
+
+  /** Returns why the key cannot sign for the account in the given state, or empty if it can. */
+  public Optional<String> signingObstacle(Account state) {
+    Address expected = state.rekeyedTo().orElse(address());
+    Address actual = signer.authorizer().address();
+    if (expected.equals(actual)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        state.rekeyedTo().isPresent()
+            ? ("account " + address() + " was rekeyed to " + expected)
+                + (", so this key cannot sign for it: give that address's keystore, and --account "
+                    + address())
+            : ("account " + address() + " is not rekeyed on this network, so the key of " + actual)
+                + " cannot sign for it: check --account");
   }
 }

@@ -1,9 +1,12 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.family.AccountAddress;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.keys.StoredKey;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -40,6 +43,13 @@ public final class TransactionOptions extends CommandSupport {
       description = "A one-line file with the keystore's password.")
   private @Nullable Path passwordFile;
 
+  @Option(
+      names = "--account",
+      paramLabel = "ADDRESS",
+      converter = Converters.Account.class,
+      description = "On Algorand, act as this account, which was rekeyed to the key.")
+  private @Nullable AccountAddress account;
+
   @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
@@ -51,7 +61,7 @@ public final class TransactionOptions extends CommandSupport {
    * list to warn that they have no effect.
    */
   public static final List<String> NAMES =
-      List.of("--key", "--password-file", "--yes", "--dry-run");
+      List.of("--key", "--password-file", "--account", "--yes", "--dry-run");
 
   /** The result of executing a transaction plan. */
   public enum Result {
@@ -72,19 +82,36 @@ public final class TransactionOptions extends CommandSupport {
     return dryRun;
   }
 
-  /** Opens the keystore given with {@code --key}. */
+  /** Opens the keystore given with {@code --key}, for a command that acts only on EVM chains. */
   public BridgeKey open() throws IOException {
     return open(Optional.empty());
   }
 
-  /** Opens the keystore given with {@code --key}, or else {@code defaultKeystore}. */
+  /** Like {@link #open()}, with a keystore to use if {@code --key} is not given. */
   public BridgeKey open(Optional<Path> defaultKeystore) throws IOException {
+    return openAccount(defaultKeystore).secp256k1();
+  }
+
+  /** Opens the given keystore, which must hold a secp256k1 key. */
+  public static BridgeKey open(Terminal terminal, Path key, @Nullable Path file)
+      throws IOException {
+    return openKeystore(terminal, key, file).secp256k1();
+  }
+
+  /** Opens the account that {@code --key} and {@code --account} select, for any family. */
+  public AccountKey openAccount() throws IOException {
+    return openAccount(Optional.empty());
+  }
+
+  /** Like {@link #openAccount()}, with a keystore to use if {@code --key} is not given. */
+  public AccountKey openAccount(Optional<Path> defaultKeystore) throws IOException {
     Path key =
         Optional.ofNullable(keystore)
             .or(() -> defaultKeystore)
             .orElseThrow(
                 () -> new IOException("give the keystore of the paying account with --key"));
-    return open(terminal, key, passwordFile);
+    StoredKey stored = openKeystore(terminal, key, passwordFile);
+    return account == null ? stored : account.rekeyedTo(stored, this::usageError);
   }
 
   /**
@@ -93,7 +120,7 @@ public final class TransactionOptions extends CommandSupport {
    * @param file the password file; if null, the password is read from the default file beside the
    *     keystore, or else prompted for
    */
-  public static BridgeKey open(Terminal terminal, Path key, @Nullable Path file)
+  public static StoredKey openKeystore(Terminal terminal, Path key, @Nullable Path file)
       throws IOException {
     if (Files.notExists(key)) {
       throw new IOException(
@@ -103,7 +130,7 @@ public final class TransactionOptions extends CommandSupport {
     }
     Path defaultFile = defaultPasswordFile(key);
     if (file != null || Files.exists(defaultFile)) {
-      return BridgeKeystore.load(
+      return BridgeKeystore.loadAny(
           key, file == null ? defaultFile : file, SignatureSchemes.fastest());
     }
     String password =

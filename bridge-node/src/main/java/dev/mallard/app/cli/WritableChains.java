@@ -4,17 +4,17 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** One account's connections to several chains, closed together. */
 public final class WritableChains implements AutoCloseable {
-  private final BridgeKey key;
+  private final AccountKey key;
   private final List<ChainClient> clients = new ArrayList<>();
 
-  public WritableChains(BridgeKey key) {
+  public WritableChains(AccountKey key) {
     this.key = key;
   }
 

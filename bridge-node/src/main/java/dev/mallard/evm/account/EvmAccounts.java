@@ -7,9 +7,12 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.account.Accounts;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
 
 /** Addresses, balances and payments on EVM chains. */
 public final class EvmAccounts implements Accounts {
@@ -26,6 +29,16 @@ public final class EvmAccounts implements Accounts {
   @Override
   public boolean resemblesAddress(String text) {
     return text.matches("0[xX].*|[0-9a-fA-F]+");
+  }
+
+  @Override
+  public Optional<String> accountOf(AccountKey key) {
+    return key instanceof BridgeKey own ? Optional.of(addressOf(own.address())) : Optional.empty();
+  }
+
+  @Override
+  public String requireAccountOf(AccountKey key) throws IOException {
+    return addressOf(key.secp256k1().address());
   }
 
   @Override

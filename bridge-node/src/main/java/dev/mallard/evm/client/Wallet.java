@@ -1,6 +1,7 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.chain.evm.TransactionSigner;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -59,7 +60,8 @@ public final class Wallet {
   }
 
   /** Opens the account of a key, and reads its next nonce from the chain. */
-  public static Wallet open(ChainClient chain, BridgeKey key) throws IOException {
+  public static Wallet open(ChainClient chain, AccountKey account) throws IOException {
+    BridgeKey key = account.secp256k1();
     return new Wallet(chain, key, chain.nonce(key.address().toHex()));
   }
 

@@ -59,7 +59,7 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
 
   public List<LogicSignature> logicSignatures() {
     return transactions.stream()
-        .map(Transaction::sender)
+        .map(each -> each.sender().authorizer())
         .filter(LogicSignature.class::isInstance)
         .map(LogicSignature.class::cast)
         .toList();
@@ -81,17 +81,17 @@ public record Group(List<Transaction> transactions, TransactionParams params) {
   public List<MsgpackMap> unsigned() {
     List<MsgpackMap> fields = fields();
     return IntStream.range(0, fields.size())
-        .mapToObj(i ->
-            transactions.get(i).sender() instanceof LogicSignature logic && logic.runsInSimulation()
-                ? logic.sign(fields.get(i))
-                : MsgpackMap.EMPTY.with("txn", fields.get(i)))
+        .mapToObj(i -> transactions.get(i).sender().unsigned(fields.get(i)))
         .toList();
   }
 
   private static int signedSizeMax(Signer sender, MsgpackMap fields) {
     int content =
-        sender instanceof LogicSignature logic ? logic.program().size() + logic.argumentBytes() : 0;
-    return fields.without("fee").encoded().size() + content + ENVELOPE_BYTES_MAX;
+        sender.authorizer() instanceof LogicSignature logic
+            ? logic.program().size() + logic.argumentBytes()
+            : 0;
+    int authorizer = sender instanceof RekeyedSigner ? RekeyedSigner.FIELD_BYTES : 0;
+    return fields.without("fee").encoded().size() + content + authorizer + ENVELOPE_BYTES_MAX;
   }
 
   private List<MsgpackMap> fields() {

@@ -85,4 +85,9 @@ public final class LogicSignature implements Signer {
             .withList("arg", arguments.apply(TransactionId.of(transaction)), Msgpack::binary);
     return MsgpackMap.EMPTY.with("lsig", logic).with("txn", transaction);
   }
+
+  @Override
+  public MsgpackMap unsigned(MsgpackMap transaction) {
+    return runsInSimulation() ? sign(transaction) : Signer.super.unsigned(transaction);
+  }
 }

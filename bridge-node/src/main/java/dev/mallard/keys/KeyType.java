@@ -1,0 +1,60 @@
+package dev.mallard.keys;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * How a keystore marks the curve of its key. Almost every Ed25519 seed is also a valid secp256k1
+ * key, so a program that knows only Web3 keystores must fail to open it. Some ignore the cipher's
+ * name, so the MAC differs too.
+ */
+enum KeyType {
+  SECP256K1("aes-128-ctr", ""),
+  ED25519("aes-128-ctr/ed25519", "ed25519");
+
+  private final String cipher;
+  private final String macPrefix;
+
+  KeyType(String cipher, String macPrefix) {
+    this.cipher = cipher;
+    this.macPrefix = macPrefix;
+  }
+
+  static KeyType of(StoredKey key) {
+    return switch (key) {
+      case BridgeKey _ -> SECP256K1;
+      case Ed25519Key _ -> ED25519;
+    };
+  }
+
+  static KeyType ofCipher(String name) {
+    return Arrays.stream(values())
+        .filter(type -> type.cipher.equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unsupported cipher"));
+  }
+
+  /** Returns the hex digits of a keystore's {@code address} field. */
+  static String address(StoredKey key) {
+    return switch (key) {
+      case BridgeKey secp256k1 -> secp256k1.address().toHex().substring(2);
+      case Ed25519Key ed25519 -> ed25519.publicKey().toUnprefixedHexString();
+    };
+  }
+
+  String cipher() {
+    return cipher;
+  }
+
+  Bytes macPrefix() {
+    return Bytes.wrap(macPrefix.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  StoredKey key(SignatureScheme scheme, byte[] privateKey) {
+    return switch (this) {
+      case SECP256K1 -> BridgeKey.of(scheme, privateKey);
+      case ED25519 -> new Ed25519Key(privateKey);
+    };
+  }
+}

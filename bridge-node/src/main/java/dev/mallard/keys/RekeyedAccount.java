@@ -1,0 +1,13 @@
+package dev.mallard.keys;
+
+import java.io.IOException;
+
+/** An Algorand account, by its address, and the key to which it was rekeyed. */
+public record RekeyedAccount(String address, StoredKey authorizer) implements AccountKey {
+  /** Always fails: the authorizer's own EVM account is not the one that the user named. */
+  @Override
+  public BridgeKey secp256k1() throws IOException {
+    throw new IOException(
+        "--account names an Algorand account, which cannot sign on an EVM chain: omit it");
+  }
+}
