@@ -3,9 +3,9 @@ package dev.mallard.app.cli;
 import dev.mallard.app.cli.NodeUrlOptions.Node;
 import dev.mallard.chain.Printable;
 import dev.mallard.client.NodeApi;
-import dev.mallard.evm.audit.StreamFault;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.IoFuture;
+import dev.mallard.family.audit.StreamFault;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.StreamId;
@@ -40,7 +40,8 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
    * that was merely found in {@code folder} is skipped.
    */
   public static HaltReports read(
-      NodeUrlOptions options, Path folder, ChainFile first, ChainFile second) throws IOException {
+      NodeUrlOptions options, Path folder, ChainDescriptor first, ChainDescriptor second)
+      throws IOException {
     HaltReports all = empty();
     boolean isChosen = options.isChosen();
     try (HttpClient http = NodeApi.newHttpClient()) {
@@ -72,7 +73,8 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
   }
 
   private static HaltReports queryNode(
-      Node node, boolean isChosen, ChainFile first, ChainFile second) throws IOException {
+      Node node, boolean isChosen, ChainDescriptor first, ChainDescriptor second)
+      throws IOException {
     NodeApi api = node.api();
     StreamId stream = new StreamId(first.id(), second.id());
     IoFuture<Boolean> isOtherBridge =
@@ -100,10 +102,10 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
    * cannot be determined. Chain IDs do not suffice, because two bridges can be deployed on the same
    * chains.
    */
-  private static boolean servesAnotherBridge(Node node, List<ChainFile> files) {
+  private static boolean servesAnotherBridge(Node node, List<ChainDescriptor> files) {
     try {
       for (JsonNode chain : node.api().read("/v1/deployment").path("chains")) {
-        for (ChainFile file : files) {
+        for (ChainDescriptor file : files) {
           if (chain.path("id").asString("").equals(file.id().toString())
               && !chain.path("outbox").asString("").equalsIgnoreCase(file.outbox().toHex())) {
             return true;

@@ -1,7 +1,8 @@
 package dev.mallard.evm.audit;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.family.audit.StreamFault;
+import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;

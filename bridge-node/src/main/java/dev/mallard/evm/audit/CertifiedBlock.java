@@ -9,6 +9,7 @@ import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.recovery.DeliveryCalldata;
+import dev.mallard.family.audit.StreamFault;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;

@@ -13,7 +13,7 @@ import dev.mallard.evm.message.SentEntries.Answer;
 import dev.mallard.evm.message.SentEntries.Cancellation;
 import dev.mallard.evm.message.SentEntries.Entry;
 import dev.mallard.evm.message.SentEntries.Transfer;
-import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

@@ -4,7 +4,8 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.message.SentEntries;
-import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.family.audit.StreamFault;
+import dev.mallard.family.audit.StreamProgress;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -9,6 +9,7 @@ import dev.mallard.chain.TokenTransfer;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

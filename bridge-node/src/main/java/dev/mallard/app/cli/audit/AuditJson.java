@@ -3,7 +3,7 @@ package dev.mallard.app.cli.audit;
 import dev.mallard.api.json.GovernanceJson;
 import dev.mallard.evm.audit.AuditReport;
 import dev.mallard.evm.audit.Exposure;
-import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;

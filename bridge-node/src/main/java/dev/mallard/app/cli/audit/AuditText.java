@@ -4,7 +4,7 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.audit.AuditReport;
 import dev.mallard.evm.audit.AuditReport.InFlight;
 import dev.mallard.evm.audit.AuditReport.Token;
-import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.guide.Governance;
 import dev.mallard.stake.BridgeAddress;

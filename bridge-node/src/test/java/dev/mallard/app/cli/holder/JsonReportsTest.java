@@ -10,7 +10,7 @@ import dev.mallard.api.json.Json;
 import dev.mallard.app.cli.audit.AuditJson;
 import dev.mallard.client.MessageLifecycle;
 import dev.mallard.evm.audit.AuditReport;
-import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.holder.StreamWarnings.Checks;
-import dev.mallard.evm.audit.StreamFault;
+import dev.mallard.family.audit.StreamFault;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

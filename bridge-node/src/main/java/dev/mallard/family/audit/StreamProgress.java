@@ -1,4 +1,4 @@
-package dev.mallard.evm.message;
+package dev.mallard.family.audit;
 
 import dev.mallard.stake.RsmId;
 

@@ -1,6 +1,5 @@
-package dev.mallard.evm.audit;
+package dev.mallard.family.audit;
 
-import dev.mallard.evm.message.StreamProgress;
 import dev.mallard.stake.StreamId;
 
 /**
@@ -18,7 +17,7 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
    * Returns the fault for an Inbox that has executed entries which the source's Outbox does not
    * have.
    */
-  static StreamFault ofEntries(StreamProgress stream) {
+  public static StreamFault ofEntries(StreamProgress stream) {
     return new StreamFault(
         new StreamId(stream.source(), stream.destination()),
         ("the first " + stream.executed() + " entries that chain " + stream.destination())
@@ -33,7 +32,7 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
    * Returns the fault for a stream whose executed entries match the source's, but whose last
    * certificate names a different block than the one that now holds entry {@code index}.
    */
-  static StreamFault ofBlock(StreamId stream, long index, long block) {
+  public static StreamFault ofBlock(StreamId stream, long index, long block) {
     return new StreamFault(
         stream,
         ("chain " + stream.source() + " has entry " + index + " in block " + block)
