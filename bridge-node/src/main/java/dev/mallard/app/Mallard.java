@@ -38,6 +38,7 @@ import dev.mallard.app.cli.node.StatusCommand;
 import dev.mallard.app.cli.validator.ValidatorCommand;
 import dev.mallard.chain.Printable;
 import dev.mallard.config.input.PrivateKeys;
+import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.SignerUnavailableException;
 import dev.mallard.node.MallardNode;
 import dev.mallard.provider.FileLedgerProvider;
@@ -239,7 +240,12 @@ public final class Mallard extends CommandGroup {
    */
   private static int onUsageError(ParameterException error, String[] arguments) {
     CommandLine command = error.getCommandLine();
-    command.getErr().println("mallard: " + PrivateKeys.redact(lines(error.getMessage())));
+    // The error may quote only some of a phrase's words.
+    String message =
+        AlgorandMnemonic.appearsIn(String.join(" ", arguments))
+            ? PrivateKeys.PHRASE_IN_ARGUMENTS
+            : PrivateKeys.redact(lines(error.getMessage()));
+    command.getErr().println("mallard: " + message);
     command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
 
     command.getErr().flush();

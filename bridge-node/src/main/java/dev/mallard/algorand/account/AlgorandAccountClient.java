@@ -8,7 +8,6 @@ import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
@@ -16,8 +15,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.keys.BridgeKey;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -51,15 +49,18 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
   }
 
   @Override
-  public AccountClient.Balance balance(BridgeAddress key) throws IOException {
-    Account account = node.algod().account(BridgeKeyAccount.address(key));
+  public AccountClient.Balance balance(AccountKey key) throws IOException {
+    AlgorandWallet wallet = node.wallet(key);
+    Account account = node.algod().account(wallet.address());
     return new AccountClient.Balance(
-        BigInteger.valueOf(account.amount()), Optional.of(BigInteger.valueOf(account.spendable())));
+        BigInteger.valueOf(account.amount()),
+        Optional.of(BigInteger.valueOf(account.spendable())),
+        wallet.signingObstacle(account));
   }
 
   @Override
   public Plan planPayments(
-      BridgeKey payer,
+      AccountKey payer,
       List<String> recipients,
       BigInteger amount,
       BiConsumer<String, String> onPaid)
@@ -95,7 +96,7 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
             .flatMap(apps -> Stream.of(apps.outbox().id(), apps.inbox().id(), apps.registry().id()))
             .map(Address::ofApplication)
             .anyMatch(recipient::equals);
-    if (isBridge) {
+    if (isBridge || isTokenBridge(recipient)) {
       throw new IOException(
           recipient + " belongs to one of the bridge's applications, where the ALGO would be lost");
     }
@@ -123,6 +124,16 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
               + (" It can take effect until round " + group.lastValid())
               + ": look it up before you repeat this command",
           unknown);
+    }
+  }
+
+  /** The Outbox of an unfinished deployment names no TokenBridge. */
+  private boolean isTokenBridge(Address recipient) throws IOException {
+    try {
+      return file.isPresent()
+          && recipient.equals(Address.ofApplication(file.get().apps().tokenBridge(node.algod())));
+    } catch (AlgodException.NotFound absent) {
+      return false;
     }
   }
 }

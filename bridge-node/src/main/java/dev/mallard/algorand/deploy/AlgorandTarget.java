@@ -4,7 +4,6 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChainFile;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -14,7 +13,7 @@ import dev.mallard.family.deploy.DeployRequest;
 import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
 import dev.mallard.family.deploy.RuleText;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
   }
 
   @Override
-  public DeployTarget.Draft draft(BridgeKey administrator) throws IOException {
+  public DeployTarget.Draft draft(AccountKey administrator) throws IOException {
     return request.existing().isPresent()
         ? fromFile(administrator, (AlgorandChainFile) request.existing().get())
         : withoutFile(administrator);
@@ -45,8 +44,8 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
   @Override
   public void close() {}
 
-  private DeployTarget.Draft withoutFile(BridgeKey key) throws IOException {
-    Address admin = BridgeKeyAccount.address(key.address());
+  private DeployTarget.Draft withoutFile(AccountKey key) throws IOException {
+    Address admin = node.wallet(key).address();
     Deployer.Settings settings =
         DeploySettings.apply(
             request, DeploySettings.defaults(request.chain().orElseThrow(), admin));
@@ -93,7 +92,7 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     return notes;
   }
 
-  private DeployTarget.Draft fromFile(BridgeKey key, AlgorandChainFile existing)
+  private DeployTarget.Draft fromFile(AccountKey key, AlgorandChainFile existing)
       throws IOException {
     Deployer.Settings settings = AppDeployment.deployedSettings(node, existing, request.file());
     DeploySettings.requireUnchanged(settings, DeploySettings.apply(request, settings));

@@ -22,7 +22,7 @@ import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ public final class AppDeployment {
   private final Deployer.Settings settings;
   private final Path path;
 
-  AppDeployment(AlgodEndpoint node, BridgeKey key, Deployer.Settings settings, Path path) {
+  AppDeployment(AlgodEndpoint node, AccountKey key, Deployer.Settings settings, Path path) {
     this.node = node;
     this.wallet = node.wallet(key);
     this.admin = wallet.signer();
@@ -65,7 +65,7 @@ public final class AppDeployment {
    * @param rpc the URL of an algod, with its API token
    */
   public static AlgorandChainFile run(
-      URI rpc, BridgeKey admin, Deployer.Settings settings, Path out) throws IOException {
+      URI rpc, AccountKey admin, Deployer.Settings settings, Path out) throws IOException {
     AlgodEndpoint node = AlgodEndpoint.detect(rpc);
     AppDeployment deployment = new AppDeployment(node, admin, settings, out);
     AlgorandPlan plan;

@@ -18,7 +18,7 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.replace.ReplacementCheck;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -34,7 +34,8 @@ public final class AlgorandReplacements implements Replacements {
   private static final long RENEWAL_MICROALGOS = 50_000;
 
   @Override
-  public Plan planAnnouncement(ChainView local, BridgeKey caller, RsmId remote) throws IOException {
+  public Plan planAnnouncement(ChainView local, AccountKey caller, RsmId remote)
+      throws IOException {
     Notice.read((AlgorandView) local, remote).requireCanAnnounce();
     Caller account = new Caller(chain(local), caller);
     OutboxClient outbox = chain(local).apps().outbox();
@@ -46,7 +47,7 @@ public final class AlgorandReplacements implements Replacements {
   }
 
   @Override
-  public Plan planWithdrawal(ChainView local, BridgeKey caller, RsmId remote) throws IOException {
+  public Plan planWithdrawal(ChainView local, AccountKey caller, RsmId remote) throws IOException {
     Notice notice = Notice.read((AlgorandView) local, remote);
     notice.requireAnnounced();
     Caller account = new Caller(chain(local), caller);
@@ -62,7 +63,7 @@ public final class AlgorandReplacements implements Replacements {
 
   @Override
   public Plan planRenewal(
-      ChainView local, BridgeKey caller, ChainDescriptor remote, Consumer<String> warnings)
+      ChainView local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
       throws IOException {
     Notice.read((AlgorandView) local, remote.id()).requirePassed();
     Family family = Families.of(remote);
@@ -96,7 +97,7 @@ public final class AlgorandReplacements implements Replacements {
   }
 
   /** The account that makes a call. */
-  private record Caller(AlgorandChain chain, BridgeKey key) {
+  private record Caller(AlgorandChain chain, AccountKey key) {
     Signer signer() {
       return chain.wallet(key).signer();
     }

@@ -16,7 +16,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.validator.Earnings;
 import dev.mallard.family.validator.EpochFees;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -101,7 +101,7 @@ record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, BridgeAddress
   }
 
   @Override
-  public Plan planClaim(BridgeKey from, List<EpochFees> epochs) throws IOException {
+  public Plan planClaim(AccountKey from, List<EpochFees> epochs) throws IOException {
     Address payee = BridgeKeyAccount.address(key);
     long due = epochs.stream().mapToLong(fees -> fees.due().longValue()).sum();
     if (chain.algod().account(payee).amount() + due < Deposits.ACCOUNT) {

@@ -7,7 +7,7 @@ import dev.mallard.family.validator.AuthorizationFile;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
 import dev.mallard.family.validator.ValidatorRegistry;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -23,7 +23,7 @@ record AlgorandRegistry(AlgorandChain chain) implements ValidatorRegistry {
 
   @Override
   public Membership membership(
-      BridgeKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
+      AccountKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
       throws IOException {
     if (authorization.isPresent()) {
       throw new IOException(AlgorandValidators.NO_AUTHORIZATIONS);

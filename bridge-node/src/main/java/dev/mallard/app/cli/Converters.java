@@ -6,6 +6,7 @@ import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
 import dev.mallard.family.AccountAddress;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -118,6 +119,9 @@ public final class Converters {
     @Override
     public Path convert(String text) {
       Path file = new UserPath().convert(text);
+      if (AlgorandMnemonic.appearsIn(text) && !Files.exists(file)) {
+        throw new TypeConversionException(PrivateKeys.PHRASE_IN_ARGUMENTS);
+      }
       if (PrivateKeys.looksLikePrivateKey(text) && Files.notExists(file)) {
         throw new TypeConversionException(
             "expected a file, but this looks like a private key; see `mallard key import`, and"

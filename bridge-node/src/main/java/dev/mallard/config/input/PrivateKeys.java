@@ -1,5 +1,6 @@
 package dev.mallard.config.input;
 
+import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureScheme;
 import java.util.HexFormat;
@@ -11,6 +12,11 @@ import java.util.regex.Pattern;
 public final class PrivateKeys {
   private static final int DIGITS = 2 * BridgeKey.BYTES;
   private static final Pattern KEY = Pattern.compile("(?:0[xX])?\\p{XDigit}{" + DIGITS + ",}");
+
+  /** The error for a recovery phrase on the command line. */
+  public static final String PHRASE_IN_ARGUMENTS =
+      "the arguments seem to contain a recovery phrase, which no command takes: use the prompt of"
+          + " `mallard key import FILE --mnemonic`, and clear your shell's history";
 
   private PrivateKeys() {}
 
@@ -26,7 +32,8 @@ public final class PrivateKeys {
     }
     if (!digits.matches("\\p{XDigit}*")) {
       throw new IllegalArgumentException(
-          "it has a character that is not a hex digit; give one key, not a recovery phrase");
+          "it has a character that is not a hex digit; give one key, not a recovery phrase"
+              + " (an Algorand mnemonic needs --mnemonic or --mnemonic-file)");
     }
     if (digits.length() != DIGITS) {
       throw new IllegalArgumentException("it has " + digits.length() + " digits, not " + DIGITS);
@@ -43,8 +50,13 @@ public final class PrivateKeys {
     return KEY.matcher(PastedText.trim(argument)).matches();
   }
 
-  /** Returns the error message with everything that looks like a private key redacted. */
+  /**
+   * Returns the error message with everything that looks like a private key redacted. One that
+   * quotes a recovery phrase is replaced.
+   */
   public static String redact(String error) {
-    return KEY.matcher(error).replaceAll("(hex digits, not shown)");
+    return AlgorandMnemonic.appearsIn(error)
+        ? PHRASE_IN_ARGUMENTS
+        : KEY.matcher(error).replaceAll("(hex digits, not shown)");
   }
 }

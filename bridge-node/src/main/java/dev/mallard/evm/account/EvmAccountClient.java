@@ -8,7 +8,7 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -37,13 +37,14 @@ record EvmAccountClient(ChainClient chain) implements AccountClient {
   }
 
   @Override
-  public AccountClient.Balance balance(BridgeAddress key) throws IOException {
-    return new AccountClient.Balance(chain.balance(key.toHex()), Optional.empty());
+  public AccountClient.Balance balance(AccountKey key) throws IOException {
+    return new AccountClient.Balance(
+        chain.balance(key.secp256k1().address().toHex()), Optional.empty(), Optional.empty());
   }
 
   @Override
   public Plan planPayments(
-      BridgeKey payer,
+      AccountKey payer,
       List<String> recipients,
       BigInteger amount,
       BiConsumer<String, String> onPaid)

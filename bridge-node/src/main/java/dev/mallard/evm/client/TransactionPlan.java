@@ -31,7 +31,7 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
 
   @Override
   public Estimate estimate() throws IOException {
-    BigInteger balance = chain().balance(payer.address());
+    BigInteger balance = chain().balance(payer.signer().address().toHex());
     return new Estimate(
         Long.toString(chain().chainId()), payer.address(), cost(), balance, Currency.EVM);
   }

@@ -7,6 +7,7 @@ import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +38,12 @@ public final class Wallet {
     0
   };
 
+  /** The address of a read-only wallet. It is not zero, because a role may be given to zero. */
+  private static final BridgeAddress NO_ACCOUNT =
+      BridgeAddress.of("no account, readonly".getBytes(StandardCharsets.US_ASCII));
+
   private final ChainClient chain;
-  private final TransactionSigner signer;
+  private final AccountKey key;
   private BigInteger nonce;
 
   private record Signer(BridgeKey key) implements TransactionSigner {
@@ -53,9 +58,9 @@ public final class Wallet {
     }
   }
 
-  private Wallet(ChainClient chain, BridgeKey key, BigInteger nonce) {
+  private Wallet(ChainClient chain, AccountKey key, BigInteger nonce) {
     this.chain = chain;
-    this.signer = new Signer(key);
+    this.key = key;
     this.nonce = nonce;
   }
 
@@ -72,6 +77,19 @@ public final class Wallet {
    */
   public static Wallet open(ChainClient chain, int index) throws IOException {
     return open(chain, BridgeKey.of(SignatureSchemes.fastest(), testKey(index)));
+  }
+
+  /**
+   * Opens the account of a key. If the key has none on EVM chains, returns a wallet that has no
+   * role, and whose plans fail with the reason.
+   */
+  public static Wallet openOrReadOnly(ChainClient chain, AccountKey key) throws IOException {
+    return key instanceof BridgeKey ? open(chain, key) : new Wallet(chain, key, BigInteger.ZERO);
+  }
+
+  /** Returns whether the wallet has no account, so that its address must not be shown. */
+  public boolean isReadOnly() {
+    return !(key instanceof BridgeKey);
   }
 
   /** Returns the web3j credentials of a test account. */
@@ -98,7 +116,7 @@ public final class Wallet {
   }
 
   public String address() {
-    return signer.address().toHex();
+    return (key instanceof BridgeKey own ? own.address() : NO_ACCOUNT).toHex();
   }
 
   public ChainClient chain() {
@@ -131,8 +149,8 @@ public final class Wallet {
     return new TransactionPlan(this, BigInteger.ZERO, steps);
   }
 
-  TransactionSigner signer() {
-    return signer;
+  TransactionSigner signer() throws IOException {
+    return new Signer(key.secp256k1());
   }
 
   /** Returns the nonce of the account's next transaction. */

@@ -24,7 +24,7 @@ import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.DeployRequest;
 import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -51,7 +51,7 @@ record EvmTarget(
   }
 
   @Override
-  public DeployTarget.Draft draft(BridgeKey administrator) throws IOException {
+  public DeployTarget.Draft draft(AccountKey administrator) throws IOException {
     BigInteger stakeMin = Amounts.toWei(request.rules().bondMin().orElse(DefaultRules.BOND_MIN));
     Safeguards safeguards = safeguards();
     Wallet admin = Wallet.open(chain, administrator);

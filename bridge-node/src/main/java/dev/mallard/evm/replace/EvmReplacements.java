@@ -10,7 +10,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -23,18 +23,19 @@ import java.util.function.Consumer;
  */
 public final class EvmReplacements implements Replacements {
   @Override
-  public Plan planAnnouncement(ChainView local, BridgeKey caller, RsmId remote) throws IOException {
+  public Plan planAnnouncement(ChainView local, AccountKey caller, RsmId remote)
+      throws IOException {
     return plan(local, caller, CouncilCall.ANNOUNCE_REPLACEMENT, remote, withoutRemote(local));
   }
 
   @Override
-  public Plan planWithdrawal(ChainView local, BridgeKey caller, RsmId remote) throws IOException {
+  public Plan planWithdrawal(ChainView local, AccountKey caller, RsmId remote) throws IOException {
     return plan(local, caller, CouncilCall.WITHDRAW_REPLACEMENT, remote, withoutRemote(local));
   }
 
   @Override
   public Plan planRenewal(
-      ChainView local, BridgeKey caller, ChainDescriptor remote, Consumer<String> warnings)
+      ChainView local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
       throws IOException {
     return plan(
         local,
@@ -51,7 +52,7 @@ public final class EvmReplacements implements Replacements {
   }
 
   private static Plan plan(
-      ChainView local, BridgeKey caller, String name, RsmId remote, AdminCalls calls)
+      ChainView local, AccountKey caller, String name, RsmId remote, AdminCalls calls)
       throws IOException {
     CouncilCall call = CouncilCall.named(name).orElseThrow();
     String data = calls.encode(call, List.of(remote.toString()), /* isByCouncil= */ false);

@@ -7,7 +7,7 @@ import dev.mallard.family.validator.AuthorizationFile;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
 import dev.mallard.family.validator.ValidatorRegistry;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -23,7 +23,7 @@ record EvmRegistry(ChainClient chain, BridgeAddress address) implements Validato
 
   @Override
   public Membership membership(
-      BridgeKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
+      AccountKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
       throws IOException {
     Optional<Authorization> read =
         authorization.isPresent() ? Optional.of(read(authorization.get())) : Optional.empty();

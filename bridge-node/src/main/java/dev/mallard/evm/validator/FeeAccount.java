@@ -15,7 +15,7 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.validator.Earnings;
 import dev.mallard.family.validator.EpochFees;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -201,7 +201,7 @@ public final class FeeAccount implements Earnings {
    * go to the bridge key's account.
    */
   @Override
-  public TransactionPlan planClaim(BridgeKey from, List<EpochFees> epochs) throws IOException {
+  public TransactionPlan planClaim(AccountKey from, List<EpochFees> epochs) throws IOException {
     Wallet payer = Wallet.open(remote, from);
     List<Step> steps = new ArrayList<>();
     for (EpochFees fees : epochs) {

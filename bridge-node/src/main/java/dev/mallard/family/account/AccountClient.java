@@ -1,8 +1,7 @@
 package dev.mallard.family.account;
 
 import dev.mallard.family.chain.Plan;
-import dev.mallard.keys.BridgeKey;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -21,7 +20,7 @@ public interface AccountClient extends AutoCloseable {
   String network();
 
   /** Returns the balance of the account that a key controls. */
-  Balance balance(BridgeAddress key) throws IOException;
+  Balance balance(AccountKey key) throws IOException;
 
   /**
    * Plans one payment to each recipient. Fails if a recipient cannot safely receive it.
@@ -29,7 +28,7 @@ public interface AccountClient extends AutoCloseable {
    * @param onPaid receives the recipient and the transaction id of each confirmed payment
    */
   Plan planPayments(
-      BridgeKey payer,
+      AccountKey payer,
       List<String> recipients,
       BigInteger amount,
       BiConsumer<String, String> onPaid)
@@ -42,6 +41,8 @@ public interface AccountClient extends AutoCloseable {
    * An account's native tokens.
    *
    * @param spendable the part above the minimum balance; empty if the chain demands no minimum
+   * @param signingObstacle why the key cannot sign for the account, as after rekeying
    */
-  record Balance(BigInteger total, Optional<BigInteger> spendable) {}
+  record Balance(
+      BigInteger total, Optional<BigInteger> spendable, Optional<String> signingObstacle) {}
 }

@@ -2,7 +2,7 @@ package dev.mallard.family.deploy;
 
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
@@ -14,7 +14,7 @@ public interface DeployTarget extends AutoCloseable {
   void requireBridgeable() throws IOException;
 
   /** Plans a new deployment, or the rest of an interrupted one. Sends and writes nothing. */
-  Draft draft(BridgeKey administrator) throws IOException;
+  Draft draft(AccountKey administrator) throws IOException;
 
   @Override
   void close();

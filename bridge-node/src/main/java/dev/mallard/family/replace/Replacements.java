@@ -3,7 +3,7 @@ package dev.mallard.family.replace;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -16,10 +16,10 @@ import java.util.function.Consumer;
  */
 public interface Replacements {
   /** Plans the administrator's announcement, which starts the notice. */
-  Plan planAnnouncement(ChainView local, BridgeKey caller, RsmId remote) throws IOException;
+  Plan planAnnouncement(ChainView local, AccountKey caller, RsmId remote) throws IOException;
 
   /** Plans the end of a notice without a replacement. */
-  Plan planWithdrawal(ChainView local, BridgeKey caller, RsmId remote) throws IOException;
+  Plan planWithdrawal(ChainView local, AccountKey caller, RsmId remote) throws IOException;
 
   /**
    * Plans the replacement by the current set of the remote chain, which may be of any family.
@@ -27,7 +27,7 @@ public interface Replacements {
    * @param warnings receives the checks that could not be made
    */
   Plan planRenewal(
-      ChainView local, BridgeKey caller, ChainDescriptor remote, Consumer<String> warnings)
+      ChainView local, AccountKey caller, ChainDescriptor remote, Consumer<String> warnings)
       throws IOException;
 
   /** Returns whether the chain has slashed one of its own validators. */

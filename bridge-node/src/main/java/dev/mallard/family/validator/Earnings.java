@@ -1,7 +1,7 @@
 package dev.mallard.family.validator;
 
 import dev.mallard.family.chain.Plan;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -20,5 +20,5 @@ public interface Earnings {
   BigInteger claimCost() throws IOException;
 
   /** Plans to pay the epochs' fees to the bridge key's account, at the expense of {@code from}. */
-  Plan planClaim(BridgeKey from, List<EpochFees> epochs) throws IOException;
+  Plan planClaim(AccountKey from, List<EpochFees> epochs) throws IOException;
 }

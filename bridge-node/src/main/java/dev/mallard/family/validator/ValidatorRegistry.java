@@ -1,6 +1,6 @@
 package dev.mallard.family.validator;
 
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -24,13 +24,13 @@ public interface ValidatorRegistry extends AutoCloseable {
   EpochOutlook outlook(Optional<BridgeAddress> own) throws IOException;
 
   /** Returns a bridge key's membership, as the account of {@code owner} can change it. */
-  default Membership membership(BridgeKey owner, BridgeAddress key) throws IOException {
+  default Membership membership(AccountKey owner, BridgeAddress key) throws IOException {
     return membership(owner, key, Optional.empty());
   }
 
   /** Returns a membership whose owner may act for one of the chain's own validators. */
   Membership membership(
-      BridgeKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
+      AccountKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
       throws IOException;
 
   /** Reads the balance from which a key's node pays for its transactions. */

@@ -177,7 +177,7 @@ public final class DeployCommand extends BaseCommand {
       detection.requireSupportedOptions(found.family(), this::usageError);
       requireSameFamily(found.family(), request.existing());
       target.requireBridgeable();
-      return deploy(target.draft(options.open()), request.existing());
+      return deploy(target.draft(options.openAccount()), request.existing());
     }
   }
 

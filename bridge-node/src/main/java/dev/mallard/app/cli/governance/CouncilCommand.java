@@ -20,7 +20,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.replace.Replacements;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
@@ -252,7 +252,7 @@ public final class CouncilCommand extends CommandGroup {
     Family family = Families.of(file);
     Replacements replacements = family.replacements();
     try (ChainView local = family.connections().view(file)) {
-      BridgeKey key = options.open();
+      AccountKey key = options.openAccount();
       Plan plan =
           switch (call) {
             case CouncilCall.ANNOUNCE_REPLACEMENT -> replacements.planAnnouncement(local, key, id);

@@ -6,16 +6,17 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.chain.TextFile;
 import dev.mallard.config.input.Eip55;
-import dev.mallard.config.input.PrivateKeys;
+import dev.mallard.family.AccountAddress;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.keys.StoredKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Keystores are encrypted (Web3 Secret Storage, version 3) and readable only by you.",
-      "No command takes a private key as an argument, or prints one."
+      "No command takes a private key or mnemonic as an argument, or prints one."
     })
 public final class KeyCommand extends CommandGroup {
   private final Terminal terminal;
@@ -71,15 +72,22 @@ public final class KeyCommand extends CommandGroup {
   }
 
   record Created(
-      String address,
+      Optional<String> address,
       Map<String, String> accounts,
       String keystore,
       Optional<String> passwordFile) {}
 
   record Shown(
-      String address, Map<String, String> accounts, String keystore, List<Balance> balances) {}
+      Optional<String> address,
+      Map<String, String> accounts,
+      String keystore,
+      List<Balance> balances) {}
 
-  record Balance(Optional<Long> chain, BigInteger balance, Optional<BigInteger> spendable) {}
+  record Balance(
+      Optional<Long> chain,
+      BigInteger balance,
+      Optional<BigInteger> spendable,
+      Optional<String> warning) {}
 
   @Command(
       name = "new",
@@ -90,63 +98,21 @@ public final class KeyCommand extends CommandGroup {
     return save(BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom()), keystore, json);
   }
 
-  /** The options that name the source of a key to import. */
-  static final class Source {
-    @Option(
-        names = "--private-key-file",
-        paramLabel = "FILE",
-        converter = Converters.SecretPath.class,
-        description =
-            "A file with the key as 64 hex digits; /dev/stdin for a pipe (default: prompt).")
-    private @Nullable Path hex;
-
-    @Option(
-        names = "--keystore",
-        paramLabel = "FILE",
-        converter = Converters.SecretPath.class,
-        description =
-            "An existing keystore to re-encrypt with a new password. The old password is read from"
-                + " FILE with the extension .password, or prompted for.")
-    private @Nullable Path keystore;
-
-    private BridgeKey read(Terminal terminal) throws IOException {
-      if (keystore != null) {
-        return TransactionOptions.open(terminal, keystore, null);
-      }
-      String text =
-          hex != null
-              ? TextFile.read(hex)
-              : terminal
-                  .askSecret("Private key (64 hex digits, not shown): ")
-                  .orElseThrow(() ->
-                      new IOException(
-                          "there is no terminal to type the key on: give --private-key-file"));
-      try {
-        return PrivateKeys.parse(text, SignatureSchemes.fastest());
-      } catch (IllegalArgumentException invalid) {
-        throw new IOException(
-            (hex == null ? "the input is not a" : hex + " contains no")
-                + " valid private key: "
-                + invalid.getMessage(),
-            invalid);
-      }
-    }
-  }
-
   @Command(
       name = "import",
       description = "Write a keystore for an existing key.",
       mixinStandardHelpOptions = true)
-  int importKey(@Mixin NewKeystore keystore, @Mixin Source source, @Mixin JsonOption json)
+  int importKey(@Mixin NewKeystore keystore, @Mixin KeySource source, @Mixin JsonOption json)
       throws IOException {
-    require(
-        source.hex == null || source.keystore == null,
-        "give --private-key-file or --keystore, not both");
+    List<String> given = source.given();
+    if (given.size() > 1) {
+      throw usageError("give " + given.get(0) + " or " + given.get(1) + ", not both");
+    }
     keystore.requireAvailable();
     return save(source.read(terminal), keystore, json);
   }
 
-  private int save(BridgeKey key, NewKeystore keystore, JsonOption json) throws IOException {
+  private int save(StoredKey key, NewKeystore keystore, JsonOption json) throws IOException {
     Optional<Path> password = keystore.write(key, terminal, scryptCost);
     Map<String, String> accounts = printIdentity(key, keystore.file(), json);
     password.ifPresent(file -> json.printText("Password  in " + file));
@@ -155,20 +121,22 @@ public final class KeyCommand extends CommandGroup {
             + " send`.");
     json.print(
         new Created(
-            Eip55.checksummed(key.address()),
-            accounts,
-            keystore.file().toString(),
-            password.map(Path::toString)));
+            hexAddress(key), accounts, keystore.file().toString(), password.map(Path::toString)));
     return ExitCode.OK;
   }
 
   /** Prints a key's addresses and keystore path, and returns the addresses by family. */
-  private static Map<String, String> printIdentity(BridgeKey key, Path keystore, JsonOption json) {
+  private static Map<String, String> printIdentity(AccountKey key, Path keystore, JsonOption json) {
     Map<String, String> accounts = new LinkedHashMap<>();
     for (Family family : Families.all()) {
-      String address = family.accounts().addressOf(key.address());
-      json.printText(String.format(Locale.ROOT, "%-9s %s", family.accounts().label(), address));
-      accounts.put(family.name(), address);
+      family
+          .accounts()
+          .accountOf(key)
+          .ifPresent(address -> {
+            json.printText(
+                String.format(Locale.ROOT, "%-9s %s", family.accounts().label(), address));
+            accounts.put(family.name(), address);
+          });
     }
     json.printText("Keystore  " + keystore);
     return accounts;
@@ -191,15 +159,29 @@ public final class KeyCommand extends CommandGroup {
                   "A one-line file with the keystore's password (default: the keystore's name with"
                       + " the extension .password, or else prompt).")
           @Nullable Path passwordFile,
+      @Option(
+              names = "--account",
+              paramLabel = "ADDRESS",
+              converter = Converters.Account.class,
+              description =
+                  "On Algorand, show this account, and check that it was rekeyed to the key.")
+          @Nullable AccountAddress account,
       @Mixin AccountChains chains,
       @Mixin JsonOption json)
       throws IOException {
-    BridgeKey key = TransactionOptions.open(terminal, keystore, passwordFile);
+    require(account == null || !chains.isEmpty(), "--account needs a chain: give --chain or --rpc");
+    StoredKey stored = TransactionOptions.openKeystore(terminal, keystore, passwordFile);
+    AccountKey key = account == null ? stored : account.rekeyedTo(stored, this::usageError);
     Map<String, String> accounts = printIdentity(key, keystore, json);
     List<Balance> balances = new ArrayList<>();
     try (chains) {
       for (AccountChains.Chain chain : chains.connect()) {
-        AccountClient.Balance balance = chain.client().balance(key.address());
+        if (chain.family().accounts().accountOf(key).isEmpty()) {
+          warn("this account does not exist on chain " + chain.client().name());
+          continue;
+        }
+        AccountClient.Balance balance = chain.client().balance(key);
+        balance.signingObstacle().ifPresent(this::warn);
         Currency currency = chain.family().currency();
         json.printText(
             ("Balance   " + currency.exact(balance.total()))
@@ -208,11 +190,21 @@ public final class KeyCommand extends CommandGroup {
                     .spendable()
                     .map(part -> "; " + currency.exact(part) + " can be spent")
                     .orElse(""));
-        balances.add(new Balance(chain.client().id(), balance.total(), balance.spendable()));
+        balances.add(
+            new Balance(
+                chain.client().id(),
+                balance.total(),
+                balance.spendable(),
+                balance.signingObstacle()));
       }
     }
-    json.print(
-        new Shown(Eip55.checksummed(key.address()), accounts, keystore.toString(), balances));
+    json.print(new Shown(hexAddress(key), accounts, keystore.toString(), balances));
     return ExitCode.OK;
+  }
+
+  private static Optional<String> hexAddress(AccountKey key) {
+    return key instanceof BridgeKey own
+        ? Optional.of(Eip55.checksummed(own.address()))
+        : Optional.empty();
   }
 }

@@ -9,7 +9,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.Plan;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ final class KeySendCommand extends BaseCommand {
     BigInteger units = units(amount, family.currency().decimals());
     require(!chains.isEmpty(), "name the chain with --chain or --rpc");
     require(Set.copyOf(recipients).size() == recipients.size(), "an address is named twice");
-    BridgeKey key = options.open();
+    AccountKey key = options.openAccount();
     try (AccountChains named = chains) {
       Set<String> networks = new HashSet<>();
       List<Plan> plans = new ArrayList<>();
@@ -81,7 +81,7 @@ final class KeySendCommand extends BaseCommand {
         plans.add(plan(chain.client(), key, units));
       }
       TransactionOptions.Result end = options.execute(plans);
-      json.print(new Report(family.accounts().addressOf(key.address()), transfers));
+      json.print(new Report(family.accounts().requireAccountOf(key), transfers));
       return end.exitCode();
     }
   }
@@ -90,7 +90,7 @@ final class KeySendCommand extends BaseCommand {
    * Plans the payments on one chain, and adds them to the report. The plan fills in each
    * transaction id once the payment is confirmed.
    */
-  private Plan plan(AccountClient chain, BridgeKey key, BigInteger units) throws IOException {
+  private Plan plan(AccountClient chain, AccountKey key, BigInteger units) throws IOException {
     List<String> addresses = recipients.stream().map(AccountAddress::text).toList();
     int first = transfers.size();
     addresses.forEach(to -> transfers.add(new Transfer(chain.id(), to, units, Optional.empty())));

@@ -4,8 +4,8 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.config.SecretFile;
-import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.StoredKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -58,7 +58,7 @@ final class NewKeystore {
    * @param work the scrypt cost parameter N
    * @return the password file; empty if the user typed the password
    */
-  Optional<Path> write(BridgeKey key, Terminal terminal, int work) throws IOException {
+  Optional<Path> write(StoredKey key, Terminal terminal, int work) throws IOException {
     SecureRandom random = new SecureRandom();
     Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     Path source =

@@ -360,7 +360,7 @@ public final class ValidatorCommand extends CommandGroup {
     BridgeSigner key = node.identity().key().open(SignatureSchemes.fastest());
     try (ValidatorRegistry registry = family.validators().open(node.chain())) {
       BridgeAddress subject = otherKey.orElse(key.address());
-      Membership membership = registry.membership(options.open(), subject, authorization);
+      Membership membership = registry.membership(options.openAccount(), subject, authorization);
       ValidatorContext context =
           new ValidatorContext(node, family, registry, membership, key, subject);
       TransactionOptions.Result result = options.execute(change.plans(context));

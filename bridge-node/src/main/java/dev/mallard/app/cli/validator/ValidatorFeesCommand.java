@@ -14,7 +14,7 @@ import dev.mallard.family.chain.Currency;
 import dev.mallard.family.validator.Earnings;
 import dev.mallard.family.validator.EpochFees;
 import dev.mallard.family.validator.FeeLedger;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -82,7 +82,7 @@ final class ValidatorFeesCommand extends BaseCommand {
   private final List<String> errors = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  private Optional<BridgeKey> payer = Optional.empty();
+  private Optional<AccountKey> payer = Optional.empty();
 
   record Report(
       boolean ok,
@@ -196,7 +196,7 @@ final class ValidatorFeesCommand extends BaseCommand {
       List<FeeChain> chains, BridgeAddress key, ValidatorChains validatorChains)
       throws IOException {
     checkToEpoch(chains);
-    payer = claims ? Optional.of(options.open()) : Optional.empty();
+    payer = claims ? Optional.of(options.openAccount()) : Optional.empty();
     report("Fees of bridge key " + key.toHex() + ", in the paying chain's native tokens.");
     boolean isComplete = true;
     for (FeeChain chain : chains) {
@@ -287,7 +287,7 @@ final class ValidatorFeesCommand extends BaseCommand {
     return epochs.stream().map(EpochFees::due).reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  private boolean claim(FeeChain chain, Earnings account, List<EpochFees> due, BridgeKey from)
+  private boolean claim(FeeChain chain, Earnings account, List<EpochFees> due, AccountKey from)
       throws IOException {
     Currency currency = chain.family().currency();
     BigInteger minimum = includesSmall ? BigInteger.ZERO : account.claimCost();

@@ -1,0 +1,116 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.Terminal;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.TextFile;
+import dev.mallard.config.input.PrivateKeys;
+import dev.mallard.keys.AlgorandMnemonic;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.keys.StoredKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that name the source of a key to import. */
+final class KeySource extends CommandSupport {
+  @Option(
+      names = "--private-key-file",
+      paramLabel = "FILE",
+      converter = Converters.SecretPath.class,
+      description =
+          "A file with the key as 64 hex digits; /dev/stdin for a pipe (default: prompt).")
+  private @Nullable Path hex;
+
+  @Option(
+      names = "--keystore",
+      paramLabel = "FILE",
+      converter = Converters.SecretPath.class,
+      description =
+          "An existing keystore to re-encrypt with a new password. The old password is read from"
+              + " FILE with the extension .password, or prompted for.")
+  private @Nullable Path keystore;
+
+  @Option(
+      names = "--mnemonic-file",
+      paramLabel = "FILE",
+      converter = Converters.SecretPath.class,
+      description =
+          "A file with the 25 words of an Algorand account; /dev/stdin for a pipe. Its keystore works only on Algorand.")
+  private @Nullable Path mnemonicFile;
+
+  @Option(names = "--mnemonic", description = "Prompt for the 25 words of an Algorand account.")
+  private boolean asksMnemonic;
+
+  /** Returns the names of the given options, which exclude each other. */
+  List<String> given() {
+    return Stream.of("--private-key-file", "--keystore", "--mnemonic-file", "--mnemonic")
+        .filter(this::isGiven)
+        .toList();
+  }
+
+  StoredKey read(Terminal terminal) throws IOException {
+    if (keystore != null) {
+      return TransactionOptions.openKeystore(terminal, keystore, null);
+    }
+    return asksMnemonic || mnemonicFile != null ? readMnemonic(terminal) : readHex(terminal);
+  }
+
+  private StoredKey readHex(Terminal terminal) throws IOException {
+    String text =
+        hex != null
+            ? TextFile.read(hex)
+            : terminal
+                .askSecret("Private key (64 hex digits, not shown): ")
+                .orElseThrow(() ->
+                    new IOException(
+                        "there is no terminal to type the key on: give --private-key-file"));
+    try {
+      return PrivateKeys.parse(text, SignatureSchemes.fastest());
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(
+          (hex == null ? "the input is not a" : hex + " contains no")
+              + " valid private key: "
+              + invalid.getMessage(),
+          invalid);
+    }
+  }
+
+  private StoredKey readMnemonic(Terminal terminal) throws IOException {
+    String text = mnemonicFile == null ? askMnemonic(terminal) : TextFile.read(mnemonicFile);
+    try {
+      return AlgorandMnemonic.parse(text);
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(
+          (mnemonicFile == null ? "the input is not a" : mnemonicFile + " contains no")
+              + " valid Algorand mnemonic: "
+              + invalid.getMessage(),
+          invalid);
+    }
+  }
+
+  /** Reads further lines while words are missing. The rest of a paste would reach the shell. */
+  private static String askMnemonic(Terminal terminal) throws IOException {
+    StringBuilder text =
+        new StringBuilder(
+            terminal
+                .askSecret("Mnemonic (25 words, not shown): ")
+                .orElseThrow(() ->
+                    new IOException(
+                        "there is no terminal to type the words on: give --mnemonic-file")));
+    int words = AlgorandMnemonic.countWords(text.toString());
+    while (words < AlgorandMnemonic.WORDS) {
+      String line =
+          terminal.askSecret("From word " + (words + 1) + " on (empty: no more): ").orElse("");
+      if (line.isBlank()) {
+        break;
+      }
+      words = AlgorandMnemonic.countWords(text.append('\n').append(line).toString());
+    }
+    return text.toString();
+  }
+}

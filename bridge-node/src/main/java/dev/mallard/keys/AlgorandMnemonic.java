@@ -1,0 +1,111 @@
+package dev.mallard.keys;
+
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.bouncycastle.crypto.digests.SHA512tDigest;
+import org.web3j.crypto.MnemonicUtils;
+
+/**
+ * Decodes the 25 words with which Algorand's wallets back up an account. Each is 11 bits, by the
+ * English word list of BIP-39: 24 hold the seed in little-endian order, and the last is a checksum.
+ * Error messages never quote a word.
+ */
+public final class AlgorandMnemonic {
+  public static final int WORDS = 25;
+
+  private static final int WORD_BITS = 11;
+  private static final int SEED_BYTES = 32;
+  private static final List<String> WORD_LIST = MnemonicUtils.getWords();
+  private static final Set<Integer> BIP39_LENGTHS = Set.of(12, 15, 18, 21, 24);
+
+  /** Comments, and the labels and addresses that goal, algokey and .env files add. */
+  private static final Pattern DECORATION =
+      Pattern.compile("(?m)^#.*|^[A-Za-z][\\w ]*[:=]|\\b[A-Z2-7]{58}\\b");
+
+  private static final Pattern WORD = Pattern.compile("\\p{L}+");
+  private static final Pattern ARGUMENT_SEPARATOR = Pattern.compile("[\\s\\p{Z}\\d.,;)='\"]+");
+
+  /** A text resembles a phrase if this many of its consecutive words are listed, but for typos. */
+  private static final int RESEMBLING_WORDS = 12;
+
+  private static final int TYPOS_MAX = 2;
+
+  private AlgorandMnemonic() {}
+
+  /**
+   * Returns the key of a mnemonic. Case, numbering, punctuation and line breaks do not matter.
+   *
+   * @throws IllegalArgumentException if the text is not a valid mnemonic; the message gives the
+   *     cause
+   */
+  public static Ed25519Key parse(String text) {
+    List<String> words = words(text);
+    if (words.size() != WORDS) {
+      throw new IllegalArgumentException(
+          ("it has " + words.size() + (words.size() == 1 ? " word" : " words") + ", not " + WORDS)
+              + (BIP39_LENGTHS.contains(words.size())
+                  ? ". If none is missing, it is the BIP-39 phrase of a hardware or HD wallet, which"
+                      + " cannot be imported: use an account that has a 25-word mnemonic"
+                  : ""));
+    }
+    BitSet bits = new BitSet();
+    for (int word = 0; word < WORDS; word++) {
+      int value = WORD_LIST.indexOf(words.get(word));
+      if (value < 0) {
+        throw new IllegalArgumentException(
+            "word " + (word + 1) + " is not in the word list: check its spelling");
+      }
+      for (int bit = 0; bit < WORD_BITS; bit++) {
+        bits.set(word * WORD_BITS + bit, ((value >> bit) & 1) != 0);
+      }
+    }
+    byte[] seed = Arrays.copyOf(bits.toByteArray(), SEED_BYTES);
+    int checksumStart = (WORDS - 1) * WORD_BITS;
+    boolean isPaddingZero = bits.get(SEED_BYTES * Byte.SIZE, checksumStart).isEmpty();
+    if (!isPaddingZero
+        || !bits.get(checksumStart, checksumStart + WORD_BITS).equals(checksum(seed))) {
+      throw new IllegalArgumentException("its checksum is wrong: check the words and their order");
+    }
+    return new Ed25519Key(seed);
+  }
+
+  /** Returns the number of words that {@link #parse} finds in a text. */
+  public static int countWords(String text) {
+    return words(text).size();
+  }
+
+  /** Returns whether a text seems to contain a recovery phrase, so that it must not be printed. */
+  public static boolean appearsIn(String text) {
+    List<Boolean> isListed =
+        ARGUMENT_SEPARATOR
+            .splitAsStream(text.toLowerCase(Locale.ROOT))
+            .map(WORD_LIST::contains)
+            .toList();
+    return IntStream.rangeClosed(RESEMBLING_WORDS, isListed.size())
+        .mapToObj(end -> isListed.subList(end - RESEMBLING_WORDS, end))
+        .anyMatch(window -> Collections.frequency(window, false) <= TYPOS_MAX);
+  }
+
+  /** Normalization undoes the ligatures of a printed backup. */
+  private static List<String> words(String text) {
+    String plain =
+        DECORATION.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC)).replaceAll(" ");
+    return WORD.matcher(plain.toLowerCase(Locale.ROOT)).results().map(MatchResult::group).toList();
+  }
+
+  private static BitSet checksum(byte[] seed) {
+    SHA512tDigest digest = new SHA512tDigest(256);
+    byte[] hash = new byte[digest.getDigestSize()];
+    digest.update(seed, 0, seed.length);
+    digest.doFinal(hash, 0);
+    return BitSet.valueOf(hash).get(0, WORD_BITS);
+  }
+}
