@@ -38,6 +38,14 @@ function transaction(fields, sender, params) {
       lastValid: BigInt(params.lastValid),
     },
   };
+  if (fields.asset) {
+    return sdk.makeAssetTransferTxnWithSuggestedParamsFromObject({
+      ...common,
+      assetIndex: BigInt(fields.asset),
+      receiver: address(fields.receiver),
+      amount: BigInt(fields.amount),
+    });
+  }
   if (fields.receiver) {
     return sdk.makePaymentTxnWithSuggestedParamsFromObject({
       ...common,

@@ -323,8 +323,8 @@ public final class AlgorandConnector implements ChainConnector {
         "reserve " + remote,
         "the Outbox's reserve for kept entries from chain "
             + remote
-            + " is empty, so a system entry that must be kept stays pending, and the stream"
-            + " stops once its pages are full",
+            + " is empty, so further ones get no box, and must be restored from their blocks before"
+            + " a retry or a claim",
         "call add_reserve of application "
             + options.outbox()
             + " for chain "

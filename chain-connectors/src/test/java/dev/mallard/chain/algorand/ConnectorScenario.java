@@ -71,7 +71,7 @@ import org.junit.jupiter.api.Test;
  * Tests the connector. {@link ConnectorRecordingTest} and {@link ConnectorReplayTest} run these
  * tests.
  */
-abstract class ConnectorScenario extends RecordedScenario {
+abstract class ConnectorScenario extends TransferScenario {
   private static final long WINDOW = Deployment.WINDOW_ROUNDS;
   private static final TestKey BYZANTINE = Deployment.VALIDATORS.getLast();
 

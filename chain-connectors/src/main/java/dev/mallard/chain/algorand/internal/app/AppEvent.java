@@ -28,11 +28,23 @@ public sealed interface AppEvent {
   record TableAdopted(RsmId source, long epoch) implements AppEvent {}
 
   /**
-   * An entry has its outcome. The reason is printable, may be chosen by the recipient, and is empty
-   * unless the entry failed.
+   * An entry has its outcome.
+   *
+   * @param reasonData empty unless the entry failed; the recipient may have chosen it
    */
-  record Settled(RsmId source, long index, Outcome outcome, BridgeAddress submitter, String reason)
-      implements AppEvent {}
+  record Settled(
+      RsmId source, long index, Outcome outcome, BridgeAddress submitter, Bytes reasonData)
+      implements AppEvent {
+    /** Returns the reason as printable text. */
+    public String reason() {
+      return FailureReasons.text(reasonData);
+    }
+
+    /** Returns the reason in the form that an EVM chain reports. */
+    public Bytes revertData() {
+      return FailureReasons.revertData(reasonData);
+    }
+  }
 
   /**
    * A receipt has arrived for entries that this chain sent.

@@ -2,12 +2,10 @@ package dev.mallard.chain.algorand.internal.app;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.internal.abi.AbiEvent;
 import dev.mallard.chain.algorand.internal.abi.AbiValues;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.stake.RsmId;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -115,8 +113,8 @@ public final class EventDecoder {
   }
 
   private static AppEvent settled(AbiValues v) {
-    String reason = Printable.of(new String(v.bytes(4).toArray(), StandardCharsets.UTF_8));
-    return new AppEvent.Settled(chain(v), v.uint64(1), outcome(v), v.bridgeAddress(3), reason);
+    return new AppEvent.Settled(
+        chain(v), v.uint64(1), outcome(v), v.bridgeAddress(3), v.bytes(4).copy());
   }
 
   private static AppEvent receipt(ExecutedTransaction call, AbiValues event) {

@@ -5,7 +5,6 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.TypedData;
 import dev.mallard.chain.algorand.internal.abi.AbiValues;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
@@ -13,14 +12,12 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
-import org.apache.tuweni.bytes.Bytes32;
 
 /**
  * Translates the Inbox's logs into the node's events. An acceptance is a delivery without outcomes,
@@ -109,21 +106,9 @@ public final class InboxEvents {
             List.of(settled.outcome()));
     return settled.outcome() == Outcome.FAILED
         ? List.of(
-            new InboxEvent.EntryFailed(
-                block, transaction, settled.index(), revertData(settled.reason())),
+            new InboxEvent.EntryFailed(block, transaction, settled.index(), settled.revertData()),
             delivered)
         : List.of(delivered);
-  }
-
-  /** Returns a reason as Solidity's {@code Error(string)}, as the Inbox sends it to the source. */
-  private static Bytes revertData(String reason) {
-    Bytes text = Bytes.wrap(reason.getBytes(StandardCharsets.US_ASCII));
-    return Bytes.concatenate(
-        Bytes.fromHexString("08c379a0"),
-        Bytes.wrap(TypedData.word(Bytes32.SIZE)),
-        Bytes.wrap(TypedData.word(text.size())),
-        text,
-        Bytes.repeat((byte) 0, Math.floorMod(-text.size(), Bytes32.SIZE)));
   }
 
   /** Returns empty if the other chain has sent an unknown code. */

@@ -7,6 +7,12 @@ import dev.mallard.chain.algorand.internal.abi.AbiEvent;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
 import dev.mallard.chain.algorand.internal.abi.AbiTuple;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.PeerBox;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.token.TokenEvent;
+import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.stake.Hash32;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
@@ -40,7 +46,14 @@ class Arc56Test {
           "begin_epoch",
           "announce",
           "keep",
-          "release",
+          "send_transfer",
+          "note_table_end",
+          "note_binding",
+          "require_unpaused",
+          "send_cancellation",
+          "note_refused_transfer",
+          "on_message",
+          "on_receipt",
           "require_sent",
           "is_first_epoch",
           "receive_receipt",
@@ -83,6 +96,26 @@ class Arc56Test {
     assertLayout("StakeRegistry", "State", RegistryState::decode);
     assertLayout("StakeRegistry", "Rules", RegistryRules::decode);
     assertLayout("StakeRegistry", "Bond", Bond::decode);
+  }
+
+  @Test
+  void theTokenClientKnowsEveryMethodEventAndBox() throws ReflectiveOperationException {
+    List<String> known = constants(TokenClient.class, AbiMethod.class);
+    known.addAll(constants(Deployer.class, AbiMethod.class));
+
+    assertEquals(Set.copyOf(withoutPad(methods("TokenBridge"))), Set.copyOf(known));
+    assertEquals(
+        Set.copyOf(
+            description("TokenBridge")
+                .path("events")
+                .valueStream()
+                .map(Arc56Test::signature)
+                .toList()),
+        Set.copyOf(constants(TokenEvent.class, AbiEvent.class)));
+    assertLayout("TokenBridge", "Peer", PeerBox::decode);
+    assertLayout("TokenBridge", "Token", TokenBox::decode);
+    assertLayout("TokenBridge", "Route", RouteBox::decode);
+    assertLayout("TokenBridge", "Record", TransferBox::decode);
   }
 
   @Test
@@ -163,7 +196,12 @@ class Arc56Test {
       } else {
         fields.put(
             component.getName().toLowerCase(Locale.ROOT),
-            field instanceof Hash32 hash ? Bytes.wrap(hash.toBytes()) : field);
+            switch (field) {
+              case Hash32 hash -> Bytes.wrap(hash.toBytes());
+              case TransferBox.State state ->
+                  List.of(TransferBox.State.values()).indexOf(state) + 1;
+              default -> field;
+            });
       }
     }
   }
@@ -186,6 +224,8 @@ class Arc56Test {
         .valueStream()
         .filter(method -> !INNER_METHODS.contains(method.path("name").asString()))
         .map(method -> signature(method) + method.at("/returns/type").asString())
+        // The Outbox's is an inner method, but the TokenBridge's of the same name is not.
+        .filter(method -> !method.equals("release(uint64,byte[32])void"))
         .toList();
   }
 

@@ -52,7 +52,8 @@ class ExecutionTest {
     OutboxEntry message = message(ANSWER, TestRecipient.SUCCEED);
 
     assertEquals(
-        new AppEvent.Settled(remote.chain(), 1, Outcome.EXECUTED, TestRemote.SUBMITTER, ""),
+        new AppEvent.Settled(
+            remote.chain(), 1, Outcome.EXECUTED, TestRemote.SUBMITTER, Bytes.EMPTY),
         remote.deliver(message));
 
     assertSent(

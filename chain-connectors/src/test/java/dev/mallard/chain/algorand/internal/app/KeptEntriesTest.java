@@ -1,12 +1,14 @@
 package dev.mallard.chain.algorand.internal.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -243,16 +245,68 @@ class KeptEntriesTest {
   }
 
   @Test
-  void whenTheReserveIsEmptyAnEntryStaysPendingUntilAnyAccountAddsToIt() throws IOException {
-    IntStream.range(0, 17).forEach(i -> remote.system(SystemPayloads.cancellation(Hash32.ZERO)));
+  void whenTheReserveIsEmptyEntriesGoOntoAStackThatAnyAccountRestoresFromTheTop()
+      throws IOException {
+    remote.emptyReserve();
+    remote.deliver(remote.system(SystemPayloads.cancellation(Hash32.ZERO)));
+    long firstRound = bridge.round();
+    remote.deliver(remote.system(SystemPayloads.cancellation(Hash32.ZERO)));
+    AppEvent.Overflowed bottom = bridge.events(AppEvent.Overflowed.class).getFirst();
+    AppEvent.Overflowed top = bridge.events(AppEvent.Overflowed.class).getLast();
+
+    assertEquals(0, remote.source().pending());
+    assertEquals(new AppEvent.Overflowed(remote.chain(), remote.hash(17), Hash32.ZERO, 0), bottom);
+    assertEquals(firstRound, top.belowRound());
+    assertEquals(bridge.round(), remote.stream().overflowRound());
+    assertFalse(bridge.reader().isKept(remote.hash(18)));
+    bridge.assertRefused("not the top", restore(bottom));
+    bridge.assertRefused(
+        "not the top",
+        restore(new AppEvent.Overflowed(remote.chain(), top.entryHash(), Hash32.ZERO, 0)));
+    bridge.assertRefused(
+        "the payment is too low",
+        Transaction.pay(
+            bridge.user(), Address.ofApplication(bridge.outbox().id()), Deposits.KEPT_ENTRY - 1),
+        restore(top).getLast());
+
+    for (AppEvent.Overflowed entry : List.of(top, bottom)) {
+      bridge.run(restore(entry));
+      bridge.assertRefused("not the top", restore(entry));
+      assertTrue(bridge.reader().isKept(entry.entryHash()));
+    }
+    assertEquals(Hash32.ZERO, remote.stream().overflow());
+  }
+
+  @Test
+  void anAnswerFromTheStackIsRetriedOnce() throws IOException {
+    OutboxEntry sent = sender.send(remote, Bytes.of(7));
+    remote.emptyReserve();
+    OutboxEntry answer = remote.system(SystemPayloads.failure(sent, "no"));
+    Transaction retry = bridge.inbox().retry(bridge.user(), remote.chain(), answer);
     remote.acceptAll();
-    remote.executeAll(remote.entries().subList(0, 16), 8);
-    bridge.assertRefused("the reserve is empty", remote.execute(remote.entry(17)));
-    bridge.assertSolvent();
+    remote.passWindow(answer, 1);
+    bridge.run(remote.giveUp(answer));
+    bridge.assertRefused("the entry is not kept", retry);
+
+    bridge.run(restore(bridge.events(AppEvent.Overflowed.class).getLast()));
+    bridge.run(retry);
+
+    bridge.assertRefused("the entry is not kept", retry);
+    assertEquals(1, sender.state("receipts"));
+  }
+
+  @Test
+  void anyAccountCanRefillTheReserve() throws IOException {
+    remote.emptyReserve();
 
     bridge.run(bridge.outbox().addReserve(bridge.user(), remote.chain(), Deposits.KEPT_ENTRY));
+    remote.deliver(remote.system(SystemPayloads.cancellation(Hash32.ZERO)));
 
-    assertEquals(Outcome.EXECUTED, remote.deliver(remote.entry(17)).outcome());
+    assertTrue(bridge.reader().isKept(remote.hash(17)));
+  }
+
+  private List<Transaction> restore(AppEvent.Overflowed top) {
+    return bridge.outbox().restoreKept(bridge.user(), top);
   }
 
   private void giveUpAll() throws IOException {

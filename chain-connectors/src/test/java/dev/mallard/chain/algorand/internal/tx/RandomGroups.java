@@ -1,6 +1,7 @@
 package dev.mallard.chain.algorand.internal.tx;
 
 import dev.mallard.chain.algorand.internal.codec.Address;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,9 +82,10 @@ final class RandomGroups {
   private Transaction transaction(ObjectNode json) {
     Signer sender = signer(json.putObject("signer"));
     Transaction transaction =
-        switch (random.nextInt(4)) {
+        switch (random.nextInt(5)) {
           case 0 -> payment(sender, json);
           case 1 -> creation(sender, json);
+          case 2 -> assetTransfer(sender, json);
           default -> call(sender, json);
         };
     transaction = transaction.withFee(put(json, "fee", number()));
@@ -120,6 +122,19 @@ final class RandomGroups {
     return random.nextBoolean()
         ? payment
         : payment.withCloseTo(new Address(put(json, "closeTo", hash())));
+  }
+
+  private Transaction assetTransfer(Signer sender, ObjectNode json) {
+    long asset = put(json, "asset", number() | 1);
+    if (random.nextInt(3) == 0) {
+      json.put("receiver", sender.address().bytes().toHexString()).put("amount", "0");
+      return Transaction.optIn(sender, asset);
+    }
+    return Transaction.transferAsset(
+        sender,
+        asset,
+        new Address(put(json, "receiver", hashOrZero())),
+        new BigInteger(Long.toUnsignedString(put(json, "amount", number()))));
   }
 
   private Transaction creation(Signer sender, ObjectNode json) {

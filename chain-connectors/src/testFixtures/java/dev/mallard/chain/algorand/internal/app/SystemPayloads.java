@@ -43,14 +43,16 @@ public final class SystemPayloads {
 
   /** Returns the answer for a failed message, whose reason is Solidity's {@code Error(string)}. */
   public static Bytes failure(OutboxEntry message, String reason) {
-    return answer(
-        message,
-        Outcome.FAILED,
-        Bytes.concatenate(
-            Bytes.fromHexString("08c379a0"),
-            Bytes.wrap(TypedData.word(32)),
-            Bytes.wrap(TypedData.word(reason.length())),
-            Bytes32.rightPad(TestRecipient.utf8(reason))));
+    return answer(message, Outcome.FAILED, error(reason));
+  }
+
+  /** Returns Solidity's {@code Error(string)} for up to 32 ASCII characters. */
+  public static Bytes error(String reason) {
+    return Bytes.concatenate(
+        Bytes.fromHexString("08c379a0"),
+        Bytes.wrap(TypedData.word(32)),
+        Bytes.wrap(TypedData.word(reason.length())),
+        Bytes32.rightPad(TestRecipient.utf8(reason)));
   }
 
   public static Bytes confirmation(long epoch) {

@@ -214,6 +214,16 @@ public final class TestRemote {
     return calls;
   }
 
+  /** Delivers as many cancellations as the reserve has deposits. None can be claimed. */
+  public void emptyReserve() throws IOException {
+    int first = entries.size();
+    for (long left = stream().reserve() / Deposits.KEPT_ENTRY; left > 0; left--) {
+      system(SystemPayloads.cancellation(Hash32.ZERO));
+    }
+    acceptAll();
+    executeAll(entries.subList(first, entries.size()), 8);
+  }
+
   /** Makes blocks until the next one is the last of an entry's window, plus the given rounds. */
   public void passWindow(OutboxEntry entry, long moreRounds) throws IOException {
     long due = page(entry.index()).orElseThrow().due(entry.index());

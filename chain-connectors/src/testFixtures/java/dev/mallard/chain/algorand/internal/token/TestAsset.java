@@ -38,6 +38,17 @@ public record TestAsset(Algod algod, Signer issuer, long id) {
         Transaction.transferAsset(issuer, id, account.address(), BigInteger.valueOf(amount)));
   }
 
+  /** Ends an account's opt-in, and moves its holding to the issuer. */
+  public void optOut(Signer account) throws IOException {
+    MsgpackMap fields =
+        MsgpackMap.EMPTY
+            .with("type", "axfer")
+            .with("xaid", id)
+            .withFixedBytes("arcv", issuer.address().bytes())
+            .withFixedBytes("aclose", issuer.address().bytes());
+    new GroupPlanner(algod, issuer).execute(List.of(Transaction.ofFields(account, fields)));
+  }
+
   public void freeze(Address account, boolean isFrozen) throws IOException {
     asIssuer(
         MsgpackMap.EMPTY

@@ -1,7 +1,9 @@
 package dev.mallard.chain.algorand.internal.token;
 
+import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.SystemPayloads;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
 import dev.mallard.chain.algorand.internal.app.TestRemote;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -61,14 +63,46 @@ public record TestPeer(TestBridge bridge, TestRemote remote, TokenReader tokens)
 
   /** Appends a transfer from {@link #HOLDER}, whose amount is in the origin chain's unit. */
   public OutboxEntry transfer(Origin origin, BigInteger amount, Address recipient) {
-    return message(
-        Bytes.concatenate(
-            origin.bytes(),
-            Bytes.wrap(BigIntegers.asUnsignedByteArray(32, amount)),
-            HOLDER,
-            Bytes.wrap(ShortAddresses.ofAccount(recipient).toBytes()),
-            HOLDER,
-            recipient.bytes()));
+    return message(payload(origin, amount, recipient));
+  }
+
+  /** Returns the payload that an EVM token bridge sends for a transfer to an Algorand account. */
+  public static Bytes payload(Origin origin, BigInteger amount, Address recipient) {
+    return Bytes.concatenate(
+        origin.bytes(),
+        Bytes.wrap(BigIntegers.asUnsignedByteArray(32, amount)),
+        HOLDER,
+        Bytes.wrap(ShortAddresses.ofAccount(recipient).toBytes()),
+        HOLDER,
+        recipient.bytes());
+  }
+
+  /** Returns the refund address of a transfer from Algorand. */
+  public static BridgeAddress ticket(OutboxEntry sent) {
+    return BridgeAddress.of(sent.payload().toArray(), 60);
+  }
+
+  /** Appends the answer that a transfer from Algorand has failed. */
+  public OutboxEntry fail(OutboxEntry sent) {
+    return remote.system(SystemPayloads.failure(sent, "no"));
+  }
+
+  /** Appends the cancellation of the payout that an entry from Algorand has caused. */
+  public OutboxEntry cancel(OutboxEntry sent) {
+    return remote.system(
+        SystemPayloads.cancellation(
+            new KeccakAccumulator().entryHash(remote.incoming().reverse(), sent)));
+  }
+
+  public void setLimit(Origin origin, long capacity, long perSecond) throws IOException {
+    bridge.run(
+        client()
+            .setLimit(
+                bridge.admin(),
+                origin,
+                chain(),
+                BigInteger.valueOf(capacity),
+                BigInteger.valueOf(perSecond)));
   }
 
   /** Appends a message between the two token bridges, with the gas of an ordinary transfer. */

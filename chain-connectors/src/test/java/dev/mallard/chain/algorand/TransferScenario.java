@@ -1,0 +1,86 @@
+package dev.mallard.chain.algorand;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.SystemPayloads;
+import dev.mallard.chain.algorand.internal.app.TestBridge;
+import dev.mallard.chain.algorand.internal.app.TestRemote;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.Sha512t256;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.TestPeer;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.token.TransferBox;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The part of {@link ConnectorScenario} in which the connector carries token transfers. */
+abstract class TransferScenario extends RecordedScenario {
+  private static final long AMOUNT = 5 * TestBridge.ALGO;
+
+  @Test
+  @Tag("AVM-7")
+  @Tag("AVM-6")
+  final void transfersAreReadPaidRejectedAndRefunded() throws Exception {
+    BridgeApps apps = BridgeApps.of(deployment.outbox(), deployment.inbox(), deployment.registry());
+    TokenReader tokens = TokenReader.of(new BridgeReader(server.client(), apps));
+    Address owner = new Address(Sha512t256.hash("owner " + deployment.outbox()));
+    onChain(() -> sendAlgoTwice(tokens.client(), owner));
+    OutboxEntry sent = views.readAll().entries().getFirst();
+    Origin algo = Origin.ofAsset(TestBridge.CHAIN, 0);
+    for (long amount : List.of(1L, AMOUNT)) {
+      remote.message(
+          ShortAddresses.ofApplication(tokens.client().id()),
+          170_000,
+          OutboxEntry.RECEIPT,
+          TestPeer.payload(algo, BigInteger.valueOf(amount), owner));
+    }
+    remote.system(SystemPayloads.failure(sent, "no"));
+
+    submissions.mined(remote.delivery(1, 3));
+
+    assertEquals(
+        Map.of(1L, Outcome.FAILED, 2L, Outcome.EXECUTED, 3L, Outcome.EXECUTED),
+        views.outcomesAfter(startRound));
+    assertEquals(
+        List.of(SystemPayloads.error("below the minimum balance")),
+        views.eventsAfter(startRound).stream()
+            .filter(InboxEvent.EntryFailed.class::isInstance)
+            .map(event -> ((InboxEvent.EntryFailed) event).reason())
+            .toList());
+    assertEquals(2 * AMOUNT, server.client().account(owner).amount());
+    assertEquals(
+        TransferBox.State.REFUNDED, tokens.transfer(TestPeer.ticket(sent)).orElseThrow().state());
+    assertEquals(BigInteger.ZERO, tokens.route(algo, RemoteStream.CHAIN).orElseThrow().available());
+    assertEquals(List.of(algo), tokens.origins());
+  }
+
+  private void sendAlgoTwice(TokenClient client, Address refundTo) throws IOException {
+    bridge.run(client.bindPeer(bridge.admin(), RemoteStream.CHAIN, TestRemote.DAPP, 150_000));
+    bridge.run(client.registerHome(bridge.admin(), 0, RemoteStream.CHAIN));
+    for (long nonce = 1; nonce <= 2; nonce++) {
+      TokenClient.Transfer transfer =
+          new TokenClient.Transfer(
+              0,
+              BigInteger.valueOf(AMOUNT),
+              RemoteStream.CHAIN,
+              TestPeer.HOLDER,
+              refundTo,
+              nonce,
+              0,
+              0);
+      bridge.run(client.send(bridge.user(), TestBridge.ALGO, transfer));
+    }
+  }
+}
