@@ -1,10 +1,12 @@
 package dev.mallard.guide;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The contracts and tokens of a bridge. The components of the nested records are JSON fields of
@@ -25,7 +27,7 @@ public record BridgeDirectory(
   /**
    * A chain and the addresses of its contracts. The URLs are public endpoints.
    *
-   * @param bridge the TokenBridge; zero if the chain has none
+   * @param bridge the TokenBridge; zero unless it is an EVM contract
    * @param display empty if the chain writes addresses in hex
    */
   public record Chain(
@@ -40,10 +42,12 @@ public record BridgeDirectory(
       Optional<String> explorer,
       Optional<BridgeAddress> gateway,
       String family,
-      Optional<Contracts> display) {}
+      Optional<Contracts> display,
+      Optional<String> genesisHash,
+      Optional<String> genesisId) {}
 
   /** The addresses of a chain's contracts in its own notation. */
-  public record Contracts(String outbox, String inbox, String registry) {}
+  public record Contracts(String outbox, String inbox, String registry, Optional<String> bridge) {}
 
   /** A chain's native token. */
   public record Currency(String symbol, String name, int decimals) {}
@@ -52,14 +56,59 @@ public record BridgeDirectory(
    * An original token, which may be a chain's native token, with its wrapped tokens.
    *
    * @param home the token's origin chain and its address there, which is zero for a native token
-   * @param at the token's address on every chain where it exists, beginning with the origin chain
+   * @param at the token's address on every EVM chain where it exists, beginning with the origin
+   *     chain
+   * @param assets its forms on other chains. Released clients would send to any chain in {@code at}
+   *     as to an EVM chain
    */
   public record Token(
-      String symbol, String name, int decimals, ChainAddress home, List<ChainAddress> at) {
+      String symbol,
+      String name,
+      int decimals,
+      ChainAddress home,
+      List<ChainAddress> at,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Asset> assets) {
     public Token {
       at = List.copyOf(at);
+      assets = List.copyOf(assets);
+    }
+
+    public Token(
+        String symbol, String name, int decimals, ChainAddress home, List<ChainAddress> at) {
+      this(symbol, name, decimals, home, at, List.of());
+    }
+
+    public boolean existsOn(RsmId chain) {
+      return at.stream().anyMatch(place -> place.chain().equals(chain))
+          || assets.stream().anyMatch(asset -> asset.chain().equals(chain));
+    }
+
+    /**
+     * Joins what different chains show of this token. The origin chain's metadata takes precedence,
+     * unless it has none, as for a destroyed asset.
+     */
+    public Token join(Token other) {
+      Token first = other.existsOn(home.chain()) ? other : this;
+      Token second = other.existsOn(home.chain()) ? this : other;
+      boolean isBlank = first.symbol.isEmpty() && first.name.isEmpty() && first.decimals == 0;
+      int joined = isBlank ? second.decimals : first.decimals;
+      return new Token(
+          first.symbol.isEmpty() ? second.symbol : first.symbol,
+          first.name.isEmpty() ? second.name : first.name,
+          joined,
+          home,
+          Stream.concat(first.at.stream(), second.at.stream()).toList(),
+          Stream.concat(first.assets.stream(), second.assets.stream())
+              .map(asset ->
+                  asset.chain().equals(home.chain())
+                      ? new Asset(asset.chain(), asset.id(), joined)
+                      : asset)
+              .toList());
     }
   }
+
+  /** A token on a chain that numbers its assets. The native token's id is 0. */
+  public record Asset(RsmId chain, String id, int decimals) {}
 
   /** An address on a chain. */
   public record ChainAddress(RsmId chain, BridgeAddress address) {}

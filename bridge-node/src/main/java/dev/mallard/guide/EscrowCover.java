@@ -57,7 +57,8 @@ public record EscrowCover(
      */
     NO_TRUSTED_SET,
     /**
-     * The slashable stake cannot be read, because the chain file of the remote chain is missing.
+     * The slashable stake cannot be read, because the chain file of the remote chain is missing, or
+     * that chain no longer stores the set.
      */
     UNKNOWN
   }
@@ -78,8 +79,18 @@ public record EscrowCover(
    *
    * @param address the token's address; zero for the native token
    * @param amount the escrowed amount, in the token's smallest unit
+   * @param asset the token's id, on a chain that numbers its assets
    */
-  public record Holding(BridgeAddress address, String symbol, int decimals, BigInteger amount) {}
+  public record Holding(
+      BridgeAddress address,
+      String symbol,
+      int decimals,
+      BigInteger amount,
+      Optional<String> asset) {
+    public Holding(BridgeAddress address, String symbol, int decimals, BigInteger amount) {
+      this(address, symbol, decimals, amount, Optional.empty());
+    }
+  }
 
   /**
    * The native token's escrow, converted to the currency of the remote stake.

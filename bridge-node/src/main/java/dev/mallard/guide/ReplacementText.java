@@ -2,21 +2,41 @@ package dev.mallard.guide;
 
 import dev.mallard.stake.RsmId;
 
-/** Words a chain's notices about replaced validator sets, for a connection without tokens. */
-public record ReplacementText(RsmId chain, RsmId remote) {
-  /** Ends the notice of the chain's own announcement. */
-  public static final String RISK = "; a set of its choice could forge that chain's messages";
+/**
+ * Words a chain's notices about replaced validator sets.
+ *
+ * @param hasTokens whether tokens can have crossed the connection
+ */
+public record ReplacementText(RsmId chain, RsmId remote, boolean hasTokens) {
+  /** Returns the end of the notice of the chain's own announcement. */
+  public String risk() {
+    return hasTokens
+        ? "; holders who do not trust it should return wrapped tokens to their origin chain now"
+        : "; a set of its choice could forge that chain's messages";
+  }
 
-  /** Returns the notice of the remote chain's announcement. */
+  /**
+   * Returns the notice of the remote chain's announcement. This chain is not told when that lapses,
+   * so the text covers both cases.
+   */
   public String remoteAnnouncement() {
+    String advice =
+        ": if so, holders who do not trust that administrator should return wrapped tokens to"
+            + " their origin chain now; if it has lapsed, deposits stay closed until any account"
+            + (" withdraws it on chain " + remote);
     return ("the administrator of chain " + remote)
         + (" has announced a replacement of the validator set of chain " + chain)
-        + ("; only chain " + remote + " shows whether the announcement still stands");
+        + (hasTokens ? ", so the bridge accepts no deposits" : "")
+        + ("; only chain " + remote + " shows whether the announcement still stands")
+        + (hasTokens ? advice : "");
   }
 
   /** Returns the advice for a lapsed announcement. */
   public String withdrawal() {
-    return "any account can withdraw it with `mallard council call Outbox.withdrawReplacement "
-        + (remote + " --at " + chain + "`");
+    return (hasTokens
+            ? "deposits stay closed until it is withdrawn, which any account can do"
+            : "any account can withdraw it")
+        + (" with `mallard council call Outbox.withdrawReplacement " + remote)
+        + (" --at " + chain + "`");
   }
 }

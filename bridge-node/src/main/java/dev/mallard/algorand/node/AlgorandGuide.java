@@ -9,11 +9,10 @@ import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.spi.Notation;
+import dev.mallard.family.escrow.EscrowView;
 import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.family.node.ReadLimit;
 import dev.mallard.guide.BridgeDirectory;
-import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
@@ -23,7 +22,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +37,14 @@ final class AlgorandGuide implements FamilyGuide {
 
   private final List<AlgorandChainFile> files;
   private final List<ChainAccess> algods;
+  private final List<AssetDirectory> directories;
   private final ReadLimit transactionReads = new ReadLimit(TRANSACTION_READS_MAX);
 
   AlgorandGuide(List<AlgorandChainFile> files) {
     this.files = List.copyOf(files);
     this.algods = files.stream().map(ChainAccess::new).toList();
+    this.directories =
+        files.stream().map(file -> new AssetDirectory(file, access(file.id()))).toList();
   }
 
   @Override
@@ -53,14 +54,20 @@ final class AlgorandGuide implements FamilyGuide {
 
   @Override
   public BridgeDirectory deployment() {
+    boolean isComplete = true;
+    for (AssetDirectory directory : directories) {
+      isComplete &= directory.refresh();
+    }
     return new BridgeDirectory(
-        files.stream().map(AlgorandGuide::describe).toList(), List.of(), true, Map.of());
+        directories.stream().map(AssetDirectory::describe).toList(),
+        directories.stream().flatMap(directory -> directory.tokens().stream()).toList(),
+        isComplete,
+        Map.of());
   }
 
-  /** The applications hold no tokens in escrow. */
   @Override
-  public EscrowCover.Overview escrow() {
-    return new EscrowCover.Overview(List.of(), true);
+  public EscrowView escrowView(RsmId chain) throws IOException {
+    return new AlgorandStakeView(access(chain).chain());
   }
 
   @Override
@@ -146,29 +153,5 @@ final class AlgorandGuide implements FamilyGuide {
     } catch (AlgodException.NotFound absent) {
       return Recipient.NO_APPLICATION;
     }
-  }
-
-  private static BridgeDirectory.Chain describe(AlgorandChainFile file) {
-    Notation notation = new AlgorandNotation();
-    return new BridgeDirectory.Chain(
-        file.id(),
-        file.name(),
-        file.publicRpc().toString(),
-        file.outbox(),
-        file.inbox(),
-        file.registry(),
-        BridgeAddress.ZERO,
-        new BridgeDirectory.Currency(
-            file.listing().nativeSymbol().orElse(AlgorandChain.ALGO.label()),
-            file.listing().nativeName().orElse("Algo"),
-            AlgorandChain.ALGO.decimals()),
-        file.listing().explorer().map(URI::toString),
-        Optional.empty(),
-        file.family(),
-        Optional.of(
-            new BridgeDirectory.Contracts(
-                notation.address(file.outbox()),
-                notation.address(file.inbox()),
-                notation.address(file.registry()))));
   }
 }

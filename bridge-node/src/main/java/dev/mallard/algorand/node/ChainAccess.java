@@ -39,6 +39,12 @@ final class ChainAccess {
     this.locator = () -> file;
   }
 
+  ChainAccess(AlgorandChain connected) {
+    this.algod = connected.algod();
+    this.locator = connected::file;
+    this.verified = connected;
+  }
+
   /** Finds the deployment by its Inbox or StakeRegistry, on whichever network the algod serves. */
   ChainAccess(RsmId id, URI url, BridgeAddress application) {
     this.algod = new Algod(url, "", TIMEOUT);

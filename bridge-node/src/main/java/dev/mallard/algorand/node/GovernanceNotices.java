@@ -16,14 +16,30 @@ import java.util.List;
 import java.util.Optional;
 
 /** Derives the governance notices of one connection of an Algorand deployment ([EPOCH-8]). */
-record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
+public final class GovernanceNotices {
   /** The applications have no version number. */
   private static final String VERSION = "algorand";
 
   /** It must match {@code REPLACEMENT_SECONDS} in notices.py. */
   private static final Duration REPLACEMENT_PERIOD = Duration.ofDays(14);
 
+  private final RsmId chain;
+  private final RsmId remote;
+  private final ConnectionState state;
+  private final ReplacementText wording;
+
+  GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
+    this.chain = chain;
+    this.remote = remote;
+    this.state = state;
+    this.wording = new ReplacementText(chain, remote, state.outgoing().hasTokens());
+  }
+
   /** Reads the notices of the connections with the given chains. */
+  public static Governance read(AlgorandChain chain, List<RsmId> remotes) throws IOException {
+    return read(new ChainAccess(chain), remotes);
+  }
+
   static Governance read(ChainAccess access, List<RsmId> remotes) throws IOException {
     AlgorandChain chain = access.chain();
     Duration period = Duration.ofSeconds(chain.reader().globals().settings().noticeSeconds());
@@ -44,7 +60,7 @@ record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
       notices.add(replacement(noticePeriod));
     }
     if (state.outgoing().isAnnouncedThere()) {
-      String text = new ReplacementText(chain, remote).remoteAnnouncement();
+      String text = wording.remoteAnnouncement();
       notices.add(new Notice(Kind.REMOTE_REPLACEMENT, Optional.of(remote), Optional.empty(), text));
     }
     if (state.expiresWithin(Notice.EXPIRY_WARNING)) {
@@ -56,7 +72,11 @@ record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
             notice(
                 Kind.PAUSE,
                 end,
-                "messages to and from chain " + remote + " are paused until " + end))
+                (wording.hasTokens() ? "messages, transfers and payouts" : "messages")
+                    + " to and from chain "
+                    + remote
+                    + " are paused until "
+                    + end))
         .ifPresent(notices::add);
     return notices;
   }
@@ -74,7 +94,7 @@ record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
           lapse,
           ("the announcement on chain " + chain + " to" + action + " lapsed at " + lapse)
               + "; "
-              + new ReplacementText(chain, remote).withdrawal());
+              + wording.withdrawal());
     }
     return notice(
         Kind.REPLACEMENT,
@@ -82,7 +102,7 @@ record GovernanceNotices(RsmId chain, RsmId remote, ConnectionState state) {
         ("the administrator of chain " + chain + " can" + action)
             + (ready.isAfter(state.blockTime()) ? " from " : " at any time since ")
             + (ready + " until " + lapse)
-            + ReplacementText.RISK);
+            + wording.risk());
   }
 
   private Notice notice(Kind kind, Instant time, String text) {

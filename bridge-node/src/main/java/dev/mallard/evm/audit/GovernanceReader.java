@@ -31,8 +31,6 @@ import java.util.Optional;
 final class GovernanceReader {
 
   private static final int CALL_CHARS_MAX = 240;
-  private static final String ADVICE =
-      "; holders who do not trust it should return wrapped tokens to their origin chain now";
 
   private final PinnedChain pinned;
   private final Instant now;
@@ -86,20 +84,11 @@ final class GovernanceReader {
     var notice =
         ReplacementNotice.read(pinned, pinned.version(), BigInteger.valueOf(remote.value()));
     Optional<Instant> lapse = notice.lapsesAt().map(ChainTime::instant);
-    ReplacementText withoutTokens = new ReplacementText(pinned.id(), remote);
+
     if (notice.isOnlyRemote()) {
-      add(
-          Kind.REMOTE_REPLACEMENT,
-          remote,
-          Optional.empty(),
-          pinned.isMessagesOnly(notice.remote())
-              ? withoutTokens.remoteAnnouncement()
-              : notice.describeRemote() + remoteAdvice(remote));
+      add(Kind.REMOTE_REPLACEMENT, remote, Optional.empty(), wording(remote).remoteAnnouncement());
     } else if (notice.isLapsed(BigInteger.valueOf(now.getEpochSecond()))) {
-      String advice =
-          pinned.isMessagesOnly(notice.remote())
-              ? withoutTokens.withdrawal()
-              : notice.describeWithdrawal();
+      String advice = wording(remote).withdrawal();
       add(Kind.LAPSED, remote, lapse, notice.describeLapse() + "; " + advice);
     } else if (notice.readyAt().isPresent()) {
       Instant ready = ChainTime.instant(notice.readyAt().get());
@@ -114,22 +103,13 @@ final class GovernanceReader {
               + (ready.isAfter(now) ? " from " : " at any time since ")
               + ready
               + lapse.map(last -> " until " + last).orElse("")
-              + (pinned.isMessagesOnly(notice.remote()) ? ReplacementText.RISK : ADVICE));
+              + wording(remote).risk());
     }
   }
 
-  /**
-   * Returns advice for holders when the remote chain has announced that it will replace this
-   * chain's validator set. This chain is not told when that announcement lapses, so the text covers
-   * both a standing and a lapsed announcement.
-   */
-  private static String remoteAdvice(RsmId remote) {
-    return "; only chain "
-        + remote
-        + " shows whether the announcement still stands: if so, holders who do not trust that"
-        + " administrator should return wrapped tokens to their origin chain now; if it has lapsed,"
-        + " deposits stay closed until any account withdraws it on chain "
-        + remote;
+  private ReplacementText wording(RsmId remote) {
+    return new ReplacementText(
+        pinned.id(), remote, !pinned.isMessagesOnly(BigInteger.valueOf(remote.value())));
   }
 
   private void readRewind(RsmId remote) throws IOException {

@@ -8,13 +8,14 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.EvmStakeView;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.message.MessageReceipts;
+import dev.mallard.family.escrow.EscrowView;
 import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.BridgeDirectory;
-import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
@@ -124,8 +125,24 @@ public final class QuoteService implements FamilyGuide {
   }
 
   @Override
-  public EscrowCover.Overview escrow() {
-    return new EscrowList(chains, deployment()).read();
+  public BridgeDirectory complete(BridgeDirectory all) {
+    TokenList reader = new TokenList(chains, names);
+    List<BridgeDirectory.Token> tokens = reader.complete(all.tokens());
+    return new BridgeDirectory(
+        all.chains().stream()
+            .map(listed ->
+                chains().contains(listed.id())
+                    ? describe(chain(listed.id()).file(), tokens)
+                    : listed)
+            .toList(),
+        tokens,
+        all.isComplete() && reader.isComplete(),
+        all.abis());
+  }
+
+  @Override
+  public EscrowView escrowView(RsmId id) {
+    return new EvmStakeView(chain(id));
   }
 
   /**
@@ -156,6 +173,8 @@ public final class QuoteService implements FamilyGuide {
         file.listing().explorer().map(URI::toString),
         file.gateway(),
         file.family(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

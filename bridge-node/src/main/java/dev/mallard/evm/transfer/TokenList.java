@@ -12,6 +12,7 @@ import dev.mallard.guide.BridgeDirectory.ChainAddress;
 import dev.mallard.guide.BridgeDirectory.Token;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,6 +52,50 @@ public final class TokenList {
     logged.stream()
         .filter(address -> !listed.contains(address))
         .forEach(address -> pending.add(IoFuture.start(() -> registered(origin, address))));
+    return await(pending);
+  }
+
+  /** Adds the addresses of those tokens that have none, because another family has listed them. */
+  List<Token> complete(List<Token> tokens) {
+    return await(
+        tokens.stream()
+            .map(token ->
+                IoFuture.start(() -> Optional.of(token.at().isEmpty() ? located(token) : token)))
+            .toList());
+  }
+
+  private Token located(Token listed) {
+    ChainAddress home = listed.home();
+    Token token = listed;
+    for (DeployedChain chain : chains) {
+      boolean isOrigin = chain.id().equals(home.chain());
+      Optional<BridgeAddress> address =
+          isOrigin
+              ? Optional.of(home.address())
+              : tryRead(
+                      chain,
+                      () -> chain.wrapped(BigInteger.valueOf(home.chain().value()), home.address()))
+                  .flatMap(any -> any);
+      if (address.isPresent()) {
+        ChainAddress place = new ChainAddress(chain.id(), address.get());
+        TokenMetadata known =
+            address.get().equals(BridgeAddress.ZERO)
+                ? NativeToken.declared(chain.file())
+                : metadata(chain, place);
+        token =
+            token.join(
+                new Token(
+                    known.symbol(),
+                    known.name(),
+                    known.decimals().orElse(token.decimals()),
+                    home,
+                    List.of(place)));
+      }
+    }
+    return token;
+  }
+
+  private List<Token> await(List<IoFuture<Optional<Token>>> pending) {
     List<Token> tokens = new ArrayList<>();
     for (IoFuture<Optional<Token>> token : pending) {
       try {

@@ -1,6 +1,7 @@
 package dev.mallard.family.node;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.family.escrow.EscrowList;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.EscrowCover;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,26 +37,29 @@ public record CombinedGuide(List<RsmId> chains, List<FamilyGuide> families) impl
     List<BridgeDirectory> parts = families.stream().map(FamilyGuide::deployment).toList();
     Map<String, String> abis = new HashMap<>();
     parts.forEach(part -> abis.putAll(part.abis()));
-    return new BridgeDirectory(
-        parts.stream()
-            .flatMap(part -> part.chains().stream())
-            .sorted(Comparator.comparingInt(chain -> chains.indexOf(chain.id())))
-            .toList(),
-        parts.stream().flatMap(part -> part.tokens().stream()).toList(),
-        parts.stream().allMatch(BridgeDirectory::isComplete),
-        abis);
+    Map<BridgeDirectory.ChainAddress, BridgeDirectory.Token> tokens = new LinkedHashMap<>();
+    parts.stream()
+        .flatMap(part -> part.tokens().stream())
+        .filter(token -> chains.contains(token.home().chain()))
+        .forEach(token -> tokens.merge(token.home(), token, BridgeDirectory.Token::join));
+    BridgeDirectory all =
+        new BridgeDirectory(
+            parts.stream()
+                .flatMap(part -> part.chains().stream())
+                .sorted(Comparator.comparingInt(chain -> chains.indexOf(chain.id())))
+                .toList(),
+            List.copyOf(tokens.values()),
+            parts.stream().allMatch(BridgeDirectory::isComplete),
+            abis);
+    for (FamilyGuide family : families) {
+      all = family.complete(all);
+    }
+    return all;
   }
 
-  /** Leaves out the connections between two families that hold no tokens. */
   @Override
   public EscrowCover.Overview escrow() {
-    List<EscrowCover.Overview> parts = families.stream().map(FamilyGuide::escrow).toList();
-    return new EscrowCover.Overview(
-        parts.stream()
-            .flatMap(part -> part.connections().stream())
-            .filter(cover -> !cover.escrow().isEmpty() || !isMixed(cover.chain(), cover.remote()))
-            .toList(),
-        parts.stream().allMatch(EscrowCover.Overview::isComplete));
+    return new EscrowList(chains, chain -> guideOf(chain).escrowView(chain), deployment()).read();
   }
 
   @Override

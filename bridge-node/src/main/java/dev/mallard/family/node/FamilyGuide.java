@@ -1,12 +1,17 @@
 package dev.mallard.family.node;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.family.escrow.EscrowList;
+import dev.mallard.family.escrow.EscrowView;
+import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.guide.StreamWarning;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -58,5 +63,18 @@ public interface FamilyGuide extends BridgeGuide {
   default Optional<MessageDetails> details(
       MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn) throws IOException {
     return detailsTo(this, id, sentIn, deliveredIn);
+  }
+
+  /** Adds this family's forms of the tokens that only other families have listed. */
+  default BridgeDirectory complete(BridgeDirectory all) {
+    return all;
+  }
+
+  /** Returns the view of one of this family's chains. */
+  EscrowView escrowView(RsmId chain) throws IOException;
+
+  @Override
+  default EscrowCover.Overview escrow() {
+    return new EscrowList(chains(), this::escrowView, deployment()).read();
   }
 }
