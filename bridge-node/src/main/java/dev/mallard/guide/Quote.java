@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param balanceThere the token balance on the destination of the recipient or, if none is given,
  *     of the sender
  * @param limitSeconds how long the destination's rate limit would delay the payout; 0 for no delay
+ * @param transfer what to send; empty for a message, and for a token that cannot cross
  */
 public record Quote(
     Optional<Price> price,
@@ -32,7 +33,8 @@ public record Quote(
     Optional<BigInteger> allowance,
     Optional<BigInteger> balanceThere,
     long limitSeconds,
-    List<Warning> warnings) {
+    List<Warning> warnings,
+    Optional<Transfer> transfer) {
   public Quote {
     warnings = List.copyOf(warnings);
   }
@@ -41,7 +43,14 @@ public record Quote(
   public static Quote ofMessage(
       Optional<Price> price, Optional<BigInteger> balance, List<Warning> warnings) {
     return new Quote(
-        price, Optional.empty(), balance, Optional.empty(), Optional.empty(), 0, warnings);
+        price,
+        Optional.empty(),
+        balance,
+        Optional.empty(),
+        Optional.empty(),
+        0,
+        warnings,
+        Optional.empty());
   }
 
   /** Returns a quote without a price. */
@@ -62,7 +71,8 @@ public record Quote(
         limitSeconds,
         Stream.concat(all.stream().filter(isPause).limit(1), all.stream().filter(isPause.negate()))
             .distinct()
-            .toList());
+            .toList(),
+        transfer);
   }
 
   /**
@@ -70,8 +80,35 @@ public record Quote(
    *
    * @param value the value to send with the transaction: the fee, a reserve that is refunded if
    *     unused, and any native tokens that are transferred
+   * @param storageDeposit the part of the fee that pays for a transfer's permanent record
    */
-  public record Price(BigInteger fee, BigInteger value) {}
+  public record Price(BigInteger fee, BigInteger value, Optional<BigInteger> storageDeposit) {
+    /** Creates a price without a storage deposit. */
+    public Price(BigInteger fee, BigInteger value) {
+      this(fee, value, Optional.empty());
+    }
+  }
+
+  /**
+   * What a transfer sends, and what arrives.
+   *
+   * @param amount the requested amount without the dust, in the source's unit
+   * @param dust the remainder that the destination cannot represent, which must not be sent
+   * @param received the amount in the destination's unit
+   * @param tokenText the arriving token in its chain's notation, if that is not hex
+   */
+  public record Transfer(
+      BigInteger amount,
+      BigInteger dust,
+      BigInteger received,
+      Optional<String> tokenText,
+      Optional<Call> call) {}
+
+  /**
+   * The arguments of {@code TokenBridge.send} that carry a longer address ([AVM-7]), with the data
+   * in hex.
+   */
+  public record Call(BridgeAddress recipient, long callGas, String data) {}
 
   /**
    * A problem that the sender should know about before sending.
@@ -85,6 +122,12 @@ public record Quote(
 
     /** The warning code for a node that fails a health check. */
     public static final String NODE_UNHEALTHY = "node-unwell";
+
+    /** The warning code for a recipient that must first opt in to the token. */
+    public static final String NOT_OPTED_IN = "recipient-not-opted-in";
+
+    /** The warning code for a recipient whose full address is missing. */
+    public static final String RECIPIENT_INCOMPLETE = "recipient-incomplete";
 
     /**
      * Returns a warning that a new message would queue behind an overdue message.

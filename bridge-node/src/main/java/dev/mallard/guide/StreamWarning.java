@@ -45,11 +45,22 @@ public record StreamWarning(StreamId stream) {
         true);
   }
 
-  public Warning noTokens() {
+  /** Warns that more would return than the destination has in escrow for the source. */
+  public Warning aboveEscrow() {
     return new Warning(
-        "unknown-token",
-        "Tokens do not cross " + route() + ": this connection carries only messages.",
-        "To quote a message, pass gas and payloadBytes in place of token and amount.",
+        "amount-too-large",
+        ("The amount exceeds the escrow that chain " + stream.destination())
+            + (" holds for chain " + stream.source() + "."),
+        "Send less; `mallard audit` shows the escrow.",
+        true);
+  }
+
+  /** Warns that the destination's TokenBridge no longer has the tokens that it owes. */
+  public Warning escrowCannotPay() {
+    return new Warning(
+        "escrow-short",
+        "The escrow on chain " + stream.destination() + " has a shortfall, and cannot pay this.",
+        "Send less, or ask the token's issuer; `mallard audit` shows the shortfall.",
         true);
   }
 

@@ -230,10 +230,12 @@ paths:
       tags: [bridge]
       summary: The current cost of a transfer or a message, with warnings about expected problems.
       description: |
-        For a transfer of the native token or an ERC-20 token, pass `token` and `amount`. Add `account` and `recipient` if
+        For a transfer of a native token, an ERC-20 token or an asset, pass `token` and `amount`. Add `account` and `recipient` if
         they are known, and `callGas` with `dataBytes` if the recipient is to be called. For a message from your own
-        contract, pass `gas` and `payloadBytes`. Tokens do not cross to or from Algorand: such a quote has the fatal warning
-        `unknown-token`.
+        contract, pass `gas` and `payloadBytes`.
+
+        On Algorand, `token` may be an asset's decimal id, or 0 for ALGO. A transfer's accounts there must be given as Algorand
+        addresses, and it cannot call its recipient. Send the response's `amount`, which may be rounded down.
       parameters:
         - { name: from, in: query, required: true, description: The id of the source chain., schema: { type: integer, minimum: 1 } }
         - { name: to, in: query, required: true, description: The id of the destination chain., schema: { type: integer, minimum: 1 } }
@@ -251,7 +253,7 @@ paths:
           schema: { $ref: "#/components/schemas/Address" }
         - name: recipient
           in: query
-          description: The recipient; defaults to the sending account. A message's recipient is the contract that it calls.
+          description: The recipient; between chains of one family, it defaults to the sending account. A message's recipient is the contract that it calls.
           schema: { $ref: "#/components/schemas/Address" }
         - name: callGas
           in: query
@@ -698,6 +700,17 @@ components:
         value:
           type: string
           description: The value to send with the transaction, in the same unit. It covers any native tokens transferred, the fee, and a margin for a rising price; the excess is refunded.
+        storageDeposit: { type: string, description: The part of `fee` that pays for the permanent record of a transfer from Algorand. }
+        amount: { type: string, description: "The amount to send: the requested amount without `dust`. Absent for a message." }
+        dust: { type: string, description: "The part of the requested amount that the destination cannot represent. A transfer that includes it is refunded. Absent if it is zero." }
+        call:
+          type: object
+          description: The arguments of `TokenBridge.send` that name an Algorand recipient on an EVM chain. The fee includes them.
+          required: [recipient, callGas, data]
+          properties:
+            recipient: { $ref: "#/components/schemas/Address" }
+            callGas: { type: integer }
+            data: { type: string, description: The account's 32 bytes in hex. }
         seconds: { type: integer, description: "The median latency of recent messages from sending to execution. Absent if there were none, or if this direction is halted or has an overdue message." }
         limitSeconds:
           type: integer
@@ -709,11 +722,13 @@ components:
           properties:
             chain: { type: integer }
             token: { $ref: "#/components/schemas/Address" }
-        balance: { type: string, description: The token balance of `account` on the source chain. }
+            tokenText: { type: string, description: "On Algorand, the asset's decimal id; 0 for ALGO." }
+            amount: { type: string, description: "The amount that arrives, in this token's smallest unit." }
+        balance: { type: string, description: The token balance of `account` on the source chain. For ALGO it excludes the minimum balance. }
         allowance:
           type: string
           description: The bridge's ERC-20 allowance. Absent if no approval is needed, as for the native token and tokens returning to their origin chain.
-        balanceThere: { type: string, description: The recipient's token balance on the destination chain. }
+        balanceThere: { type: string, description: The recipient's token balance on the destination chain. Absent if it has not opted in. }
         warnings:
           type: array
           items: { $ref: "#/components/schemas/Warning" }
@@ -741,6 +756,19 @@ components:
             - not-connected
             - payload-too-long
             - unsupported-flag
+            - call-unsupported
+            - amount-rounded
+            - amount-too-small
+            - amount-too-large
+            - limit-full
+            - escrow-frozen
+            - escrow-short
+            - sender-incomplete
+            - sender-frozen
+            - recipient-incomplete
+            - recipient-not-opted-in
+            - recipient-frozen
+            - recipient-below-minimum
         text: { type: string, description: A human-readable sentence. }
         remedy: { type: string, description: How to fix the problem. }
         isFatal: { type: boolean, description: "Whether the transaction must not be sent: it would fail or, with `stream-halted`, may never arrive." }

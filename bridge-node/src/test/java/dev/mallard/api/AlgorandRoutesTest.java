@@ -210,15 +210,15 @@ final class AlgorandRoutesTest {
   }
 
   @Test
-  void aTokenQuoteIsRefusedInBothDirections() throws Exception {
+  void aTransferWithACallIsRefusedInBothDirections() throws Exception {
     try (RestFixture rest = start()) {
       for (String route : List.of("from=1&to=2", "from=2&to=1")) {
         JsonObject quote =
-            rest.json("/v1/quote?" + route + "&amount=1&token=" + BridgeAddress.ZERO);
+            rest.json("/v1/quote?" + route + "&callGas=50000&amount=1&token=" + BridgeAddress.ZERO);
         JsonObject warning = quote.getJsonArray("warnings").getJsonObject(0);
 
         assertFalse(quote.containsKey("fee"));
-        assertEquals("unknown-token", warning.getString("code"));
+        assertEquals("call-unsupported", warning.getString("code"));
         assertTrue(warning.getBoolean("isFatal"));
       }
     }

@@ -155,7 +155,8 @@ public final class FakeGuide implements BridgeGuide {
         Optional.empty(),
         Optional.of(BigInteger.ZERO),
         600,
-        List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)));
+        List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)),
+        Optional.empty());
   }
 
   private synchronized void recordRequest(QuoteRequest request) throws IOException {

@@ -12,6 +12,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.family.escrow.EscrowView;
 import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.family.node.ReadLimit;
+import dev.mallard.family.quote.TransferTerms;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
@@ -73,6 +74,11 @@ final class AlgorandGuide implements FamilyGuide {
   @Override
   public Quote quote(QuoteRequest request) throws IOException {
     return quoteTo(this, request);
+  }
+
+  @Override
+  public TransferTerms transferTerms(RsmId chain) {
+    return new AlgorandTransferTerms(files.get(chains().indexOf(chain)).family(), access(chain));
   }
 
   @Override

@@ -23,7 +23,7 @@ record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
   private static final int ANSWER_BYTES_MAX = 1_024;
   private static final int BYTE_GAS = 100;
   private static final BigInteger GAS_PER_PRICE = BigInteger.valueOf(1_000_000);
-  private static final int SEGMENTS_MAX = 8;
+  static final int SEGMENTS_MAX = 8;
 
   /** The kind of a message's recipient on Algorand. */
   enum Recipient {
@@ -38,12 +38,7 @@ record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
     StreamWarning shared = new StreamWarning(message.stream());
     List<Warning> warnings = new ArrayList<>(payloadWarning().stream().toList());
     if (state.outgoing().segments() >= SEGMENTS_MAX) {
-      warnings.add(
-          new Warning(
-              "backlog",
-              "Too many messages to chain " + message.to() + " are waiting for a receipt.",
-              "Try again later.",
-              true));
+      warnings.add(backlog());
     }
     // One price change, or one more segment of backlog, usually at most doubles the fee.
     Quote.Price price = new Quote.Price(fee(), fee().shiftLeft(1));
@@ -53,14 +48,7 @@ record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
       warnings.add(shared.expiredAtSource(state.trustedUntil()));
     }
     if (isPriced && spendable.filter(amount -> amount.compareTo(price.value()) < 0).isPresent()) {
-      warnings.add(
-          new Warning(
-              "balance",
-              "The account has less than "
-                  + AlgorandChain.ALGO.exact(price.value())
-                  + " above its minimum balance.",
-              "Fund the account; it also needs to pay the network's fees.",
-              true));
+      warnings.add(lowBalance(price.value()));
     }
     return Quote.ofMessage(isPriced ? Optional.of(price) : Optional.empty(), spendable, warnings);
   }
@@ -101,6 +89,24 @@ record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
     return warnings;
   }
 
+  Warning backlog() {
+    return new Warning(
+        "backlog",
+        "Too many messages to chain " + message.to() + " are waiting for a receipt.",
+        "Try again later.",
+        true);
+  }
+
+  static Warning lowBalance(BigInteger needed) {
+    return new Warning(
+        "balance",
+        "The account has less than "
+            + AlgorandChain.ALGO.exact(needed)
+            + " above its minimum balance.",
+        "Fund the account; it also needs to pay the network's fees.",
+        true);
+  }
+
   private Warning wrongRecipient(String code, String kind) {
     return new Warning(
         code,
@@ -123,17 +129,26 @@ record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
   }
 
   /** Returns what the Outbox's {@code quote} returns. */
-  private BigInteger fee() {
+  BigInteger fee() {
+    return feeAt(state.outgoing().price(), state.outgoing().segments());
+  }
+
+  /** Returns what the TokenBridge pays under a notice: the lowest price, without a surcharge. */
+  BigInteger exitFee() {
+    return feeAt(state.outgoing().lowestPrice(), 0);
+  }
+
+  private BigInteger feeAt(long price, long segments) {
     StreamBox stream = state.outgoing();
     boolean wantsResult = has(OutboxEntry.ANSWER | OutboxEntry.ASK);
     long bytes = message.payloadBytes() + (wantsResult ? ANSWER_BYTES_MAX : 0);
     long deposit =
         wantsResult || has(OutboxEntry.RECEIPT | OutboxEntry.REFUND) ? Deposits.KEPT_ENTRY : 0;
     return BigInteger.valueOf(message.gas() + bytes * BYTE_GAS + stream.messageGas())
-        .multiply(BigInteger.valueOf(stream.price()))
+        .multiply(BigInteger.valueOf(price))
         .add(GAS_PER_PRICE.subtract(BigInteger.ONE))
         .divide(GAS_PER_PRICE)
-        .multiply(BigInteger.valueOf(1 + stream.segments()))
+        .multiply(BigInteger.valueOf(1 + segments))
         .add(BigInteger.valueOf(deposit));
   }
 

@@ -55,6 +55,10 @@ public final class ChainRoutes {
   private record QuoteJson(
       Optional<BigInteger> fee,
       Optional<BigInteger> value,
+      Optional<BigInteger> storageDeposit,
+      Optional<BigInteger> amount,
+      Optional<BigInteger> dust,
+      Optional<Quote.Call> call,
       OptionalLong seconds,
       OptionalLong limitSeconds,
       Optional<Arrival> arrives,
@@ -69,7 +73,8 @@ public final class ChainRoutes {
       Map<String, JsonNode> abi,
       boolean isComplete) {}
 
-  private record Arrival(RsmId chain, BridgeAddress token) {}
+  private record Arrival(
+      RsmId chain, BridgeAddress token, Optional<String> tokenText, Optional<BigInteger> amount) {}
 
   /**
    * Creates the routes.
@@ -161,12 +166,24 @@ public final class ChainRoutes {
     } else if (!view.unhealthy().isEmpty()) {
       warnings.add(NODE_UNHEALTHY);
     }
+    Optional<Quote.Transfer> transfer = quote.transfer();
     return new QuoteJson(
         quote.price().map(Quote.Price::fee),
         quote.price().map(Quote.Price::value),
+        quote.price().flatMap(Quote.Price::storageDeposit),
+        transfer.map(Quote.Transfer::amount),
+        transfer.map(Quote.Transfer::dust).filter(dust -> dust.signum() > 0),
+        transfer.flatMap(Quote.Transfer::call),
         isHalted || overdue.isPresent() ? OptionalLong.empty() : latency.seconds(stream),
         quote.limitSeconds() == 0 ? OptionalLong.empty() : OptionalLong.of(quote.limitSeconds()),
-        quote.arrives().map(token -> new Arrival(stream.destination(), token)),
+        quote
+            .arrives()
+            .map(token ->
+                new Arrival(
+                    stream.destination(),
+                    token,
+                    transfer.flatMap(Quote.Transfer::tokenText),
+                    transfer.map(Quote.Transfer::received))),
         quote.balance(),
         quote.allowance(),
         quote.balanceThere(),

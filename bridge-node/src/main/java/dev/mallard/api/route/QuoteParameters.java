@@ -1,8 +1,10 @@
 package dev.mallard.api.route;
 
 import dev.mallard.api.http.Parameters;
+import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.guide.BridgeTraits;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -83,17 +85,14 @@ final class QuoteParameters {
     }
     Optional<Party> sender = party("account", from);
     Optional<BridgeAddress> account = sender.map(Party::address);
-    Optional<BridgeAddress> recipient = party("recipient", to).map(Party::address);
+    Optional<Party> receiver = party("recipient", to);
+    Optional<BridgeAddress> recipient = receiver.map(Party::address);
     boolean isMessage = parameters.has("gas");
     refuse(isMessage ? TRANSFER_PARAMETERS : MESSAGE_PARAMETERS);
     Optional<BridgeAddress> token = Optional.empty();
     Optional<BigInteger> amount = Optional.empty();
     if (!isMessage) {
-      token =
-          parameters.required(
-              "token",
-              "pass the token's address, or the zero address for the native token",
-              QuoteParameters::token);
+      token = token(from.map(traits::of).orElse(ChainTraits.DEFAULT).notation());
       amount =
           parameters.required(
               "amount",
@@ -125,7 +124,9 @@ final class QuoteParameters {
                 gas,
                 bytes,
                 account,
-                recipient));
+                recipient,
+                sender.flatMap(Party::text),
+                receiver.flatMap(Party::text)));
   }
 
   private void refuse(List<String> names) {
@@ -163,8 +164,18 @@ final class QuoteParameters {
                         .map(address -> new Party(address, Optional.of(text)))));
   }
 
-  private static Optional<BridgeAddress> token(String text) {
-    return Optional.of(Eip55.parseOrZero(text));
+  /** A chain that numbers its contracts also numbers its assets, and its native token is 0. */
+  private Optional<BridgeAddress> token(Notation notation) {
+    boolean hasIds = notation.contractForm().isPresent();
+    return parameters.required(
+        "token",
+        hasIds
+            ? "pass the asset's id, or 0 for the native token"
+            : "pass the token's address, or the zero address for the native token",
+        text ->
+            hasIds && text.equals("0")
+                ? Optional.of(BridgeAddress.ZERO)
+                : notation.parseContract(text).or(() -> Optional.of(Eip55.parseOrZero(text))));
   }
 
   private static Optional<BigInteger> amount(String text) {

@@ -8,6 +8,7 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.family.quote.TrustWarnings;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -133,7 +134,7 @@ public final class Migration {
 
   /** Returns the fee for sending the tokens over the new bridge, in wei of their origin chain. */
   public BigInteger secondFee() throws IOException {
-    return callView(Transfer.quote(successor, bridges.newHolder(), 0, 0));
+    return callView(Transfer.quote(successor, bridges.newHolder().id(), 0, 0));
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.family.escrow.EscrowView;
 import dev.mallard.family.node.FamilyGuide;
+import dev.mallard.family.quote.TransferTerms;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.MessageDetails;
@@ -38,14 +39,6 @@ import org.apache.tuweni.bytes.Bytes;
  * chain files.
  */
 public final class QuoteService implements FamilyGuide {
-  /**
-   * How long a {@link TokenRoute}, with the pauses and the rate limit that apply to a token's
-   * transfers, is cached.
-   */
-  private static final Duration ROUTE_TTL = Duration.ofSeconds(5);
-
-  private static final int ROUTES_MAX = 256;
-
   private static final Duration NAME_TTL = Duration.ofMinutes(10);
   private static final int NAMES_MAX = 4_096;
 
@@ -70,11 +63,11 @@ public final class QuoteService implements FamilyGuide {
           abiOf(Inbox.class),
           "bridge",
           abiOf(TokenBridge.class));
-  private final ExpiringCache<TokenRoute.Key, TokenRoute> routes =
-      new ExpiringCache<>(ROUTE_TTL, ROUTES_MAX, System::nanoTime);
+  private final List<EvmTransferTerms> terms;
 
   private QuoteService(List<DeployedChain> chains) {
     this.chains = chains;
+    this.terms = chains.stream().map(EvmTransferTerms::new).toList();
     this.scans = chains.stream().map(chain -> new TokenScan(chain.file())).toList();
     this.receipts = new MessageReceipts(this::chain);
   }
@@ -211,18 +204,14 @@ public final class QuoteService implements FamilyGuide {
 
   @Override
   public Quote quote(QuoteRequest request) throws IOException {
-    DeployedChain source = chain(request.from());
-    DeployedChain destination = chain(request.to());
-    return switch (request) {
-      case QuoteRequest.OfMessage message -> MessageQuote.read(message, source, destination);
-      case QuoteRequest.OfTransfer transfer -> {
-        TokenRoute route =
-            routes.get(
-                new TokenRoute.Key(transfer.from(), transfer.to(), transfer.token()),
-                () -> TokenRoute.read(source, destination, transfer.token()));
-        yield new TransferQuote(transfer, route, source, destination).read();
-      }
-    };
+    return request instanceof QuoteRequest.OfMessage message
+        ? MessageQuote.read(message, chain(message.from()), chain(message.to()))
+        : quoteTo(this, request);
+  }
+
+  @Override
+  public TransferTerms transferTerms(RsmId chain) {
+    return terms.get(chains().indexOf(chain));
   }
 
   private DeployedChain chain(RsmId id) {

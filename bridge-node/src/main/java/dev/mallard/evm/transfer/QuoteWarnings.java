@@ -1,6 +1,5 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.guide.Quote.Warning;
@@ -18,10 +17,6 @@ import java.util.Optional;
 final class QuoteWarnings {
   private final StreamId stream;
   private final List<Warning> found = new ArrayList<>();
-
-  QuoteWarnings(DeployedChain source, DeployedChain destination) {
-    this(new StreamId(source.id(), destination.id()));
-  }
 
   QuoteWarnings(StreamId stream) {
     this.stream = stream;

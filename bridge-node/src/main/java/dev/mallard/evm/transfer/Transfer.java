@@ -9,6 +9,7 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.transfer.TransferCalls.Call;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -53,10 +54,13 @@ public final class Transfer {
 
   /** Returns the contract call that quotes the TokenBridge's fee. */
   static RemoteFunctionCall<BigInteger> quote(
-      DeployedChain source, ChainFile destination, long callGas, long dataBytes) {
+      DeployedChain source, RsmId destination, long callGas, long dataBytes) {
     return source
         .bridge()
-        .quote(destination.number(), BigInteger.valueOf(callGas), BigInteger.valueOf(dataBytes));
+        .quote(
+            BigInteger.valueOf(destination.value()),
+            BigInteger.valueOf(callGas),
+            BigInteger.valueOf(dataBytes));
   }
 
   /**

@@ -9,7 +9,8 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
-import dev.mallard.evm.client.RemoteSetStatus;
+import dev.mallard.family.quote.SetTrust;
+import dev.mallard.family.quote.TrustWarnings;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
@@ -43,7 +44,8 @@ public record TransferCalls(
 
   /** Returns the bridge's current fee for this transfer, in wei. */
   public BigInteger fee() throws IOException {
-    return callView(Transfer.quote(source, destination, request.callGas(), request.data().size()));
+    return callView(
+        Transfer.quote(source, destination.id(), request.callGas(), request.data().size()));
   }
 
   /**
@@ -51,7 +53,7 @@ public record TransferCalls(
    * destination is unreachable.
    */
   public List<Quote.Warning> localWarnings() throws IOException {
-    RemoteSetStatus set = RemoteSetStatus.read(source, destination.number());
+    SetTrust set = new EvmTransferTerms(source).trust(destination.id()).get();
     return TrustWarnings.of(set, Optional.empty(), isDeposit());
   }
 

@@ -25,6 +25,9 @@ public record TransferRequest(
     long deadlineSeconds,
     long callGas,
     Bytes data) {
+  /** The least gas that the TokenBridge accepts for a transfer with data. */
+  public static final long CALL_GAS_MIN = 20_000;
+
   /** Returns whether the source chain's native token is transferred. */
   public boolean isNativeToken() {
     return token.equals(BridgeAddress.ZERO);

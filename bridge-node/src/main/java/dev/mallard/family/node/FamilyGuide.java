@@ -3,13 +3,14 @@ package dev.mallard.family.node;
 import dev.mallard.chain.MessageId;
 import dev.mallard.family.escrow.EscrowList;
 import dev.mallard.family.escrow.EscrowView;
+import dev.mallard.family.quote.TransferQuote;
+import dev.mallard.family.quote.TransferTerms;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
-import dev.mallard.guide.StreamWarning;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -39,13 +40,17 @@ public interface FamilyGuide extends BridgeGuide {
   MessageDetails readDelivery(MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn)
       throws IOException;
 
-  /** Quotes a message from its two ends, and refuses a token transfer. */
+  /** Returns the reader of one chain's terms for token transfers. */
+  TransferTerms transferTerms(RsmId chain);
+
+  /** Quotes a message or a transfer from its two ends. */
   default Quote quoteTo(FamilyGuide destination, QuoteRequest request) throws IOException {
     return switch (request) {
       case QuoteRequest.OfMessage message ->
           quoteSending(message).withWarnings(destination.checkDelivery(message));
       case QuoteRequest.OfTransfer transfer ->
-          Quote.refused(new StreamWarning(transfer.stream()).noTokens());
+          TransferQuote.read(
+              transfer, transferTerms(transfer.from()), destination.transferTerms(transfer.to()));
     };
   }
 

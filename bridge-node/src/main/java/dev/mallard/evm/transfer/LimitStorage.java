@@ -2,11 +2,11 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
+import dev.mallard.family.quote.LimitBucket;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.web3j.crypto.Hash;
@@ -16,19 +16,11 @@ import org.web3j.protocol.core.methods.response.EthGetStorageAt;
 import org.web3j.utils.Numeric;
 
 /**
- * The leaky bucket of a rate limit, which mirrors the arithmetic of {@code RateLimit.sol}. The view
- * function {@code limitOf} omits the amount by which delayed payouts exceed the capacity, so the
- * level is read directly from the TokenBridge's storage.
- *
- * @param used the bucket's level: the amount that has been paid or promised and has not drained yet
- * @param isExact false if the bucket is full and its level could not be read from storage, so that
- *     {@code used} is only a lower bound
+ * Reads the bucket of a rate limit. The view function {@code limitOf} omits the amount by which
+ * delayed payouts exceed the capacity, so the level is read directly from the TokenBridge's
+ * storage.
  */
-record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, boolean isExact) {
-  /** The longest delay that a rate limit can impose, the contract's {@code WAIT_SECONDS_MAX}. */
-  private static final BigInteger WAIT_SECONDS_MAX =
-      BigInteger.valueOf(Duration.ofDays(7).toSeconds());
-
+final class LimitStorage {
   /**
    * The storage slot of the TokenBridge's mapping {@code limits}, in contracts of versions 1 and 2.
    */
@@ -37,6 +29,8 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
   private static final int CAPACITY_BITS = 128;
   private static final int USED_BITS = 192;
   private static final int WORD_DIGITS = 64;
+
+  private LimitStorage() {}
 
   /**
    * Reads the bucket for a token's payouts from one chain. Returns empty if they have no rate
@@ -57,16 +51,6 @@ record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, b
             limit.perSecond(),
             used.orElse(limit.capacity().subtract(limit.room())),
             used.isPresent() || limit.room().signum() > 0));
-  }
-
-  /**
-   * Returns for how many seconds a payout of this amount would be delayed, or 0 if it would be paid
-   * at once.
-   */
-  long delaySeconds(BigInteger amount) {
-    BigInteger excess = used.add(amount).subtract(capacity).max(BigInteger.ZERO);
-    BigInteger seconds = excess.add(perSecond).subtract(BigInteger.ONE).divide(perSecond);
-    return seconds.min(WAIT_SECONDS_MAX).longValueExact();
   }
 
   /**

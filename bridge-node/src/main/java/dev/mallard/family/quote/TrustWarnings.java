@@ -1,11 +1,7 @@
-package dev.mallard.evm.transfer;
+package dev.mallard.family.quote;
 
-import static dev.mallard.chain.evm.ContractsFeature.SHARED_NOTICE;
-
-import dev.mallard.evm.client.RemoteSetStatus;
-import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.guide.Quote;
-import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +12,8 @@ import java.util.stream.Stream;
  * Builds the warnings that a sender needs about both chains' contract versions and trusted
  * validator sets.
  */
-final class TrustWarnings {
-  static final String OLD_CONTRACTS = "old-contracts";
+public final class TrustWarnings {
+  public static final String OLD_CONTRACTS = "old-contracts";
   private static final String REPLACEMENT = "set-replacement";
 
   private TrustWarnings() {}
@@ -32,71 +28,67 @@ final class TrustWarnings {
    * @param isDeposit whether the tokens leave their origin chain. If false, they return to it, and
    *     none of the warnings is fatal
    */
-  static List<Quote.Warning> of(
-      RemoteSetStatus onSource, Optional<RemoteSetStatus> onDestination, boolean isDeposit) {
-    List<RemoteSetStatus> both =
-        Stream.concat(Stream.of(onSource), onDestination.stream()).toList();
+  public static List<Quote.Warning> of(
+      SetTrust onSource, Optional<SetTrust> onDestination, boolean isDeposit) {
+    List<SetTrust> both = Stream.concat(Stream.of(onSource), onDestination.stream()).toList();
     List<Quote.Warning> warnings = new ArrayList<>();
     both.stream()
-        .filter(set -> !set.version().weaknesses().isEmpty())
-        .min(Comparator.comparingLong(set -> set.version().major()))
+        .filter(set -> set.oldContracts().isPresent())
+        .min(Comparator.comparingLong(set -> set.oldContracts().orElseThrow().major()))
         .ifPresent(set -> warnings.add(oldContracts(set)));
-    // If both chains support SHARED_NOTICE, the source refuses deposits once it learns that the
+    // If both chains share notices, the source refuses deposits once it learns that the
     // destination has announced a validator set replacement. The warning is fatal even while that
     // report is still in flight.
-    boolean isShared = both.stream().allMatch(set -> set.version().has(SHARED_NOTICE));
-    for (RemoteSetStatus set : both) {
-      boolean isOnSource = set.chain() == onSource.chain();
-      if (set.isExpired()) {
+    boolean isShared = both.stream().allMatch(SetTrust::sharesNotices);
+    for (SetTrust set : both) {
+      boolean isOnSource = set.chain().equals(onSource.chain());
+      if (set.expiredAt().isPresent()) {
         warnings.add(expired(set, isOnSource, isDeposit));
       }
       boolean isFatal = isDeposit && (isOnSource || isShared);
-      if (set.isLapsed()) {
-        warnings.add(lapsed(set.notice(), isFatal));
+      if (set.lapsedAt().isPresent()) {
+        warnings.add(lapsed(set, isFatal));
       } else {
-        set.notice().readyAt().ifPresent(readyAt -> warnings.add(announced(set, readyAt, isFatal)));
+        set.replaceableAt().ifPresent(readyAt -> warnings.add(announced(set, readyAt, isFatal)));
       }
     }
-    if (onSource.notice().isOnlyRemote()
-        && onDestination.flatMap(set -> set.notice().readyAt()).isEmpty()) {
-      warnings.add(remoteAnnouncement(onSource.notice(), isDeposit));
+    if (onSource.isAnnouncedOnlyThere() && onDestination.filter(SetTrust::isAnnounced).isEmpty()) {
+      warnings.add(remoteAnnouncement(onSource, isDeposit));
     }
     return warnings;
   }
 
-  private static Quote.Warning oldContracts(RemoteSetStatus set) {
+  private static Quote.Warning oldContracts(SetTrust set) {
+    SetTrust.OldContracts old = set.oldContracts().orElseThrow();
     return new Quote.Warning(
         OLD_CONTRACTS,
-        QuoteWarnings.sentence(
-            "chain "
-                + set.chain()
-                + " has version "
-                + (set.version().protectsHolders() ? set.version() : "1")
-                + " contracts: "
-                + set.version().weaknesses().getFirst()),
+        ("Chain " + set.chain() + " has version " + old.version())
+            + (" contracts: " + old.weakness() + "."),
         "If the bridge has a successor, move there with `mallard migrate`.",
         false);
   }
 
-  private static Quote.Warning expired(RemoteSetStatus set, boolean isOnSource, boolean isDeposit) {
+  private static Quote.Warning expired(SetTrust set, boolean isOnSource, boolean isDeposit) {
     return new Quote.Warning(
         "set-expired",
-        QuoteWarnings.sentence(
-            set.describeExpiry()
-                + (isOnSource
-                    ? ", so no tokens or refunds can come back"
-                    : ", so nothing can be delivered to the destination chain")),
+        ("The validator set of chain " + set.remote() + " expired on chain " + set.chain())
+            + (" at " + set.expiredAt().orElseThrow())
+            + (isOnSource
+                ? ", so no tokens or refunds can come back."
+                : ", so nothing can be delivered to the destination chain."),
         isDeposit
             ? "Deposit nothing until the administrator has replaced the set."
             : "Delivery resumes once the administrator replaces the set.",
         isDeposit);
   }
 
-  private static Quote.Warning lapsed(ReplacementNotice notice, boolean isFatal) {
+  private static Quote.Warning lapsed(SetTrust set, boolean isFatal) {
     return new Quote.Warning(
         REPLACEMENT,
-        QuoteWarnings.sentence(notice.describeLapse()),
-        QuoteWarnings.sentence(notice.describeWithdrawal()),
+        ("The announcement on chain " + set.chain() + " to replace the validator set of chain ")
+            + (set.remote() + " lapsed at " + set.lapsedAt().orElseThrow() + "."),
+        "Deposits stay closed until it is withdrawn, which any account can do with `mallard council"
+            + (" call Outbox.withdrawReplacement " + set.remote() + " --at " + set.chain() + "`."),
         isFatal);
   }
 
@@ -105,16 +97,18 @@ final class TrustWarnings {
    * source, but that the destination's contracts do not confirm. Either the destination is
    * unreachable, or its announcement has ended and the source has not learned that yet.
    */
-  private static Quote.Warning remoteAnnouncement(ReplacementNotice notice, boolean isFatal) {
+  private static Quote.Warning remoteAnnouncement(SetTrust set, boolean isFatal) {
     return new Quote.Warning(
         REPLACEMENT,
-        QuoteWarnings.sentence(notice.describeRemote()),
+        ("The administrator of chain " + set.remote())
+            + (" has announced a replacement of the validator set of chain " + set.chain())
+            + ", so the bridge accepts no deposits.",
         "`mallard audit` shows whether the announcement still stands. If so, return your wrapped"
             + " tokens to their origin chain unless you trust that administrator.",
         isFatal);
   }
 
-  private static Quote.Warning announced(RemoteSetStatus set, BigInteger readyAt, boolean isFatal) {
+  private static Quote.Warning announced(SetTrust set, Instant readyAt, boolean isFatal) {
     return new Quote.Warning(
         REPLACEMENT,
         "The administrator of chain "
@@ -122,7 +116,7 @@ final class TrustWarnings {
             + " has announced a replacement of the validator set of chain "
             + set.remote()
             + ", possible from "
-            + RemoteSetStatus.time(readyAt)
+            + readyAt
             + (isFatal ? "; the bridge accepts no deposits meanwhile." : "."),
         "Unless you trust that administrator, return your wrapped tokens to their origin chain"
             + " before then.",

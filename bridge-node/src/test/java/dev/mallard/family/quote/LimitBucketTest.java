@@ -1,4 +1,4 @@
-package dev.mallard.evm.transfer;
+package dev.mallard.family.quote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

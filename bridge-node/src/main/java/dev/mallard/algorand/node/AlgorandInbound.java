@@ -1,0 +1,201 @@
+package dev.mallard.algorand.node;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.chain.algorand.internal.algod.Account;
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.algod.Holding;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.LimitBucket;
+import dev.mallard.family.quote.PendingRead;
+import dev.mallard.guide.Quote.Warning;
+import dev.mallard.guide.QuoteRequest.OfTransfer;
+import dev.mallard.guide.StreamWarning;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+
+/** Predicts why the TokenBridge would reject or delay a transfer to Algorand ([AVM-7], [AVM-8]). */
+record AlgorandInbound(AssetRoute route) implements Inbound {
+  @Override
+  public BridgeAddress token() {
+    return ShortAddresses.ofApplication(route.token().asset());
+  }
+
+  @Override
+  public Optional<String> tokenText() {
+    return Optional.of(Long.toString(route.token().asset()));
+  }
+
+  @Override
+  public Optional<Precision> precision() {
+    int dropped = route.token().droppedDecimals();
+    return dropped == 0
+        ? Optional.empty()
+        : Optional.of(new Precision(route.asset().map(Asset::decimals).orElse(0), dropped));
+  }
+
+  @Override
+  public int accountBytes() {
+    return Bytes32.SIZE;
+  }
+
+  @Override
+  public Optional<Bytes> account(OfTransfer transfer) {
+    return AssetRoute.parseAccount(transfer.recipientText()).map(Address::bytes);
+  }
+
+  @Override
+  public boolean isPaused() {
+    return route.state().pausedUntil().isPresent();
+  }
+
+  @Override
+  public Optional<LimitBucket> limit() {
+    RouteBox limit = route.traffic();
+    if (limit.capacity().signum() == 0) {
+      return Optional.empty();
+    }
+    long seconds = Math.max(0, route.state().blockTime().getEpochSecond() - limit.since());
+    BigInteger drained = limit.perSecond().multiply(BigInteger.valueOf(seconds));
+    BigInteger used = limit.used().subtract(drained).max(BigInteger.ZERO);
+    return Optional.of(new LimitBucket(limit.capacity(), limit.perSecond(), used, true));
+  }
+
+  @Override
+  public boolean canDelay() {
+    return route.peer().freeSlots() != 0;
+  }
+
+  @Override
+  public PendingRead<Payment> payment(OfTransfer transfer, BigInteger amount) {
+    return () -> {
+      Payment recipient = checkRecipient(transfer, amount);
+      return new Payment(
+          recipient.balance(),
+          Stream.concat(checkFunds(transfer, amount).stream(), recipient.warnings().stream())
+              .toList());
+    };
+  }
+
+  private Optional<Warning> checkFunds(OfTransfer transfer, BigInteger amount) throws IOException {
+    StreamWarning stream = new StreamWarning(transfer.stream());
+    boolean isWrapped = route.origin().chain().equals(transfer.from());
+    if (amount.compareTo(route.traffic().available()) > 0) {
+      return Optional.of(isWrapped ? aboveReserve() : stream.aboveEscrow());
+    }
+    if (isWrapped || route.isAlgo()) {
+      return Optional.empty();
+    }
+    Holding escrow = route.escrow();
+    if (escrow.amount().compareTo(amount) < 0) {
+      return Optional.of(stream.escrowCannotPay());
+    }
+    return escrow.isFrozen() ? Optional.of(route.escrowFrozen()) : Optional.empty();
+  }
+
+  private Warning aboveReserve() {
+    int decimals = route.asset().map(Asset::decimals).orElse(0);
+    return new Warning(
+        "amount-too-large",
+        "The amount exceeds the unissued supply of asset " + route.token().asset() + ".",
+        "Send at most " + Amounts.format(route.traffic().available(), decimals) + ".",
+        true);
+  }
+
+  private Payment checkRecipient(OfTransfer transfer, BigInteger amount) throws IOException {
+    if (transfer.recipient().isEmpty()) {
+      return new Payment(Optional.empty(), List.of());
+    }
+    Optional<Address> recipient = AssetRoute.parseAccount(transfer.recipientText());
+    if (recipient.isEmpty()) {
+      return refused(
+          Warning.RECIPIENT_INCOMPLETE,
+          "Chain " + transfer.to() + " cannot pay a 20-byte address or an application id.",
+          "Name the recipient by its Algorand address of 58 characters.");
+    }
+    if (!canSpend(recipient.get())) {
+      return refused(
+          "recipient-not-allowed",
+          recipient.get() + " is the zero address or an account of the bridge.",
+          "Choose another recipient.");
+    }
+    return route.isAlgo()
+        ? checkMinimum(recipient.get(), amount)
+        : checkHolding(recipient.get(), transfer.to());
+  }
+
+  private static Payment refused(String code, String text, String remedy) {
+    return new Payment(Optional.empty(), List.of(new Warning(code, text, remedy, true)));
+  }
+
+  private boolean canSpend(Address account) {
+    BridgeApps apps = route.reader().deployment().apps();
+    return !account.equals(Address.ZERO)
+        && Stream.of(
+                apps.outbox().id(),
+                apps.inbox().id(),
+                apps.registry().id(),
+                route.reader().client().id())
+            .map(Address::ofApplication)
+            .noneMatch(account::equals);
+  }
+
+  private Payment checkMinimum(Address recipient, BigInteger amount) throws IOException {
+    Account account = route.account(recipient);
+    BigInteger missing =
+        BigInteger.valueOf(Math.max(account.minBalance(), Deposits.ACCOUNT) - account.amount());
+    List<Warning> warnings = new ArrayList<>();
+    if (amount.compareTo(missing) < 0) {
+      warnings.add(
+          new Warning(
+              "recipient-below-minimum",
+              recipient + " is a new or closed account, and would stay below its minimum balance.",
+              "Send at least " + AlgorandChain.ALGO.exact(missing) + ".",
+              true));
+    }
+    return new Payment(Optional.of(BigInteger.valueOf(account.amount())), warnings);
+  }
+
+  private Payment checkHolding(Address recipient, RsmId chain) throws IOException {
+    long asset = route.token().asset();
+    Optional<Holding> holding = route.holding(recipient);
+    List<Warning> warnings = new ArrayList<>();
+    if (holding.isEmpty()) {
+      boolean isClosed = route.account(recipient).amount() == 0;
+      warnings.add(
+          new Warning(
+              Warning.NOT_OPTED_IN,
+              recipient
+                  + (isClosed ? " is a new or closed account, and" : "")
+                  + (" has not opted in to asset " + asset + "."),
+              (isClosed ? "Its owner must fund it with ALGO, and opt in" : "Its owner must opt in")
+                  + (" with a wallet or `mallard token opt-in " + asset + " --at " + chain + "`."),
+              true));
+    }
+    if (holding
+        .map(Holding::isFrozen)
+        .or(() -> route.asset().map(Asset::isFrozenByDefault))
+        .orElse(false)) {
+      warnings.add(
+          new Warning(
+              "recipient-frozen",
+              "Asset " + asset + " is frozen for " + recipient + ".",
+              "Ask its issuer to unfreeze it, or choose another recipient.",
+              true));
+    }
+    return new Payment(holding.map(Holding::amount), warnings);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.mallard.algorand.node;
+
+import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.algorand.internal.algod.Account;
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.algod.Holding;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.PeerBox;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.guide.Quote.Warning;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * The state that applies to one token's transfers between an Algorand network and one other chain.
+ *
+ * @param asset empty for ALGO, and for an asset that its issuer has destroyed
+ */
+record AssetRoute(
+    TokenReader reader,
+    Origin origin,
+    TokenBox token,
+    Optional<Asset> asset,
+    RouteBox traffic,
+    PeerBox peer,
+    ConnectionState state) {
+  /** Parses an account's address. An application id and a 20-byte form are none. */
+  static Optional<Address> parseAccount(Optional<String> text) {
+    return text.filter(given -> new AlgorandNotation().parseContract(given).isEmpty())
+        .map(Address::parse);
+  }
+
+  boolean isAlgo() {
+    return token.asset() == 0;
+  }
+
+  Account account(Address address) throws IOException {
+    return reader.deployment().algod().account(address);
+  }
+
+  /** Returns an account's holding of the asset, or empty if it has not opted in. */
+  Optional<Holding> holding(Address account) throws IOException {
+    return reader.deployment().algod().holding(account, token.asset());
+  }
+
+  /** Returns the TokenBridge's holding of the asset. */
+  Holding escrow() throws IOException {
+    return holding(reader.client().address()).orElse(new Holding(0, BigInteger.ZERO, false));
+  }
+
+  Warning escrowFrozen() {
+    return new Warning(
+        "escrow-frozen",
+        "The issuer of asset " + token.asset() + " has frozen the bridge's escrow.",
+        "Ask the issuer to unfreeze it.",
+        true);
+  }
+}

@@ -1,0 +1,132 @@
+package dev.mallard.evm.transfer;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.IoFuture;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.Outbound;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest.OfTransfer;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/** The terms under which an EVM chain sends one token to one chain. */
+record EvmOutbound(DeployedChain source, TokenId origin, BigInteger arrivalGas, boolean isPaused)
+    implements Outbound {
+  private static final String GAS_LIMIT_OUTSIDE =
+      Hash.sha3String("GasLimitOutside(uint256,uint256,uint256)").substring(0, 10);
+
+  static Optional<Outbound> read(DeployedChain source, RsmId to, BridgeAddress token)
+      throws IOException {
+    BigInteger destination = BigInteger.valueOf(to.value());
+    IoFuture<Boolean> isRegistered = IoFuture.start(source.bridge().isHome(token.toHex()));
+    IoFuture<Boolean> isBridgePaused = IoFuture.start(source.bridge().isPaused(destination));
+    IoFuture<Boolean> isOutboxPaused = IoFuture.start(source.outbox().isPaused(destination));
+    IoFuture<BigInteger> arrivalGas = IoFuture.start(source.bridge().arrivalGas(destination));
+    var origin = callView(source.bridge().homeOf(token.toHex()));
+    boolean isReturn = origin.component1().equals(destination);
+    if (!isReturn && !(origin.component1().equals(source.number()) && isRegistered.get())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new EvmOutbound(
+            source,
+            new TokenId(isReturn ? to : source.id(), BridgeAddress.fromHex(origin.component2())),
+            arrivalGas.get(),
+            isOutboxPaused.get()
+                || (isBridgePaused.get() && !passesPause(source, destination, token))));
+  }
+
+  @Override
+  public BigInteger scale() {
+    return BigInteger.ONE;
+  }
+
+  @Override
+  public BridgeAddress bridge() {
+    return source.file().bridge();
+  }
+
+  @Override
+  public Cost cost(OfTransfer request, Inbound destination) throws IOException {
+    boolean carriesAccount = destination.accountBytes() > BridgeAddress.ADDRESS_BYTES;
+    long callGas = carriesAccount ? TransferRequest.CALL_GAS_MIN : request.callGas();
+    long dataBytes = carriesAccount ? destination.accountBytes() : request.dataBytes();
+    IoFuture<BigInteger> fee =
+        IoFuture.start(Transfer.quote(source, request.to(), callGas, dataBytes));
+    Optional<BridgeAddress> sender = request.account();
+    var wei = IoFuture.start(sender, account -> source.balance(BridgeAddress.ZERO, account));
+    var balance =
+        request.isNativeToken()
+            ? wei
+            : IoFuture.start(sender, holder -> source.balance(request.token(), holder));
+    // The bridge pulls only a token that leaves its origin chain; it burns a wrapped token.
+    boolean needsApproval = !request.isNativeToken() && origin.chain().equals(source.id());
+    var allowance =
+        IoFuture.start(
+            sender.filter(_ -> needsApproval),
+            owner ->
+                callView(source.token(request.token()).allowance(owner.toHex(), bridge().toHex())));
+
+    QuoteWarnings warnings = new QuoteWarnings(request.stream());
+    BigInteger sentWei = request.isNativeToken() ? request.amount() : BigInteger.ZERO;
+    Optional<Quote.Price> price =
+        warnings.fee(fee).map(quoted -> new Quote.Price(quoted, Transfer.value(quoted, sentWei)));
+    if (isBelow(balance.get(), request.amount())
+        || isBelow(wei.get(), price.map(Quote.Price::value).orElse(BigInteger.ZERO))) {
+      warnings.insufficientBalance();
+    }
+    Optional<Quote.Call> call =
+        destination
+            .account(request)
+            .filter(_ -> carriesAccount)
+            .map(account ->
+                new Quote.Call(request.recipient().orElseThrow(), callGas, account.toHexString()));
+    return new Cost(price, balance.get(), allowance.get(), call, warnings.found());
+  }
+
+  private static boolean isBelow(Optional<BigInteger> balance, BigInteger needed) {
+    return balance.isPresent() && balance.get().compareTo(needed) < 0;
+  }
+
+  /**
+   * Returns whether the token can be sent although the source's TokenBridge is paused. Once the
+   * guardian's pause has run out and only the administrator's prolongation remains, wrapped tokens
+   * may return to their origin chain. The contract's {@code isPaused} does not tell the two phases
+   * apart. The method therefore simulates a transfer with an invalid gas limit. The contract checks
+   * the pause first, so a revert with {@code GasLimitOutside} shows that the pause does not apply.
+   */
+  private static boolean passesPause(
+      DeployedChain source, BigInteger destination, BridgeAddress token) throws IOException {
+    String zeroAddress = BridgeAddress.ZERO.toHex();
+    BigInteger zero = BigInteger.ZERO;
+    String data =
+        source
+            .bridge()
+            .send(
+                token.toHex(),
+                destination,
+                zeroAddress,
+                zero,
+                zero,
+                BigInteger.ONE,
+                new byte[0],
+                zeroAddress,
+                zero)
+            .encodeFunctionCall();
+    try {
+      String _ = source.chain().call(source.file().bridge().toHex(), data);
+      return false;
+    } catch (RefusedException refused) {
+      return Numeric.toHexString(refused.revertData()).startsWith(GAS_LIMIT_OUTSIDE);
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package dev.mallard.family.quote;
+
+import dev.mallard.config.input.Amounts;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.Quote.Warning;
+import dev.mallard.guide.QuoteRequest.OfTransfer;
+import dev.mallard.guide.StreamWarning;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Joins the terms of two chains of any families into the quote of one transfer. */
+public final class TransferQuote {
+  private final OfTransfer request;
+  private final TransferTerms source;
+  private final TransferTerms destination;
+  private final List<Warning> warnings = new ArrayList<>();
+
+  private TransferQuote(OfTransfer request, TransferTerms source, TransferTerms destination) {
+    this.request = request;
+    this.source = source;
+    this.destination = destination;
+  }
+
+  /** Reads both chains, and returns the quote. */
+  public static Quote read(OfTransfer request, TransferTerms source, TransferTerms destination)
+      throws IOException {
+    return new TransferQuote(request, source, destination).quote();
+  }
+
+  private Quote quote() throws IOException {
+    if ((request.isCall() || request.dataBytes() > 0)
+        && !(source.supportsCalls() && destination.supportsCalls())) {
+      return Quote.refused(
+          new Warning(
+              "call-unsupported",
+              ("A transfer from chain " + request.from() + " to chain " + request.to())
+                  + " cannot call its recipient.",
+              "Send it without a call.",
+              true));
+    }
+    PendingRead<SetTrust> onSource = source.trust(request.to());
+    PendingRead<SetTrust> onDestination = destination.trust(request.from());
+    Optional<Outbound> outbound = source.outbound(request.to(), request.token());
+    Optional<Inbound> inbound =
+        outbound.isEmpty() ? Optional.empty() : destination.inbound(request.from(), outbound.get());
+    if (inbound.isEmpty()) {
+      return Quote.refused(
+          new Warning(
+              "unknown-token",
+              "Token "
+                  + request.token().toHex()
+                  + " cannot be bridged to chain "
+                  + request.to()
+                  + ".",
+              "Choose a token from /v1/deployment or `mallard token list`.",
+              true));
+    }
+    boolean isDeposit = outbound.orElseThrow().origin().chain().equals(request.from());
+    warnings.addAll(TrustWarnings.of(onSource.get(), Optional.of(onDestination.get()), isDeposit));
+    return join(outbound.orElseThrow(), inbound.get());
+  }
+
+  private Quote join(Outbound outbound, Inbound inbound) throws IOException {
+    // One of the chains is the token's origin, so at most one of the scales is above 1.
+    BigInteger scale =
+        BigInteger.TEN.pow(inbound.precision().map(Inbound.Precision::dropped).orElse(0));
+    BigInteger dust = request.amount().mod(scale);
+    BigInteger sent = request.amount().subtract(dust);
+    BigInteger received = sent.multiply(outbound.scale()).divide(scale);
+    if (dust.signum() > 0) {
+      warnOfDust(inbound.precision().orElseThrow(), sent, dust);
+    }
+    OfTransfer transfer = withDefaultRecipient().withAmount(sent);
+    PendingRead<Inbound.Payment> pending = inbound.payment(transfer, received);
+    Outbound.Cost cost = outbound.cost(transfer, inbound);
+    Inbound.Payment payment = pending.get();
+
+    StreamWarning stream = new StreamWarning(request.stream());
+    if (outbound.isPaused()) {
+      warnings.add(stream.sourcePaused());
+    }
+    if (inbound.isPaused()) {
+      warnings.add(stream.destinationPaused(request.isCall()));
+    }
+    long delay = inbound.limit().map(limit -> limit.delaySeconds(received)).orElse(0L);
+    if (delay > 0) {
+      warnings.add(inbound.canDelay() ? delayed(inbound.limit().orElseThrow(), delay) : noSlot());
+    }
+    warnings.addAll(cost.warnings());
+    warnings.addAll(payment.warnings());
+    return new Quote(
+        cost.price(),
+        Optional.of(inbound.token()),
+        cost.balance(),
+        cost.allowance(),
+        payment.balance(),
+        inbound.canDelay() ? delay : 0,
+        warnings,
+        Optional.of(new Quote.Transfer(sent, dust, received, inbound.tokenText(), cost.call())));
+  }
+
+  /** The sender's address means nothing on a chain of another family. */
+  private OfTransfer withDefaultRecipient() {
+    if (request.recipient().isPresent() || request.account().isEmpty()) {
+      return request;
+    }
+    if (source.family().equals(destination.family())) {
+      return request.toSender();
+    }
+    warnings.add(
+        new Warning(
+            Warning.RECIPIENT_INCOMPLETE,
+            "The sender's address is no account on chain " + request.to() + ".",
+            "Name the recipient.",
+            true));
+    return request;
+  }
+
+  private void warnOfDust(Inbound.Precision precision, BigInteger sent, BigInteger dust) {
+    int decimals = precision.decimals() + precision.dropped();
+    String text =
+        ("On chain " + request.to() + " the token has " + precision.decimals() + " decimals")
+            + (", so the amount is rounded down to " + Amounts.format(sent, decimals) + ".");
+    warnings.add(
+        sent.signum() == 0
+            ? new Warning(
+                "amount-too-small",
+                text,
+                "Send at least " + Amounts.format(BigInteger.ONE, precision.decimals()) + ".",
+                true)
+            : new Warning(
+                "amount-rounded",
+                text,
+                "The remaining " + Amounts.format(dust, decimals) + " stays in your account.",
+                false));
+  }
+
+  private Warning delayed(LimitBucket bucket, long seconds) {
+    boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;
+    long minutes = Math.ceilDiv(seconds, 60);
+    return new Warning(
+        "limit",
+        String.format(
+            Locale.ROOT,
+            "Chain %s has a rate limit on this token%s: your transfer would wait there for %s%s.",
+            request.to(),
+            isFull ? ", and earlier transfers have exhausted it" : "",
+            minutes == 1 ? "a minute" : minutes + " minutes",
+            bucket.isExact() ? "" : " or longer"),
+        (isFull ? "Send later" : "Send less")
+            + (request.isCall()
+                ? ", or without a call: a call cannot be delayed."
+                : ", or wait; then any account can release it."),
+        request.isCall());
+  }
+
+  private Warning noSlot() {
+    return new Warning(
+        "limit-full",
+        ("The amount exceeds the rate limit on chain " + request.to())
+            + ", which has no free slot for another delayed payout.",
+        "Send less or later. Releasing a delayed payout frees its slot.",
+        true);
+  }
+}
