@@ -1,8 +1,11 @@
 package dev.mallard.guide;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * How a chain's family affects what a node shows, and what it advises. The defaults describe EVM
@@ -35,6 +38,35 @@ public interface ChainTraits {
   /** Returns the longest payload whose failure reaches its sender without a claim ([AVM-4]). */
   default int answeredBytesMax() {
     return Integer.MAX_VALUE;
+  }
+
+  /**
+   * Returns whether transfers name this chain's accounts by a ticket, or in the place of a call's
+   * data ([AVM-6]).
+   */
+  default boolean hasLongAccounts() {
+    return false;
+  }
+
+  /** Writes such an account, or returns empty if the bytes are none. */
+  default Optional<String> longAccount(Bytes account) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the name of an incoming transfer's delayed payout, unless the chain numbers its
+   * payouts.
+   */
+  default Optional<BridgeAddress> payoutName(MessageId incoming) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether a pause turns arriving transfers into delayed payouts, instead of stopping
+   * them.
+   */
+  default boolean pauseDelaysPayouts() {
+    return true;
   }
 
   /** Returns the configuration key that lists the chain's nodes. */

@@ -8,6 +8,7 @@ import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.node.NodeFeeds.CoverageFeed;
 import dev.mallard.family.node.NodeFeeds.FeeFeed;
 import dev.mallard.family.node.NodeFeeds.GovernanceFeed;
+import dev.mallard.family.node.TransferFeed;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.ChainTraits;
@@ -54,6 +55,13 @@ public final class ContractServices {
         .flatMap(family -> family.governance(config, files).stream())
         .sorted(Comparator.comparing(feed -> !feed.id().equals(config.chain().id())))
         .toList();
+  }
+
+  /** Returns a reader for each chain whose TokenBridge keeps records of transfers. */
+  public Map<RsmId, TransferFeed> transfers(NodeConfig config, List<ChainDescriptor> files) {
+    Map<RsmId, TransferFeed> all = new HashMap<>();
+    feeds.values().forEach(family -> all.putAll(family.transfers(config, files)));
+    return all;
   }
 
   List<FeeFeed> fees(NodeConfig config, List<ChainDescriptor> files) {

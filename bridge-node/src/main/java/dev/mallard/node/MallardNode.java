@@ -53,6 +53,7 @@ public final class MallardNode implements AutoCloseable {
   private final Vertx vertx;
   private final GovernanceWatch governance;
   private final FeeWatch fees;
+  private final List<TransferWatch> transfers;
   private final CoverageWatch coverage;
   private final LiveView view;
   private final ApiServer api;
@@ -84,6 +85,12 @@ public final class MallardNode implements AutoCloseable {
       store.close();
       throw e;
     }
+    this.transfers =
+        TransferWatch.attach(
+            contracts.transfers(config, files),
+            store.messages(),
+            config.chain().id(),
+            streams(config));
     chain.useStoredEntries(new JournalEntries(store));
     if (chain.hasPrivatePayloads()) {
       store.startErasing();
@@ -116,24 +123,27 @@ public final class MallardNode implements AutoCloseable {
     this.upkeep =
         new NodeUpkeep(
             config, environment, scheme, key, chain, registry, store, chainStatus, vertx, view);
-    NodeMetrics metrics =
-        new NodeMetrics(
-            view,
-            List.of(
-                provided,
-                new EmptyBlocksMetric(chain::hasEmptyBlocks),
-                new TrafficMetrics(this::traffic),
-                new StoreSamples(store.metrics()),
-                samples ->
-                    samples.gauge(
-                        "mallard_queue_length",
-                        "Tasks queued on event loops and workers.",
-                        queuedTasks())),
-            System::currentTimeMillis);
-    this.api = new ApiServer(config.api(), view, metrics::scrape, guide);
+
+    this.api = new ApiServer(config.api(), view, metrics(provided)::scrape, guide);
     HealthLog healthLog = new HealthLog();
     long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> logHealth(healthLog));
     HeapTrimmer.startIfEnabled();
+  }
+
+  private NodeMetrics metrics(ServicesView provided) {
+    return new NodeMetrics(
+        view,
+        List.of(
+            provided,
+            new EmptyBlocksMetric(chain::hasEmptyBlocks),
+            new TrafficMetrics(this::traffic),
+            new StoreSamples(store.metrics()),
+            samples ->
+                samples.gauge(
+                    "mallard_queue_length",
+                    "Tasks queued on event loops and workers.",
+                    queuedTasks())),
+        System::currentTimeMillis);
   }
 
   private static Vertx startVertx() {
@@ -205,6 +215,7 @@ public final class MallardNode implements AutoCloseable {
     node.upkeep.startThread();
     node.governance.start();
     node.fees.start();
+    node.transfers.forEach(TransferWatch::start);
     node.coverage.start(node.view::identity, node.view::finalizedBlock);
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.upkeep.checkSignerAndRewinds());
     return node;
@@ -245,6 +256,7 @@ public final class MallardNode implements AutoCloseable {
     upkeep.requestStop();
     governance.close();
     fees.close();
+    transfers.forEach(TransferWatch::close);
     coverage.close();
     upkeep.awaitStop();
     closeQuietly(api::close);

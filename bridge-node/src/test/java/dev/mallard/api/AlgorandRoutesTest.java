@@ -11,10 +11,15 @@ import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.PayoutDelays;
+import dev.mallard.chain.algorand.internal.token.TestPeer;
+import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
@@ -28,8 +33,10 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.index.TransferAccounts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -109,7 +116,8 @@ final class AlgorandRoutesTest {
             Optional.of(Bytes.wrap("closed".getBytes(StandardCharsets.US_ASCII))),
             Optional.empty(),
             Optional.empty(),
-            Map.of(MessageStage.EXECUTED, 1L)));
+            Map.of(MessageStage.EXECUTED, 1L)),
+        TransferAccounts.NONE);
   }
 
   private static List<String> ids(JsonObject page) {
@@ -166,6 +174,91 @@ final class AlgorandRoutesTest {
       assertEquals("it says: closed", incoming.getString("reason"));
       assertTrue(rest.json("/v1/messages/1-2-1").getBoolean("isRetryable"));
     }
+  }
+
+  @Test
+  void aTransferToAlgorandIsNoCallAndShowsOnlyItsTrueRecipient() throws Exception {
+    Address account = Address.parse(ACCOUNT);
+    Bytes payload = TestPeer.payload(Origin.ofAsset(LOCAL, 0), BigInteger.TEN, account);
+    try (RestFixture rest = start()) {
+      JsonObject transfer =
+          waiting(
+              rest,
+              OUT.reverse(),
+              2,
+              payload,
+              TransferAccounts.NONE.withRecipient(account.bytes()));
+      JsonObject mismatched =
+          waiting(
+              rest,
+              OUT.reverse(),
+              3,
+              payload,
+              TransferAccounts.NONE.withRecipient(account.bytes().not()));
+
+      assertFalse(transfer.getBoolean("hasCall") || transfer.containsKey("ticket"));
+      assertEquals(JsonObject.of("recipient", ACCOUNT), transfer.getJsonObject("display"));
+      assertEquals(
+          Tickets.ofArrival(REMOTE, 2).toHex(),
+          transfer.getJsonObject("waits").getString("payout"));
+      assertFalse(mismatched.containsKey("display"));
+    }
+  }
+
+  @Test
+  void aTicketStandsInForAnUnknownAccountAndNamesTheRefund() throws Exception {
+    Address owner = Address.parse(ACCOUNT);
+    String ticket = "0x" + "01".repeat(20);
+    try (RestFixture rest = start()) {
+      JsonObject transfer =
+          waiting(
+              rest,
+              OUT,
+              2,
+              Bytes.repeat((byte) 1, 100),
+              new TransferAccounts(Bytes.EMPTY, Bytes.EMPTY, owner.bytes()));
+
+      assertEquals(ticket, transfer.getString("sender"));
+      assertEquals(ShortAddresses.ofAccount(owner).toHex(), transfer.getString("refundTo"));
+      assertEquals(JsonObject.of("refundTo", ACCOUNT), transfer.getJsonObject("display"));
+      assertEquals(ticket, transfer.getJsonObject("waits").getString("payout"));
+      assertTrue(transfer.getJsonObject("waits").getBoolean("isUnpayable"));
+    }
+  }
+
+  /** Adds a transfer whose payout or refund waits on Algorand, and returns its JSON form. */
+  private static JsonObject waiting(
+      RestFixture rest, StreamId stream, long index, Bytes payload, TransferAccounts accounts)
+      throws Exception {
+    boolean isRefund = stream.equals(OUT);
+    Bytes bridge = Bytes.wrap(APPLICATION.toBytes());
+    MessageOutcome status =
+        new MessageOutcome(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(isRefund ? Outcome.FAILED : Outcome.EXECUTED),
+            Optional.empty(),
+            Optional.of(PayoutDelays.of(index, isRefund, isRefund ? 0 : 9)),
+            Optional.empty(),
+            Map.of(MessageStage.EXECUTED, 1L));
+    rest.view()
+        .index()
+        .insert(
+            new MessageRecord(
+                stream,
+                index,
+                1,
+                1,
+                bridge,
+                bridge,
+                0,
+                0,
+                payload.size(),
+                TokenTransfer.read(payload),
+                Optional.empty(),
+                status,
+                accounts));
+    return rest.json("/v1/messages/" + stream + "-" + index).getJsonObject("transfer");
   }
 
   @Test
@@ -238,6 +331,9 @@ final class AlgorandRoutesTest {
       assertEquals(
           Set.of("outbox", "inbox", "bridge"), deployment.getJsonObject("abi").fieldNames());
       assertFalse(deployment.encode().contains("hunter2"));
+      assertEquals(Bytes32.ZERO.toBase64String(), chain.getString("genesisHash"));
+      assertFalse(deployment.getBoolean("isComplete"));
+      assertFalse(rest.json("/v1/escrow").getBoolean("isComplete"));
     }
   }
 

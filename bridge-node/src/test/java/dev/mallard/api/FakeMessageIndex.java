@@ -13,6 +13,7 @@ import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageQuery;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.index.TransferAccounts;
 import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -137,7 +138,8 @@ final class FakeMessageIndex implements MessageIndex {
                 outcome.filter(o -> o == Outcome.FAILED).map(o -> REASON),
                 delay,
                 untakenAnswer,
-                times)));
+                times),
+            TransferAccounts.NONE));
   }
 
   synchronized void insert(MessageRecord message) {

@@ -11,6 +11,7 @@ import dev.mallard.status.MessageState;
 import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.index.TransferAccounts;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,8 @@ final class MessageStateTest {
                 Optional.empty(),
                 Optional.empty(),
                 untakenAnswer,
-                times)));
+                times),
+            TransferAccounts.NONE));
   }
 
   private static boolean isFinal(long millis, MessageStage... reached) {

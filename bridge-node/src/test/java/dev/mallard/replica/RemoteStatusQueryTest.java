@@ -18,6 +18,7 @@ import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.index.NoOpIndex;
+import dev.mallard.store.index.TransferAccounts;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
@@ -150,7 +151,8 @@ class RemoteStatusQueryTest {
             Optional.empty(),
             delay,
             Optional.empty(),
-            times));
+            times),
+        TransferAccounts.NONE);
   }
 
   private void read(long message) {

@@ -10,6 +10,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.node.FamilyGuide;
 import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.node.TransferFeed;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
@@ -19,7 +20,9 @@ import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads quotes, governance and remote validator sets from the Algorand applications. */
@@ -37,21 +40,39 @@ public final class AlgorandNodeFeeds implements NodeFeeds {
   @Override
   public List<GovernanceFeed> governance(NodeConfig config, List<ChainDescriptor> files) {
     RsmId own = config.chain().id();
+    List<RsmId> remotes = config.remotes().stream().map(NodeConfig.Remote::id).toList();
     List<GovernanceFeed> feeds = new ArrayList<>();
-    feed(
-            own,
-            AlgorandChainFile.of(config.chain()).stream().map(ChainAccess::new).toList(),
-            config.remotes().stream().map(NodeConfig.Remote::id).toList())
-        .ifPresent(feeds::add);
+    networks(config, files)
+        .forEach((id, algods) ->
+            feed(id, algods, id.equals(own) ? remotes : List.of(own)).ifPresent(feeds::add));
+    return feeds;
+  }
+
+  @Override
+  public Map<RsmId, TransferFeed> transfers(NodeConfig config, List<ChainDescriptor> files) {
+    Map<RsmId, TransferFeed> feeds = new LinkedHashMap<>();
+    networks(config, files)
+        .forEach((id, algods) -> feeds.put(id, new AlgorandTransferFeed(algods)));
+    return feeds;
+  }
+
+  /** Returns the known algods of each Algorand network that a node serves, its own first. */
+  private static Map<RsmId, List<ChainAccess>> networks(
+      NodeConfig config, List<ChainDescriptor> files) {
+    Map<RsmId, List<ChainAccess>> networks = new LinkedHashMap<>();
+    List<AlgorandChainFile> own = AlgorandChainFile.of(config.chain());
+    if (!own.isEmpty()) {
+      networks.put(config.chain().id(), own.stream().map(ChainAccess::new).toList());
+    }
     for (NodeConfig.Remote remote : config.remotesOf(AlgorandProvider.FAMILY)) {
       List<ChainAccess> algods = new ArrayList<>();
       remote
           .registry()
           .ifPresent(registry -> algods.addAll(algods(remote.id(), registry, remote.inbox())));
       ChainDescriptor.find(among(files), remote.id()).map(ChainAccess::new).ifPresent(algods::add);
-      feed(remote.id(), algods, List.of(own)).ifPresent(feeds::add);
+      networks.put(remote.id(), algods);
     }
-    return feeds;
+    return networks;
   }
 
   /** The cost of past deliveries is not read: algod has no search for them. */

@@ -2,12 +2,18 @@ package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.message.AlgorandMessages;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.guide.ChainTraits;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /** How Algorand differs in what a node shows and advises. */
 final class AlgorandTraits implements ChainTraits {
@@ -34,6 +40,28 @@ final class AlgorandTraits implements ChainTraits {
   @Override
   public int answeredBytesMax() {
     return new AlgorandMessages().answeredBytesMax().orElseThrow();
+  }
+
+  @Override
+  public boolean hasLongAccounts() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> longAccount(Bytes account) {
+    return Optional.of(account)
+        .filter(bytes -> bytes.size() == Bytes32.SIZE)
+        .map(bytes -> new Address(Bytes32.wrap(bytes)).toString());
+  }
+
+  @Override
+  public Optional<BridgeAddress> payoutName(MessageId incoming) {
+    return Optional.of(Tickets.ofArrival(incoming.stream().source(), incoming.index()));
+  }
+
+  @Override
+  public boolean pauseDelaysPayouts() {
+    return false;
   }
 
   @Override

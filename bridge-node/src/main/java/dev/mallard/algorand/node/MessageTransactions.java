@@ -11,6 +11,7 @@ import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.EventDecoder;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.guide.AnswerPayload;
 import dev.mallard.guide.MessageDetails;
@@ -30,6 +31,7 @@ import org.apache.tuweni.bytes.Bytes32;
 record MessageTransactions(AlgorandChain chain, MessageId id) {
   Optional<MessageDetails> sending(Hash32 sentIn) throws IOException {
     Optional<ExecutedTransaction> transaction = confirmed(sentIn);
+    Optional<Address> holder = holder(transaction);
     List<AppEvent> events = events(transaction);
     return sentTo(id.stream().destination(), events)
         .filter(entry -> entry.index() == id.index())
@@ -37,9 +39,32 @@ record MessageTransactions(AlgorandChain chain, MessageId id) {
         .map(entry ->
             MessageDetails.ofSending(
                 entry,
-                Optional.empty(),
-                senderAccount(entry, transaction.orElseThrow()),
+                holder.map(ShortAddresses::ofAccount),
+                holder
+                    .map(Address::toString)
+                    .or(() -> senderAccount(entry, transaction.orElseThrow())),
                 cost(events, AppEvent.Sent.class)));
+  }
+
+  /** Returns the account that sent a token transfer. */
+  Optional<Address> transferSender(Hash32 sentIn) throws IOException {
+    return holder(confirmed(sentIn));
+  }
+
+  private Optional<Address> holder(Optional<ExecutedTransaction> transaction) throws IOException {
+    if (transaction.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return TokenEvent.of(chain.tokens().client(), transaction.get()).stream()
+          .filter(event ->
+              event.chain().equals(id.stream().destination()) && event.index() == id.index())
+          .flatMap(event ->
+              event instanceof TokenEvent.Sent sent ? Stream.of(sent.sender()) : Stream.empty())
+          .findFirst();
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException("algod returned a malformed event", malformed);
+    }
   }
 
   MessageDetails delivery(MessageDetails sent, Optional<Hash32> deliveredIn) throws IOException {

@@ -2,18 +2,15 @@ package dev.mallard.api.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.RsmId;
 import dev.mallard.status.MessageState;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +40,7 @@ public record MessageJson(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isRetryable,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isReportedByClaim,
     long payloadBytes,
-    Optional<Transfer> transfer,
+    Optional<TransferJson> transfer,
     Optional<Hash32> sourceTransaction,
     Optional<Hash32> deliveryTransaction,
     Optional<Hash32> receiptTransaction,
@@ -58,23 +55,13 @@ public record MessageJson(
           "the delayed payout was cancelled because the transfer was forged",
           Optional.empty());
 
+  private static final String UNPAYABLE =
+      "its refund could not be paid, as when its owner has opted out or is frozen; `mallard release`"
+          + " pays it once that is fixed, or to another account that the owner names";
+
   record Failure(String name, String text, Optional<Bytes> data) {}
 
   record Stage(String stage, String at, long millis) {}
-
-  record Transfer(
-      Token token,
-      BigInteger amount,
-      BridgeAddress sender,
-      BridgeAddress recipient,
-      BridgeAddress refundTo,
-      boolean hasCall,
-      Optional<Delay> waits) {}
-
-  record Token(long homeChain, BridgeAddress homeToken) {}
-
-  record Delay(
-      RsmId chain, Optional<String> until, Optional<Long> untilMillis, String why, String id) {}
 
   /**
    * Converts the node's current record of a message to its JSON form, using {@code guide} to decode
@@ -87,6 +74,12 @@ public record MessageJson(
         destination.keepsFailedMessages() ? stored : stored.without(OutboxEntry.KEEP);
     var outcome = message.status();
     Optional<Failure> error = error(message, guide);
+    Optional<TransferJson> transfer =
+        message
+            .transfer()
+            .map(sent ->
+                TransferJson.of(sent, message.accounts(), source, destination)
+                    .withDelay(message, view.traits()));
     return new MessageJson(
         message.id(),
         message.stream().toString(),
@@ -96,7 +89,11 @@ public record MessageJson(
         outcome.outcome().map(Json::word),
         error.map(Failure::text),
         error,
-        view.waitsOn(message),
+        transfer
+            .flatMap(TransferJson::waits)
+            .filter(TransferJson.Delay::isUnpayable)
+            .map(_ -> UNPAYABLE)
+            .orElseGet(() -> view.waitsOn(message)),
         stages(outcome.times()),
         message.sequence(),
         message.epoch(),
@@ -108,7 +105,7 @@ public record MessageJson(
         message.isRetryable(),
         isReportedByClaim(message, destination),
         message.payloadBytes(),
-        message.transfer().map(transfer -> transferOf(transfer, message)),
+        transfer,
         message.sourceTransaction(),
         outcome.deliveryTransaction(),
         outcome.receiptTransaction(),
@@ -124,9 +121,7 @@ public record MessageJson(
    */
   public boolean involves(BridgeAddress account) {
     return sender.equals(Bytes.wrap(account.toBytes()))
-        || transfer
-            .filter(t -> List.of(t.sender(), t.recipient(), t.refundTo()).contains(account))
-            .isPresent();
+        || transfer.filter(t -> t.involves(account)).isPresent();
   }
 
   private static boolean isReportedByClaim(MessageRecord message, ChainTraits destination) {
@@ -147,23 +142,6 @@ public record MessageJson(
           BridgeGuide.Revert revert = guide.explain(message.stream().destination(), data);
           return new Failure(revert.name(), revert.text(), Optional.of(data));
         });
-  }
-
-  private static Transfer transferOf(TokenTransfer transfer, MessageRecord message) {
-    return new Transfer(
-        new Token(transfer.homeChain(), transfer.homeToken()),
-        transfer.amount(),
-        transfer.sender(),
-        transfer.recipient(),
-        transfer.refundTo(),
-        transfer.hasCall(),
-        message.delayedOn().flatMap(chain -> message.status().delay().map(d -> delay(chain, d))));
-  }
-
-  private static Delay delay(RsmId chain, TransferDelay delay) {
-    Optional<Long> until = Json.unlessZero(delay.untilMillis());
-    String id = Long.toString(delay.id());
-    return new Delay(chain, until.map(Json::timeOfMillis), until, Json.word(delay.state()), id);
   }
 
   private static List<Stage> stages(Map<MessageStage, Long> times) {

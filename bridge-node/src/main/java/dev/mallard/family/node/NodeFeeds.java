@@ -11,6 +11,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -37,6 +38,11 @@ public interface NodeFeeds {
 
   /** Returns a reader of the share of the local chain's stake that runs a bridge node. */
   Optional<CoverageFeed> coverage(NodeConfig config);
+
+  /** Returns a reader for each chain whose TokenBridge keeps records of transfers. */
+  default Map<RsmId, TransferFeed> transfers(NodeConfig config, List<ChainDescriptor> files) {
+    return Map.of();
+  }
 
   /** Reads a remote chain's validator registry. Blocks. */
   Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;

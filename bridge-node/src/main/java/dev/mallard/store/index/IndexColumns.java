@@ -194,6 +194,7 @@ public final class IndexColumns {
             payloadBytes,
             transfer,
             transaction,
-            MessageOutcome.UNKNOWN));
+            MessageOutcome.UNKNOWN,
+            TransferAccounts.NONE));
   }
 }

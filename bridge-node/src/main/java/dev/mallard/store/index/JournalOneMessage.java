@@ -44,7 +44,8 @@ public record JournalOneMessage(long arrival, MessageRecord message) {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                times(in))));
+                times(in)),
+            TransferAccounts.NONE));
   }
 
   /**

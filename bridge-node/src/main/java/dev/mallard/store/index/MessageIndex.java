@@ -6,7 +6,9 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.UnfinalEntries;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.kv.StoreException;
 import java.util.List;
@@ -186,6 +188,27 @@ public interface MessageIndex {
    * @param listener must not block; may be called on any thread
    */
   default void setChangeListener(Consumer<List<Change>> listener) {}
+
+  /**
+   * Announces that {@link #onTokenBridge} will name a chain's TokenBridge. Transfers that are
+   * indexed before then show as such from then on.
+   */
+  default void expectTokenBridge(RsmId chain) {}
+
+  /** Names a chain's TokenBridge, unless one is configured. */
+  default void onTokenBridge(RsmId chain, BridgeAddress bridge) {}
+
+  /**
+   * Sets a listener for each transfer with a ticket and an unknown sender, when it is added or
+   * read. It must not block.
+   */
+  default void setTicketListener(Consumer<MessageRecord> listener) {}
+
+  /**
+   * Records the sender and the refund's owner of a transfer with a ticket, as far as they are
+   * known.
+   */
+  default void onAccounts(StreamId stream, long index, TransferAccounts accounts) {}
 
   /** Returns a message, if it is in the index. */
   Optional<MessageRecord> find(StreamId stream, long index) throws StoreException;

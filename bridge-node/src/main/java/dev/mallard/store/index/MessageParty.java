@@ -2,6 +2,7 @@ package dev.mallard.store.index;
 
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.stake.BridgeAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
@@ -21,12 +22,18 @@ public record MessageParty(Bytes account, Role role) {
 
   /** Returns whether the account has this role in the given message. */
   public boolean matches(MessageRecord message) {
-    return (role != Role.RECIPIENT && senders(message).contains(account))
+    return (role != Role.RECIPIENT
+            && !Collections.disjoint(
+                senders(message), List.of(account, TransferAccounts.prefix(account))))
         || (role != Role.SENDER && recipients(message).contains(account));
   }
 
+  /** The sender of a transfer with a ticket is known by the prefix of its address. */
   static List<Bytes> senders(MessageRecord message) {
-    return both(message.sender(), message, TokenTransfer::sender);
+    return message
+        .ticket()
+        .map(ticket -> List.of(message.sender(), TransferAccounts.prefix(ticket)))
+        .orElseGet(() -> both(message.sender(), message, TokenTransfer::sender));
   }
 
   static List<Bytes> recipients(MessageRecord message) {

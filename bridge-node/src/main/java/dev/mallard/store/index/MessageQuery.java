@@ -85,7 +85,11 @@ public record MessageQuery(
         && party.map(wanted -> wanted.matches(message)).orElse(true)
         && account
             .map(element ->
-                message.transfer().map(t -> t.accounts().contains(element)).orElse(false))
+                message.transfer().map(t -> t.accounts().contains(element)).orElse(false)
+                    || message
+                        .ticket()
+                        .filter(ticket -> TransferAccounts.isTicketOf(ticket, element))
+                        .isPresent())
             .orElse(true);
   }
 

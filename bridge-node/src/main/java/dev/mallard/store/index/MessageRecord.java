@@ -4,6 +4,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -30,7 +31,35 @@ public record MessageRecord(
     int payloadBytes,
     Optional<TokenTransfer> transfer,
     Optional<Hash32> sourceTransaction,
-    MessageOutcome status) {
+    MessageOutcome status,
+    TransferAccounts accounts) {
+
+  /**
+   * Returns the name of the source's record of a transfer, which an application sends in place of
+   * the refund address ([AVM-6]).
+   */
+  public Optional<BridgeAddress> ticket() {
+    return transfer
+        .filter(_ -> TransferAccounts.isApplication(sender))
+        .map(TokenTransfer::refundTo);
+  }
+
+  MessageRecord withTransfer(Optional<TokenTransfer> other, TransferAccounts known) {
+    return new MessageRecord(
+        stream,
+        index,
+        sequence,
+        epoch,
+        sender,
+        recipient,
+        flags,
+        deadlineSeconds,
+        payloadBytes,
+        other,
+        sourceTransaction,
+        status,
+        known);
+  }
 
   /** Returns a copy with the given source transaction and progress. */
   MessageRecord with(Optional<Hash32> transaction, MessageOutcome newStatus) {
@@ -46,7 +75,8 @@ public record MessageRecord(
         payloadBytes,
         transfer,
         transaction,
-        newStatus);
+        newStatus,
+        accounts);
   }
 
   /** Returns a copy without the given flag. */
@@ -63,7 +93,8 @@ public record MessageRecord(
         payloadBytes,
         transfer,
         sourceTransaction,
-        status);
+        status,
+        accounts);
   }
 
   /** Returns the message's id for display: stream and index, as in {@code 31337-31338-7}. */

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -32,9 +33,11 @@ import org.apache.tuweni.bytes.Bytes;
 final class MessageSearch {
   private final StoreDatabase database;
   private final int scanMax;
+  private final TokenBridges bridges;
   private final PartyFingerprints fingerprints = new PartyFingerprints();
 
-  MessageSearch(StoreDatabase database, int scanMax) {
+  MessageSearch(StoreDatabase database, int scanMax, TokenBridges bridges) {
+    this.bridges = bridges;
     this.database = database;
     this.scanMax = scanMax;
   }
@@ -79,8 +82,10 @@ final class MessageSearch {
       }
       scanned++;
       last = number;
-      if (stored.isPresent() && query.matchesFields(stored.get().message())) {
-        MessageRecord message = withStages(stored.get().message(), stages);
+      Optional<MessageRecord> match =
+          stored.map(row -> bridges.confirmed(row.message())).filter(query::matchesFields);
+      if (match.isPresent()) {
+        MessageRecord message = withStages(match.get(), stages);
         if (query.matchesFilter(message)) {
           found.add(message);
         }
@@ -99,7 +104,8 @@ final class MessageSearch {
     Optional<IndexColumns.StoredMessage> stored = readMessage(StoreKeys.numbered(stream, index));
     return stored.isEmpty()
         ? Optional.empty()
-        : Optional.of(withStages(stored.get().message(), new StageTable(database)));
+        : Optional.of(
+            withStages(bridges.confirmed(stored.get().message()), new StageTable(database)));
   }
 
   /**
@@ -123,6 +129,8 @@ final class MessageSearch {
       scanTransaction(query.transaction().get(), before, collector);
     } else if (query.party().isPresent() && listing.family() == IndexColumns.ARRIVAL) {
       scanCandidates(query.party().get().account(), before, collector);
+    } else if (listing.family() == IndexColumns.SENDER && query.sender().isEmpty()) {
+      scanWithTickets(listing, before, collector);
     } else {
       database.scanDown(
           listing.family(),
@@ -136,6 +144,49 @@ final class MessageSearch {
           });
     }
     return collector.page(listing);
+  }
+
+  /**
+   * Scans an account's messages together with those whose ticket begins like its address, newest
+   * first.
+   */
+  private void scanWithTickets(Listing account, long before, PageCollector collector)
+      throws StoreException {
+    // A key begins with the length of the address.
+    Listing prefixed =
+        bySender(
+            IndexColumns.sender(TransferAccounts.prefix(account.prefix().slice(1)), 0),
+            account.tag());
+    NavigableMap<Long, byte[]> waiting = new TreeMap<>();
+    database.scanDown(
+        IndexColumns.SENDER,
+        prefixed.key(before),
+        prefixed.key(0),
+        row -> {
+          waiting.put(StoreKeys.numberAtEnd(row.key()), row.value());
+          return waiting.size() <= scanMax;
+        });
+    database.scanDown(
+        IndexColumns.SENDER,
+        account.key(before),
+        account.key(0),
+        row -> {
+          long arrival = StoreKeys.numberAtEnd(row.key());
+          waiting.put(arrival, row.value());
+          return drain(waiting.tailMap(arrival, true), collector);
+        });
+    boolean _ = drain(waiting, collector);
+  }
+
+  /** Removes and visits messages, newest first, and returns false when the page has ended. */
+  private boolean drain(NavigableMap<Long, byte[]> keys, PageCollector collector)
+      throws StoreException {
+    for (var row = keys.pollLastEntry(); row != null; row = keys.pollLastEntry()) {
+      if (!collector.visit(row.getKey(), readMessage(row.getValue()))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns those unfinalized messages that are not stored yet, up to the query's limit. */
@@ -283,16 +334,18 @@ final class MessageSearch {
                 .find(stream, StageTable.DELAY, index)
                 .or(() -> payer)
                 .flatMap(StageRange::delay);
-    return stored.with(
-        stored.sourceTransaction().or(() -> sent.flatMap(StageRange::transaction)),
-        new MessageOutcome(
-            executed.flatMap(StageRange::transaction),
-            receipt.flatMap(StageRange::transaction),
-            outcome,
-            stages.reason(stream, index),
-            delay,
-            receipt.isEmpty() ? Optional.empty() : unhandledResponse(stream, index, stages),
-            stages.times(stream, index)));
+    return stored
+        .withTransfer(stored.transfer(), stages.accounts(stored))
+        .with(
+            stored.sourceTransaction().or(() -> sent.flatMap(StageRange::transaction)),
+            new MessageOutcome(
+                executed.flatMap(StageRange::transaction),
+                receipt.flatMap(StageRange::transaction),
+                outcome,
+                stages.reason(stream, index),
+                delay,
+                receipt.isEmpty() ? Optional.empty() : unhandledResponse(stream, index, stages),
+                stages.times(stream, index)));
   }
 
   private static Optional<MessageId> unhandledResponse(

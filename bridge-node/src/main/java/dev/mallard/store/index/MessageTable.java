@@ -128,6 +128,11 @@ final class MessageTable implements AutoCloseable {
       long arrival = arrivalNext++;
       IndexColumns.MESSAGE.put(batch, out, new IndexColumns.StoredMessage(arrival, message));
       batch.put(IndexColumns.ARRIVAL, IndexColumns.arrival(arrival), key);
+      if (!message.accounts().recipient().isEmpty()) {
+        put(
+            new StageTable.StreamKind(stream, StageTable.RECIPIENT_ACCOUNT),
+            StageRange.note(index, message.accounts().recipient()));
+      }
       for (Bytes account : accounts(message)) {
         batch.put(IndexColumns.SENDER, IndexColumns.sender(account, arrival), key);
       }
@@ -139,7 +144,7 @@ final class MessageTable implements AutoCloseable {
 
   /**
    * Returns the accounts under which {@link IndexColumns#SENDER} lists a message: its sender and,
-   * for a token transfer, the accounts that the transfer names.
+   * for a token transfer, the accounts that the transfer names, and its ticket's prefix.
    */
   private static List<Bytes> accounts(MessageRecord message) {
     List<Bytes> accounts = new ArrayList<>(List.of(message.sender()));
@@ -148,6 +153,7 @@ final class MessageTable implements AutoCloseable {
         accounts.add(Bytes.wrap(account.toBytes()));
       }
     }
+    message.ticket().map(TransferAccounts::prefix).ifPresent(accounts::add);
     return accounts;
   }
 
@@ -259,7 +265,8 @@ final class MessageTable implements AutoCloseable {
       boolean isSourceStage =
           kind == MessageStage.SENT.code()
               || kind == MessageStage.FINALIZED.code()
-              || kind == MessageStage.CERTIFIED.code();
+              || kind == MessageStage.CERTIFIED.code()
+              || (kind >= StageTable.SENDER_ACCOUNT && kind <= StageTable.REFUND_ACCOUNT);
       if (rewound.isIncoming() || !isSourceStage) {
         deleteRangesAfter(new StageTable.StreamKind(stream, kind), rewound.count());
       }

@@ -8,6 +8,7 @@ import dev.mallard.stake.StreamId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -87,8 +88,7 @@ sealed interface MessageUpdate {
    * Returns an update that adds the given entries. It copies the bytes that it keeps, so that it
    * does not retain a frame or block in memory.
    *
-   * @param bridge the address of the source's TokenBridge, whose messages are token transfers;
-   *     empty if unknown
+   * @param isBridge whether a sender's messages are token transfers
    */
   static Entries of(
       StreamId stream,
@@ -96,10 +96,12 @@ sealed interface MessageUpdate {
       long epoch,
       List<OutboxEntry> entries,
       List<Hash32> transactions,
-      Bytes bridge) {
+      Predicate<Bytes> isBridge) {
     List<MessageRecord> messages = new ArrayList<>(entries.size());
     for (int i = 0; i < entries.size(); i++) {
       OutboxEntry entry = entries.get(i);
+      Optional<TokenTransfer> transfer =
+          isBridge.test(entry.sender()) ? TokenTransfer.read(entry.payload()) : Optional.empty();
       messages.add(
           new MessageRecord(
               stream,
@@ -111,11 +113,10 @@ sealed interface MessageUpdate {
               entry.flags(),
               entry.deadlineSeconds(),
               entry.payload().size(),
-              entry.sender().equals(bridge)
-                  ? TokenTransfer.read(entry.payload())
-                  : Optional.empty(),
+              transfer,
               i < transactions.size() ? Optional.of(transactions.get(i)) : Optional.empty(),
-              MessageOutcome.UNKNOWN));
+              MessageOutcome.UNKNOWN,
+              transfer.isPresent() ? TransferAccounts.of(entry) : TransferAccounts.NONE));
     }
     return new Entries(messages);
   }

@@ -49,11 +49,13 @@ final class PartyFingerprints {
    */
   synchronized long nextCandidate(Bytes account, long from, long oldest) {
     long wanted = fingerprintOf(account);
+    long prefix = fingerprintOf(TransferAccounts.prefix(account));
     long arrival = from;
     while (arrival >= oldest
         && arrivals.length > 0
         && arrivals[slot(arrival)] == arrival
-        && !contains(fingerprints[slot(arrival)], wanted)) {
+        && !contains(fingerprints[slot(arrival)], wanted)
+        && !contains(fingerprints[slot(arrival)], prefix)) {
       arrival--;
     }
     return arrival;

@@ -16,7 +16,6 @@ import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.store.kv.StoreMetrics;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,10 +39,11 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   private final MessageSearch search;
   private final DrainingThread<List<MessageUpdate>> thread;
   private final ArrayDeque<MessageUpdate> queue = new ArrayDeque<>();
-  private final Map<RsmId, Bytes> tokenBridges;
+  private final TokenBridges tokenBridges = new TokenBridges();
   private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
   private int queuedMessages;
   private volatile Consumer<MessageRecord> readListener = message -> {};
+  private volatile Consumer<MessageRecord> ticketListener = message -> {};
   private volatile Consumer<List<Change>> changeListener = changes -> {};
 
   /** The messages of unfinalized blocks, newest first. */
@@ -61,14 +61,12 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
       StoreMetrics metrics,
       Map<RsmId, BridgeAddress> tokenBridges)
       throws StoreException {
-    this.tokenBridges = new HashMap<>();
-    tokenBridges.forEach(
-        (chain, bridge) -> this.tokenBridges.put(chain, Bytes.wrap(bridge.toBytes())));
+    tokenBridges.forEach(this.tokenBridges::add);
     this.database = database;
     this.metrics = metrics;
     this.queueMessagesMax = limits.indexQueueMessagesMax();
     this.table = new MessageTable(database, metrics, limits.messagesMax());
-    this.search = new MessageSearch(database, limits.searchScanMax());
+    this.search = new MessageSearch(database, limits.searchScanMax(), this.tokenBridges);
     this.thread =
         new DrainingThread<>("mallard-index", queue::isEmpty, this::takeUpdates, this::write);
   }
@@ -85,12 +83,46 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
       long epoch,
       List<OutboxEntry> entries,
       List<Hash32> transactions) {
-    enqueue(
-        MessageUpdate.of(stream, sequence, epoch, entries, transactions, tokenBridgeOf(stream)));
+    MessageUpdate.Entries added =
+        MessageUpdate.of(
+            stream,
+            sequence,
+            epoch,
+            entries,
+            transactions,
+            sender -> tokenBridges.mayBeTransfer(stream, sender));
+    enqueue(added);
+    added.messages().forEach(this::reportTicket);
   }
 
-  private Bytes tokenBridgeOf(StreamId stream) {
-    return tokenBridges.getOrDefault(stream.source(), Bytes.EMPTY);
+  @Override
+  public void expectTokenBridge(RsmId chain) {
+    tokenBridges.expect(chain);
+  }
+
+  @Override
+  public void onTokenBridge(RsmId chain, BridgeAddress bridge) {
+    tokenBridges.add(chain, bridge);
+  }
+
+  @Override
+  public void setTicketListener(Consumer<MessageRecord> listener) {
+    ticketListener = listener;
+  }
+
+  private void reportTicket(MessageRecord message) {
+    if (tokenBridges.confirmed(message).ticket().isPresent()
+        && message.accounts().sender().isEmpty()) {
+      ticketListener.accept(message);
+    }
+  }
+
+  @Override
+  public void onAccounts(StreamId stream, long index, TransferAccounts accounts) {
+    enqueueNote(stream, StageTable.REFUND_ACCOUNT, StageRange.note(index, accounts.refundTo()));
+    if (!accounts.sender().isEmpty()) {
+      enqueueNote(stream, StageTable.SENDER_ACCOUNT, StageRange.note(index, accounts.sender()));
+    }
   }
 
   @Override
@@ -168,7 +200,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public void onUnfinalized(List<UnfinalEntries> blocks) {
-    changeListener.accept(unfinalized.replace(blocks, this::tokenBridgeOf));
+    changeListener.accept(unfinalized.replace(blocks, tokenBridges::of));
   }
 
   @Override
@@ -200,6 +232,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   public Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
     Optional<MessageRecord> kept = search.find(stream, index);
     kept.ifPresent(readListener);
+    kept.ifPresent(this::reportTicket);
     return kept.isPresent()
         ? kept
         : unfinalized.newestFirst().stream()
@@ -209,8 +242,11 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public Page search(MessageQuery query) throws StoreException {
-    return search.search(
-        query, unfinalized.newestFirst().stream().filter(query::matchesUnfinalized).toList());
+    Page page =
+        search.search(
+            query, unfinalized.newestFirst().stream().filter(query::matchesUnfinalized).toList());
+    page.messages().forEach(this::reportTicket);
+    return page;
   }
 
   /**

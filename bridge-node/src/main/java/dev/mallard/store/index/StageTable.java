@@ -50,8 +50,17 @@ final class StageTable {
    */
   static final int UNHANDLED_RESPONSE = 15;
 
+  /**
+   * The kinds of the {@link TransferAccounts}. They are no part of a message's record, so that
+   * earlier releases can read that.
+   */
+  static final int SENDER_ACCOUNT = 16;
+
+  static final int RECIPIENT_ACCOUNT = 17;
+  static final int REFUND_ACCOUNT = 18;
+
   /** The number of record kinds, which are numbered from 1. */
-  static final int KINDS = UNHANDLED_RESPONSE;
+  static final int KINDS = REFUND_ACCOUNT;
 
   /** The maximum number of records that one scan loads into the cache. */
   private static final int CHUNK = 64;
@@ -176,5 +185,22 @@ final class StageTable {
   /** Decodes a row of {@link IndexColumns#STAGE}. */
   StageRange decode(RecordStore.Row row) throws StoreException {
     return IndexColumns.STAGE.decode(database, row).range();
+  }
+
+  TransferAccounts accounts(MessageRecord message) throws StoreException {
+    boolean hasAny =
+        message.transfer().isPresent()
+            && (message.ticket().isPresent()
+                || TransferAccounts.isApplication(message.recipient()));
+    return hasAny
+        ? new TransferAccounts(
+            note(message, SENDER_ACCOUNT),
+            note(message, RECIPIENT_ACCOUNT),
+            note(message, REFUND_ACCOUNT))
+        : TransferAccounts.NONE;
+  }
+
+  private Bytes note(MessageRecord message, int kind) throws StoreException {
+    return find(message.stream(), kind, message.index()).map(StageRange::note).orElse(Bytes.EMPTY);
   }
 }

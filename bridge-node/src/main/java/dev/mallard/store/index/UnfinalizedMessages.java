@@ -54,7 +54,8 @@ final class UnfinalizedMessages {
 
   private static List<MessageRecord> messagesOf(UnfinalEntries sent, Bytes tokenBridge) {
     MessageOutcome status = MessageOutcome.reached(Map.of(MessageStage.SENT, sent.millis()));
-    return MessageUpdate.of(sent.stream(), 0, 0, sent.entries(), sent.transactions(), tokenBridge)
+    return MessageUpdate.of(
+            sent.stream(), 0, 0, sent.entries(), sent.transactions(), tokenBridge::equals)
         .messages()
         .stream()
         .map(message -> message.with(message.sourceTransaction(), status))

@@ -209,7 +209,8 @@ class MessageIndexTest {
                 Map.of(
                     MessageStage.SENT, 1_000L,
                     MessageStage.QUACKED, 4_000L,
-                    MessageStage.RECEIPT, 9_000L))),
+                    MessageStage.RECEIPT, 9_000L)),
+            TransferAccounts.NONE),
         first);
     assertEquals(
         Map.of(MessageStage.SENT, 1_000L, MessageStage.QUACKED, 4_000L),

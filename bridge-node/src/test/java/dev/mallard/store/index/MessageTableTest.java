@@ -67,7 +67,7 @@ class MessageTableTest {
     Bytes sender = Bytes.wrap(StoreFixtures.address(index % 7 == 0 ? index : 1).toBytes());
     OutboxEntry entry = new OutboxEntry(index, sender, sender, 0, 0, 0, BigInteger.ZERO, sender);
     return MessageUpdate.of(
-        stream, index, 1, List.of(entry), List.of(StoreFixtures.hash(index)), Bytes.EMPTY);
+        stream, index, 1, List.of(entry), List.of(StoreFixtures.hash(index)), _ -> false);
   }
 
   /** Returns the sorted keys of the messages that a column family refers to. */

@@ -61,7 +61,8 @@ public final class StoreRecordFuzzer {
             9,
             Optional.empty(),
             transaction,
-            MessageOutcome.UNKNOWN);
+            MessageOutcome.UNKNOWN,
+            TransferAccounts.NONE);
     StoreWrite.Outbound outbound =
         new StoreWrite.Outbound(StoreFixtures.header(OUT, 1), StoreFixtures.body(1, 8));
     return List.of(

@@ -15,11 +15,13 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.TestPeer;
+import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +66,57 @@ abstract class TransferScenario extends RecordedScenario {
         TransferBox.State.REFUNDED, tokens.transfer(TestPeer.ticket(sent)).orElseThrow().state());
     assertEquals(BigInteger.ZERO, tokens.route(algo, RemoteStream.CHAIN).orElseThrow().available());
     assertEquals(List.of(algo), tokens.origins());
+  }
+
+  @Test
+  @Tag("AVM-8")
+  final void delaysAndTheirEndsAreReported() throws Exception {
+    BridgeApps apps = BridgeApps.of(deployment.outbox(), deployment.inbox(), deployment.registry());
+    TokenClient client = new TokenClient(apps.tokenBridge(server.client()));
+    Address owner = new Address(Sha512t256.hash("owner " + deployment.outbox()));
+    Origin algo = Origin.ofAsset(TestBridge.CHAIN, 0);
+    onChain(() -> {
+      sendAlgoTwice(client, owner);
+      bridge.run(client.addSlots(bridge.admin(), RemoteStream.CHAIN, 1));
+      bridge.run(
+          List.of(
+              client.setLimit(
+                  bridge.admin(), algo, RemoteStream.CHAIN, BigInteger.ONE, BigInteger.ONE)));
+    });
+    OutboxEntry sent = views.readAll().entries().getFirst();
+    remote.message(
+        ShortAddresses.ofApplication(client.id()),
+        170_000,
+        OutboxEntry.RECEIPT,
+        TestPeer.payload(algo, BigInteger.valueOf(AMOUNT), owner));
+    remote.system(SystemPayloads.failure(sent, "no"));
+    submissions.mined(remote.delivery(1, 2));
+    assertEquals(2, views.outcomesAfter(startRound).size());
+
+    onChain(() ->
+        bridge.run(
+            List.of(
+                client.cancel(bridge.admin(), Tickets.ofArrival(RemoteStream.CHAIN, 1)),
+                client.setLimit(
+                    bridge.admin(), algo, RemoteStream.CHAIN, BigInteger.ZERO, BigInteger.ZERO),
+                client.release(bridge.admin(), TestPeer.ticket(sent), owner))));
+
+    Map<Long, String> histories = new LinkedHashMap<>();
+    for (InboxEvent event : views.eventsAfter(startRound)) {
+      if (event instanceof InboxEvent.TransferDelayed delayed) {
+        histories.put(
+            delayed.delay().id(),
+            (delayed.isRefund() ? "refund " : "arrival ")
+                + delayed.index()
+                + " "
+                + delayed.delay().state());
+      } else if (event instanceof InboxEvent.DelayEnded ended) {
+        histories.merge(ended.id(), " " + ended.end(), String::concat);
+      }
+    }
+    assertEquals(
+        List.of("arrival 1 LIMIT CANCELLED", "refund 1 LIMIT RELEASED"),
+        List.copyOf(histories.values()));
   }
 
   private void sendAlgoTwice(TokenClient client, Address refundTo) throws IOException {

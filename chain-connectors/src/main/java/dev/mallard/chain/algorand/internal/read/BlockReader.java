@@ -22,6 +22,7 @@ public final class BlockReader {
   private final NavigableMap<Long, BridgeBlock> recent = new TreeMap<>();
   private final Object following = new Object();
   private @Nullable BlockHead head;
+  private volatile long tokenBridge;
 
   public BlockReader(AlgodPool pool, BridgeApps apps) {
     this.pool = pool;
@@ -49,6 +50,14 @@ public final class BlockReader {
   /** Returns a block that algod should still have. */
   public BridgeBlock get(long round) throws ChainUnavailableException {
     return find(round).orElseThrow(() -> pool.unavailable("no algod has block " + round));
+  }
+
+  /** Returns the TokenBridge's id, which never changes once it is set. */
+  long tokenBridge() throws ChainUnavailableException {
+    if (tokenBridge == 0) {
+      tokenBridge = pool.call(apps::tokenBridge);
+    }
+    return tokenBridge;
   }
 
   private BlockHead follow(Algod algod, Optional<BlockHead> known, long round) throws IOException {

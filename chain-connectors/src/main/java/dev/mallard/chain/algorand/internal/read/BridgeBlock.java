@@ -21,7 +21,8 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param hasBridgeCalls whether any of them was called, so that their state may have changed
  */
-public record BridgeBlock(BlockHead head, boolean hasBridgeCalls, List<Logged> events) {
+public record BridgeBlock(
+    BlockHead head, boolean hasBridgeCalls, List<Logged> events, List<PayoutLog> payouts) {
   /** An event, with the id, sender and arguments of the top-level transaction that caused it. */
   public record Logged(Hash32 transaction, Address sender, List<Bytes> arguments, AppEvent event) {}
 
@@ -45,7 +46,8 @@ public record BridgeBlock(BlockHead head, boolean hasBridgeCalls, List<Logged> e
         block.transactions().stream()
             .flatMap(top -> top.transaction().tree())
             .anyMatch(call -> apps.program(call.applicationId()).isPresent()),
-        List.copyOf(events));
+        List.copyOf(events),
+        block.transactions().stream().flatMap(top -> PayoutLog.in(top, apps)).toList());
   }
 
   long round() {

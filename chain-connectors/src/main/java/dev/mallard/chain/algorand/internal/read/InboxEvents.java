@@ -44,6 +44,10 @@ public final class InboxEvents {
     List<InboxEvent> events = new ArrayList<>();
     for (long round = from; round <= to; round++) {
       BridgeBlock block = blocks.get(round);
+      // Delays come first, so that a delayed transfer never shows as paid.
+      for (PayoutLog log : block.payouts()) {
+        log.translate(blocks.tokenBridge(), remote, block).ifPresent(events::add);
+      }
       block.events().forEach(logged -> events.addAll(translate(remote, block.head(), logged)));
     }
     return events;

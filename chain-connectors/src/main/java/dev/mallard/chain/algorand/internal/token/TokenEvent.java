@@ -56,7 +56,8 @@ public sealed interface TokenEvent {
         .toList();
   }
 
-  private static Optional<TokenEvent> decode(Bytes log) {
+  /** Decodes a log of a TokenBridge. */
+  static Optional<TokenEvent> decode(Bytes log) {
     return decode(
             SENT,
             log,

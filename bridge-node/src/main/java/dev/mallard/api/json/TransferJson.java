@@ -1,0 +1,96 @@
+package dev.mallard.api.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.guide.BridgeTraits;
+import dev.mallard.guide.ChainTraits;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.TransferAccounts;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/** A token transfer, as the OpenAPI schema {@code Transfer} defines it. */
+public record TransferJson(
+    Token token,
+    BigInteger amount,
+    BridgeAddress sender,
+    BridgeAddress recipient,
+    BridgeAddress refundTo,
+    boolean hasCall,
+    Optional<Delay> waits,
+    Optional<BridgeAddress> ticket,
+    Optional<Display> display) {
+  record Token(long homeChain, BridgeAddress homeToken) {}
+
+  record Delay(
+      RsmId chain,
+      Optional<String> until,
+      Optional<Long> untilMillis,
+      String why,
+      String id,
+      Optional<BridgeAddress> payout,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isUnpayable) {}
+
+  record Display(Optional<String> sender, Optional<String> recipient, Optional<String> refundTo) {}
+
+  /** Describes a transfer without its delay. */
+  public static TransferJson of(
+      TokenTransfer transfer,
+      TransferAccounts accounts,
+      ChainTraits source,
+      ChainTraits destination) {
+    Optional<String> sender = source.longAccount(accounts.sender());
+    Optional<String> owner = source.longAccount(accounts.refundTo());
+    Optional<String> recipient =
+        destination
+            .longAccount(accounts.recipient())
+            .filter(text ->
+                destination
+                    .notation()
+                    .parseAddress(text)
+                    .equals(Optional.of(transfer.recipient())));
+    return new TransferJson(
+        new Token(transfer.homeChain(), transfer.homeToken()),
+        transfer.amount(),
+        sender.flatMap(source.notation()::parseAddress).orElse(transfer.sender()),
+        transfer.recipient(),
+        owner.flatMap(source.notation()::parseAddress).orElse(transfer.refundTo()),
+        transfer.hasCall() && !destination.hasLongAccounts(),
+        Optional.empty(),
+        Optional.of(transfer.refundTo()).filter(_ -> source.hasLongAccounts()),
+        sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
+  }
+
+  /** Adds the message's open delay, if it has one. */
+  TransferJson withDelay(MessageRecord message, BridgeTraits traits) {
+    Optional<Delay> open =
+        message.delayedOn().map(chain -> delay(message, chain, traits.of(chain)));
+    return new TransferJson(
+        token, amount, sender, recipient, refundTo, hasCall, open, ticket, display);
+  }
+
+  private Delay delay(MessageRecord message, RsmId chain, ChainTraits traits) {
+    TransferDelay delay = message.status().delay().orElseThrow();
+    Optional<Long> until = Json.unlessZero(delay.untilMillis());
+    return new Delay(
+        chain,
+        until.map(Json::timeOfMillis),
+        until,
+        Json.word(delay.state()),
+        Long.toString(delay.id()),
+        chain.equals(message.stream().source())
+            ? ticket
+            : traits.payoutName(new MessageId(message.stream(), message.index())),
+        delay.state() == TransferDelay.State.PAUSE && !traits.pauseDelaysPayouts());
+  }
+
+  boolean involves(BridgeAddress account) {
+    return List.of(sender, recipient, refundTo).contains(account)
+        || ticket.filter(name -> TransferAccounts.isTicketOf(name, account)).isPresent();
+  }
+}

@@ -1,0 +1,169 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.family.node.TransferFeed;
+import dev.mallard.limit.BoundedMap;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.TransferAccounts;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Completes the message index from the records of one chain's TokenBridge, on its own thread, so
+ * that no request waits for a chain. It finds the TokenBridge, the accounts behind tickets, and the
+ * ends of local delays whose blocks were pruned before the node read them.
+ */
+final class TransferWatch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TransferWatch.class);
+
+  /** A ticket that is displaced is offered again when a client reads its message ([G-4]). */
+  private static final int TICKETS_MAX = 1_024;
+
+  private static final int LOOKUPS_PER_POLL = 10;
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration RETRY = Duration.ofSeconds(5);
+  private static final int POLLS_PER_CHECK = 120;
+
+  private final RsmId chain;
+  private final TransferFeed feed;
+  private final MessageIndex index;
+  private final List<StreamId> checked;
+  private final Map<MessageId, MessageRecord> wanted = BoundedMap.fifo(TICKETS_MAX);
+
+  /**
+   * The source transaction with which each ticket was looked up. Only another one can reveal more.
+   */
+  private final Map<MessageId, Optional<Hash32>> done = BoundedMap.fifo(TICKETS_MAX);
+
+  private final Semaphore stop = new Semaphore(0);
+  private boolean isBridgeKnown;
+  private long polls;
+
+  /**
+   * Creates a watch without sending a request.
+   *
+   * @param checked the streams whose delays are checked. A remote chain's delays come from a quorum
+   *     of its nodes instead
+   */
+  TransferWatch(RsmId chain, TransferFeed feed, MessageIndex index, List<StreamId> checked) {
+    this.chain = chain;
+    this.feed = feed;
+    this.index = index;
+    this.checked = List.copyOf(checked);
+  }
+
+  /** Creates a watch for each feed. Call this before any message is indexed. */
+  static List<TransferWatch> attach(
+      Map<RsmId, TransferFeed> feeds, MessageIndex index, RsmId local, List<StreamId> streams) {
+    List<TransferWatch> watches = new ArrayList<>();
+    feeds.forEach((chain, feed) -> {
+      index.expectTokenBridge(chain);
+      watches.add(new TransferWatch(chain, feed, index, chain.equals(local) ? streams : List.of()));
+    });
+    index.setTicketListener(message -> watches.forEach(watch -> watch.offer(message)));
+    return watches;
+  }
+
+  void start() {
+    Thread.ofPlatform().daemon().name("transfers-" + chain).start(this::run);
+  }
+
+  private void run() {
+    try {
+      Duration pause;
+      do {
+        pause = poll() ? POLL : RETRY;
+      } while (!stop.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Does the work that is due, and returns whether all reads succeeded. */
+  boolean poll() {
+    try {
+      if (!isBridgeKnown) {
+        index.onTokenBridge(chain, feed.tokenBridge());
+        isBridgeKnown = true;
+      }
+      if (polls++ % POLLS_PER_CHECK == 0) {
+        for (StreamId stream : checked) {
+          checkDelays(stream);
+        }
+      }
+      for (MessageRecord message : take()) {
+        lookUp(message);
+      }
+      return true;
+    } catch (IOException | RuntimeException failed) {
+      LOG.debug("chain {}: its transfer records could not be read: {}", chain, failed.getMessage());
+      return false;
+    }
+  }
+
+  private synchronized void offer(MessageRecord message) {
+    MessageId id = new MessageId(message.stream(), message.index());
+    if (id.stream().source().equals(chain) && !message.sourceTransaction().equals(done.get(id))) {
+      wanted.put(id, message);
+    }
+  }
+
+  private synchronized List<MessageRecord> take() {
+    List<MessageRecord> taken = wanted.values().stream().limit(LOOKUPS_PER_POLL).toList();
+    taken.forEach(message -> wanted.remove(new MessageId(message.stream(), message.index())));
+    return taken;
+  }
+
+  private void lookUp(MessageRecord message) throws IOException {
+    MessageId id = new MessageId(message.stream(), message.index());
+    Optional<TransferAccounts> found =
+        feed.accounts(id, message.ticket().orElseThrow(), message.sourceTransaction());
+    if (found.isPresent()) {
+      index.onAccounts(id.stream(), id.index(), found.get());
+      synchronized (this) {
+        done.put(id, message.sourceTransaction());
+      }
+    }
+  }
+
+  private void checkDelays(StreamId stream) throws IOException {
+    for (Map.Entry<Long, TransferDelay> open :
+        index.delayed(stream, /* isFinal= */ true).entrySet()) {
+      long number = open.getKey();
+      Optional<MessageRecord> message =
+          index.find(stream, number).filter(found -> found.transfer().isPresent());
+      List<EntryFact> facts = index.facts(stream, number);
+      if (message.isPresent() && !facts.isEmpty()) {
+        feed.delay(message.get(), Instant.ofEpochSecond(facts.getFirst().seconds()))
+            // Nodes must report the same time, however they learned of the end.
+            .map(now -> now.isOpen() ? now : open.getValue().ended(now.state()))
+            .filter(now -> !now.equals(open.getValue()))
+            .ifPresent(now -> {
+              index.onDelay(stream, number, now, /* isFinal= */ false);
+              index.onDelay(stream, number, now, /* isFinal= */ true);
+            });
+      }
+    }
+  }
+
+  /** Stops without waiting for a read in progress. */
+  @Override
+  public void close() {
+    stop.release();
+  }
+}

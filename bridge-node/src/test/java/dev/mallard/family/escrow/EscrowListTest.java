@@ -1,0 +1,120 @@
+package dev.mallard.family.escrow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.guide.BridgeDirectory;
+import dev.mallard.guide.BridgeDirectory.Asset;
+import dev.mallard.guide.BridgeDirectory.ChainAddress;
+import dev.mallard.guide.BridgeDirectory.Token;
+import dev.mallard.guide.EscrowCover;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests a connection between native tokens of 6 and 18 decimals, where one is worth ten of the
+ * other.
+ */
+final class EscrowListTest {
+  private static final RsmId SMALL = new RsmId(6);
+  private static final RsmId LARGE = new RsmId(18);
+  private static final ChainAddress HOME = new ChainAddress(SMALL, BridgeAddress.ZERO);
+  private static final ChainAddress OTHER = new ChainAddress(LARGE, BridgeAddress.ZERO);
+  private static final List<Asset> ASSETS = List.of(new Asset(SMALL, "0", 6));
+
+  /** Holds 20 native tokens. Its quorum is 3, of which 1 is slashed. Its id is its decimals. */
+  private record Chain(RsmId id) implements EscrowView {
+    @Override
+    public int decimals() {
+      return (int) id.value();
+    }
+
+    @Override
+    public Optional<Trusted> trusted(RsmId remote) {
+      return Optional.of(new Trusted(BigInteger.ONE, List.of(), units(3, remote)));
+    }
+
+    @Override
+    public boolean hasStakingModule() {
+      return false;
+    }
+
+    @Override
+    public Optional<List<Member>> members(BigInteger epoch) {
+      return Optional.of(List.of());
+    }
+
+    @Override
+    public BigInteger slashed(Trusted set) {
+      return units(1, id);
+    }
+
+    @Override
+    public boolean takesReports(RsmId remote) {
+      return true;
+    }
+
+    @Override
+    public BigInteger priceCentre(RsmId remote) {
+      return id.equals(SMALL) ? BigInteger.TEN : BigInteger.ONE;
+    }
+
+    @Override
+    public List<BigInteger> destinations() {
+      return List.of(BigInteger.valueOf((id.equals(SMALL) ? LARGE : SMALL).value()));
+    }
+
+    @Override
+    public List<BigInteger> escrow(List<BridgeAddress> tokens, RsmId remote) {
+      return List.of(units(20, id));
+    }
+  }
+
+  private static BigInteger units(long whole, RsmId chain) {
+    return BigInteger.valueOf(whole).multiply(BigInteger.TEN.pow((int) chain.value()));
+  }
+
+  @Test
+  void escrowAndStakeAreComparedInOneUnit() {
+    List<Token> tokens =
+        List.of(
+            new Token("A", "A", 6, HOME, List.of(), ASSETS),
+            new Token("E", "E", 18, OTHER, List.of(OTHER)));
+    List<EscrowCover> covers =
+        new EscrowList(
+                List.of(SMALL, LARGE),
+                Chain::new,
+                new BridgeDirectory(List.of(), tokens, true, Map.of()))
+            .read()
+            .connections();
+
+    assertEquals(
+        List.of(
+            new EscrowCover.Holding(
+                BridgeAddress.ZERO, "A", 6, units(20, SMALL), Optional.of("0"))),
+        covers.getFirst().escrow());
+    covers.forEach(cover -> assertEquals(Optional.of(units(2, LARGE)), cover.slashableStake()));
+    var comparisons = covers.stream().map(cover -> cover.comparison().orElseThrow()).toList();
+    assertEquals(
+        List.of(units(2, LARGE), units(200, LARGE)),
+        comparisons.stream().map(EscrowCover.Comparison::escrowValue).toList());
+    assertEquals(
+        List.of(true, false), comparisons.stream().map(EscrowCover.Comparison::isCovered).toList());
+  }
+
+  @Test
+  void aTokenIsNamedByItsOriginUnlessThatIsDestroyed() {
+    Token wrapped = new Token("W", "Wrapped", 6, HOME, List.of(OTHER));
+    Token original = new Token("A", "Asset", 6, HOME, List.of(), ASSETS);
+    Token destroyed = new Token("", "", 0, HOME, List.of(), List.of(new Asset(SMALL, "0", 0)));
+
+    assertEquals(new Token("A", "Asset", 6, HOME, List.of(OTHER), ASSETS), wrapped.join(original));
+    assertEquals(wrapped.join(original), original.join(wrapped));
+    assertEquals(
+        new Token("W", "Wrapped", 6, HOME, List.of(OTHER), ASSETS), destroyed.join(wrapped));
+  }
+}

@@ -1,0 +1,25 @@
+package dev.mallard.chain.algorand.internal.token;
+
+import dev.mallard.chain.TransferDelay;
+import java.util.concurrent.TimeUnit;
+
+/** Describes the TokenBridge's waiting payouts as the node tracks them. */
+public final class PayoutDelays {
+  /** The last second of the year 9999. Peers refuse later times. */
+  private static final long SECONDS_MAX = 253_402_300_799L;
+
+  private PayoutDelays() {}
+
+  /** Returns a number that is unique among the payouts of one connection. */
+  public static long id(long index, boolean isRefund) {
+    return 2 * index + (isRefund ? 1 : 0);
+  }
+
+  /** Returns an open delay. Without a time, it is a refund that could not be paid. */
+  public static TransferDelay of(long index, boolean isRefund, long readyAt) {
+    return new TransferDelay(
+        id(index, isRefund),
+        readyAt == 0 ? TransferDelay.State.PAUSE : TransferDelay.State.LIMIT,
+        TimeUnit.SECONDS.toMillis(readyAt < 0 ? SECONDS_MAX : Math.min(readyAt, SECONDS_MAX)));
+  }
+}

@@ -1,0 +1,55 @@
+package dev.mallard.chain.algorand.internal.read;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.algorand.internal.token.TokenEvent;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Test;
+
+final class PayoutLogTest {
+  private static final long BRIDGE = 7;
+  private static final RsmId REMOTE = new RsmId(2);
+  private static final BridgeBlock BLOCK =
+      new BridgeBlock(
+          new BlockHead(new BlockRef(1, Hash32.ZERO), Hash32.ZERO, 1), true, List.of(), List.of());
+
+  private static Bytes delayed(long chain, boolean isRefund) {
+    return Bytes.concatenate(
+        TokenEvent.DELAYED.selector(),
+        Bytes.ofUnsignedLong(chain),
+        Bytes.ofUnsignedLong(1),
+        Bytes.of(isRefund ? 0x80 : 0),
+        Bytes.repeat((byte) -1, 28));
+  }
+
+  private static Optional<InboxEvent> event(long application, Bytes log) {
+    return new PayoutLog(Hash32.ZERO, application, log).translate(BRIDGE, REMOTE, BLOCK);
+  }
+
+  @Test
+  void theLongestWaitEndsAtATimeThatPeersAccept() {
+    var delayed = (InboxEvent.TransferDelayed) event(BRIDGE, delayed(2, false)).orElseThrow();
+    assertEquals(
+        Instant.parse("9999-12-31T23:59:59Z").toEpochMilli(), delayed.delay().untilMillis());
+  }
+
+  @Test
+  void otherApplicationsAndConnectionsAreIgnored() {
+    assertEquals(Optional.empty(), event(BRIDGE + 1, delayed(2, false)));
+    assertEquals(Optional.empty(), event(BRIDGE + 1, TokenEvent.DELAYED.selector()));
+    assertEquals(Optional.empty(), event(BRIDGE, delayed(3, false)));
+  }
+
+  @Test
+  void theRefundOfAClaimDoesNotReplaceTheCancellation() {
+    assertEquals(Optional.empty(), event(BRIDGE, delayed(2, true)));
+  }
+}
