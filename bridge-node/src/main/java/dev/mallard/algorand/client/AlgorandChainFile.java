@@ -1,5 +1,6 @@
 package dev.mallard.algorand.client;
 
+import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandOptions;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Algod;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes32;
+import org.apache.tuweni.toml.TomlArray;
 
 /**
  * The chain file of an Algorand network. It is not trusted: {@link AlgorandChain#connect} verifies
@@ -38,7 +40,8 @@ public record AlgorandChainFile(
     Bytes32 genesisHash,
     BridgeApps apps,
     long deploymentBlock,
-    ChainListing listing)
+    ChainListing listing,
+    List<BridgeAddress> tokens)
     implements ChainDescriptor {
   private static final Set<String> KEYS =
       Stream.concat(
@@ -51,15 +54,28 @@ public record AlgorandChainFile(
                   "outbox-app",
                   "inbox-app",
                   "registry-app",
-                  "deployment-block"),
+                  "deployment-block",
+                  "tokens"),
               ChainListing.KEYS.stream())
           .collect(Collectors.toUnmodifiableSet());
   private static final String APPLICATION = "use the application id from `mallard deploy`";
 
   public AlgorandChainFile {
+    tokens = tokens.stream().distinct().toList();
     listing =
         listing.withPublicRpc(
             listing.publicRpc().filter(url -> !url.equals(Urls.withoutSecrets(rpc))));
+  }
+
+  /** Describes a deployment that lists no assets. */
+  public AlgorandChainFile(
+      RsmId id,
+      URI rpc,
+      Bytes32 genesisHash,
+      BridgeApps apps,
+      long deploymentBlock,
+      ChainListing listing) {
+    this(id, rpc, genesisHash, apps, deploymentBlock, listing, List.of());
   }
 
   /**
@@ -116,6 +132,7 @@ public record AlgorandChainFile(
     Optional<Long> registry = fields.positive("registry-app", APPLICATION);
     Optional<Long> round = fields.number("deployment-block", 0, Long.MAX_VALUE);
     ChainListing listing = ChainListing.read(fields);
+    List<BridgeAddress> tokens = parseTokens(fields);
     fields.noteUnknownKeys(KEYS);
     if (Stream.of(id, rpc, genesis, outbox, inbox, registry, round).anyMatch(Optional::isEmpty)) {
       return Optional.empty();
@@ -127,7 +144,21 @@ public record AlgorandChainFile(
             genesis.orElseThrow(),
             BridgeApps.of(outbox.orElseThrow(), inbox.orElseThrow(), registry.orElseThrow()),
             round.orElseThrow(),
-            listing));
+            listing,
+            tokens));
+  }
+
+  private static List<BridgeAddress> parseTokens(TomlFields fields) {
+    if (fields.raw("tokens").orElse(null) instanceof TomlArray array
+        && array.toList().stream().allMatch(entry -> entry instanceof Long asset && asset > 0)) {
+      return array.toList().stream()
+          .map(asset -> ShortAddresses.ofApplication((Long) asset))
+          .toList();
+    }
+    if (fields.has("tokens")) {
+      fields.note("tokens", "write a list of asset ids, without quotes: [31566704]");
+    }
+    return List.of();
   }
 
   @Override
@@ -152,7 +183,7 @@ public record AlgorandChainFile(
 
   @Override
   public AlgorandChainFile withRpc(URI otherRpc) {
-    return new AlgorandChainFile(id, otherRpc, genesisHash, apps, deploymentBlock, listing);
+    return new AlgorandChainFile(id, otherRpc, genesisHash, apps, deploymentBlock, listing, tokens);
   }
 
   @Override
@@ -162,7 +193,19 @@ public record AlgorandChainFile(
 
   /** Returns a copy with other public details. */
   public AlgorandChainFile with(ChainListing other) {
-    return new AlgorandChainFile(id, rpc, genesisHash, apps, deploymentBlock, other);
+    return new AlgorandChainFile(id, rpc, genesisHash, apps, deploymentBlock, other, tokens);
+  }
+
+  /** Returns a copy with the given assets added. */
+  public AlgorandChainFile withTokens(List<BridgeAddress> more) {
+    return new AlgorandChainFile(
+        id,
+        rpc,
+        genesisHash,
+        apps,
+        deploymentBlock,
+        listing,
+        Stream.concat(tokens.stream(), more.stream()).toList());
   }
 
   @Override
@@ -193,6 +236,11 @@ public record AlgorandChainFile(
             apps.inbox().id(),
             apps.registry().id(),
             deploymentBlock)
+        + (tokens.isEmpty()
+            ? ""
+            : "# Assets that `mallard connect` registers, in addition to ALGO.\ntokens = "
+                + tokens.stream().map(new AlgorandNotation()::address).toList()
+                + "\n")
         + (listed.isEmpty() ? "" : "# What wallets and the web UI show.\n" + listed);
   }
 

@@ -2,6 +2,7 @@ package dev.mallard.algorand.connect;
 
 import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.token.AlgorandTokenAdmin;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -10,11 +11,10 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
-import dev.mallard.family.connect.Dialog;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.connect.Stages;
-import dev.mallard.family.connect.TokenLink;
+import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
@@ -147,9 +147,8 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
   }
 
   @Override
-  public Optional<TokenLink> tokensWith(
-      ConnectionSide other, TokenLink.Limits limits, Dialog dialog) {
-    return Optional.empty();
+  public TokenAdmin tokens() throws IOException {
+    return new AlgorandTokenAdmin(view.tokens(), wallet);
   }
 
   @Override

@@ -5,7 +5,7 @@ import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.Connections;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 
 /** Algorand's operations for connecting a chain to another. */
@@ -16,7 +16,7 @@ public final class AlgorandConnections implements Connections {
   }
 
   @Override
-  public ConnectionSide open(ChainDescriptor chain, BridgeKey key) throws IOException {
+  public ConnectionSide open(ChainDescriptor chain, AccountKey key) throws IOException {
     AlgorandView view = view(chain);
     return new AlgorandConnectionSide(view, view.chain().wallet(key));
   }

@@ -2,6 +2,7 @@ package dev.mallard.algorand.connect;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.AlgorandNotation;
@@ -40,7 +41,10 @@ import java.util.Optional;
 /** Reads an Algorand deployment's side of its connections. Every block of Algorand is final. */
 public record AlgorandView(AlgorandChain chain) implements ChainView {
   private static final int DESTINATIONS_MAX = 14;
-  private static final long BACKLOG_MESSAGES_MAX = 4_000;
+
+  /** Eight segments of 500 messages, and as many again for exits under a notice ([AVM-6]). */
+  private static final long BACKLOG_MESSAGES_MAX = 2 * 4_000;
+
   private static final Duration USUAL_CAP = Duration.ofDays(31);
 
   @Override
@@ -255,13 +259,17 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
   }
 
   @Override
-  public Optional<BridgeAddress> tokenBridge() {
-    return Optional.empty();
+  public BridgeAddress tokenBridge() throws IOException {
+    return tokens().bridge();
   }
 
   @Override
-  public BridgeAddress boundBridge(RsmId remote) {
-    return BridgeAddress.ZERO;
+  public BridgeAddress boundBridge(RsmId remote) throws IOException {
+    return tokens().peer(remote).orElse(BridgeAddress.ZERO);
+  }
+
+  AlgorandTokenView tokens() throws IOException {
+    return new AlgorandTokenView(chain, chain.tokens());
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.config.input.Urls;
 import dev.mallard.family.deploy.Assessment;
@@ -14,6 +15,7 @@ import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
 import dev.mallard.family.deploy.RuleText;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -31,6 +33,13 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     report.warnings().forEach(warning -> feedback.println("Warning: " + warning + "."));
     if (!report.problems().isEmpty()) {
       throw new IOException(String.join("; ", report.problems()) + ". Nothing was sent");
+    }
+    for (BridgeAddress token : request.tokens()) {
+      long asset = ShortAddresses.applicationId(token).orElseThrow();
+      if (node.algod().asset(asset).isEmpty()) {
+        throw new IOException(
+            "--token " + asset + " is no asset of this network. Nothing was sent");
+      }
     }
   }
 
@@ -70,7 +79,7 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
         DeploySettings.describeSafeguards(settings),
         notes,
         Optional.empty(),
-        deployment.plan(created, request.rpc(), request.listing()));
+        deployment.plan(created, request.rpc(), request.listing(), request.tokens()));
   }
 
   private static List<String> describeEarlierRuns(CreatedApps created) {
@@ -98,12 +107,20 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     DeploySettings.requireUnchanged(settings, DeploySettings.apply(request, settings));
     AlgorandChainFile withRpc =
         request.isRpcPrivate() ? existing.withPrivateRpc(request.rpc()) : existing;
-    AlgorandChainFile file = withRpc.with(request.listing().over(withRpc.listing()));
+    AlgorandChainFile file =
+        withRpc.with(request.listing().over(withRpc.listing())).withTokens(request.tokens());
+    List<String> notes = new ArrayList<>();
+    request.describePrivateRpc(file.rpc(), file.publicRpc()).ifPresent(notes::add);
+    if (!file.tokens().equals(existing.tokens())) {
+      notes.add(
+          request.file()
+              + " lists more assets now: `mallard connect` or `mallard token add` registers them.");
+    }
     return new DeployTarget.Draft(
         file.id(),
         List.of(),
         List.of(),
-        request.describePrivateRpc(file.rpc(), file.publicRpc()).stream().toList(),
+        notes,
         Optional.of(file),
         new AppDeployment(node, key, settings, request.file()).planCompletion(file.apps()));
   }

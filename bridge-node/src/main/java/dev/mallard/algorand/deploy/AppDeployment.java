@@ -23,6 +23,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ public final class AppDeployment {
       DeploySettings.requireUnchanged(deployedSettings(node, file, out), settings);
       plan = deployment.planCompletion(file.apps());
     } else {
-      plan = deployment.plan(deployment.created(), rpc, ChainListing.NONE);
+      plan = deployment.plan(deployment.created(), rpc, ChainListing.NONE, List.of());
     }
     plan.remaining().run(_ -> {});
     return read(out);
@@ -136,7 +137,8 @@ public final class AppDeployment {
   }
 
   /** Plans a deployment that has no chain file yet, given the applications that exist so far. */
-  AlgorandPlan plan(CreatedApps before, URI rpc, ChainListing listing) throws IOException {
+  AlgorandPlan plan(CreatedApps before, URI rpc, ChainListing listing, List<BridgeAddress> tokens)
+      throws IOException {
     Path folder = Objects.requireNonNull(path.toAbsolutePath().getParent());
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw new IOException("cannot write " + path + ": " + folder + " is not a writable folder");
@@ -171,7 +173,7 @@ public final class AppDeployment {
                 () -> {
                   BridgeApps apps = createdSince(before).apps().orElseThrow(AppDeployment::lagging);
                   new AlgorandChainFile(
-                          settings.chain(), rpc, node.genesisHash(), apps, round, listing)
+                          settings.chain(), rpc, node.genesisHash(), apps, round, listing, tokens)
                       .write(path);
                   link(apps);
                 }));

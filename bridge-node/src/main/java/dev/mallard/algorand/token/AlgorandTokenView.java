@@ -5,6 +5,7 @@ import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
@@ -31,8 +32,6 @@ import java.util.Set;
 
 /** Reads Algorand's TokenBridge. An asset's address is its id, padded with zeros. */
 public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) implements TokenView {
-  private static final int NAME_BYTES_MAX = 32;
-  private static final int SYMBOL_BYTES_MAX = 8;
   private static final AlgorandNotation NOTATION = new AlgorandNotation();
 
   public static AlgorandTokenView open(ChainDescriptor file) throws IOException {
@@ -70,6 +69,7 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
   @Override
   public List<BridgeAddress> originals() throws IOException {
     Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
+    tokens.addAll(file().tokens());
     reader.origins().stream()
         .filter(origin -> origin.chain().equals(id()))
         .forEach(origin -> tokens.add(origin.token()));
@@ -166,15 +166,20 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
   }
 
   @Override
+  public OptionalLong freeSlots(RsmId from) throws IOException {
+    return reader.peer(from).stream().mapToLong(PeerBox::freeSlots).findFirst();
+  }
+
+  @Override
   public List<String> issuerWarnings(BridgeAddress token) throws IOException {
     return token.equals(BridgeAddress.ZERO)
         ? List.of()
         : asset(token)
-            .map(AlgorandTokenView::issuerWarnings)
+            .map(asset -> issuerWarnings(asset, reader.client().address()))
             .orElse(List.of("it does not exist, or its manager has destroyed it"));
   }
 
-  static List<String> issuerWarnings(Asset asset) {
+  static List<String> issuerWarnings(Asset asset, Address escrow) {
     List<String> warnings = new ArrayList<>();
     asset
         .clawback()
@@ -199,17 +204,15 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
                     + " can reassign the roles that are set, and destroy the asset while its creator holds all units"));
     if (asset.isFrozenByDefault()) {
       warnings.add(
-          "it is frozen by default: no transfer works until its issuer unfreezes the TokenBridge's account");
+          "it is frozen by default: no transfer works until its issuer unfreezes the TokenBridge's account "
+              + escrow);
     }
     return warnings;
   }
 
   @Override
   public TokenMetadata shorten(TokenMetadata original) {
-    return new TokenMetadata(
-        TokenMetadata.fit(original.name(), NAME_BYTES_MAX),
-        TokenMetadata.fit(original.symbol(), SYMBOL_BYTES_MAX),
-        original.decimals());
+    return WrappedAssets.shorten(original);
   }
 
   @Override

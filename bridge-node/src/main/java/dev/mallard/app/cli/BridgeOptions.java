@@ -128,6 +128,17 @@ public final class BridgeOptions extends CommandSupport {
     List<ChainFile> chains = findChains();
     if (chains.size() < 2) {
       refuseSkipped(_ -> true);
+    }
+    return requireTwo(chains);
+  }
+
+  /** Returns the chains of all families, and fails if there are fewer than two. */
+  public List<ChainDescriptor> descriptors() throws IOException {
+    return requireTwo(findDescriptors());
+  }
+
+  private <T> List<T> requireTwo(List<T> chains) throws IOException {
+    if (chains.size() < 2) {
       refuseLocalNetwork("two chains");
       throw new IOException(
           files.isEmpty()

@@ -7,7 +7,6 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.admin.CouncilCall.Invocation;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
@@ -18,18 +17,20 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ChainCapacity;
-import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.family.Families;
+import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.TrustedSet;
+import dev.mallard.family.register.OriginToken;
 import dev.mallard.family.replace.ReplacementCheck;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -218,17 +219,18 @@ public final class AdminCalls {
       warnings.accept(subject + " is permanent, and was not verified: " + missing.getMessage());
       return;
     }
-    if (!(descriptor instanceof ChainFile file)) {
-      throw onlyEvm(invocation.call().name(), descriptor);
-    }
-    try (DeployedChain remote = DeployedChain.connect(file)) {
-      if (invocation.call().name().equals(REGISTER_WRAPPED)) {
+    Family family = Families.of(descriptor);
+    if (invocation.call().name().equals(REGISTER_WRAPPED)) {
+      try (TokenView remote = family.tokens().open(descriptor)) {
         requireOriginal(invocation, remote, subject);
-        return;
       }
-      requireSame(invocation, List.of(remote.id().toString(), file.bridge().toHex()), subject);
-      ConnectionComparison.requireNoError(ConnectionComparison.compare(local, remote));
-      if (!TrustedSet.areBothValid(new EvmChainView(local), new EvmChainView(remote))) {
+      return;
+    }
+    try (ChainView remote = family.connections().view(descriptor)) {
+      requireSame(
+          invocation, List.of(remote.id().toString(), remote.tokenBridge().toHex()), subject);
+      Comparison.requireNoError(Comparison.compare(new EvmChainView(local), remote));
+      if (!TrustedSet.areBothValid(new EvmChainView(local), remote)) {
         throw new IOException(
             subject
                 + " would allow deposits before both Inboxes trust the other chain's validator"
@@ -237,10 +239,12 @@ public final class AdminCalls {
     }
   }
 
-  private void requireOriginal(Invocation invocation, DeployedChain remote, String subject)
+  private void requireOriginal(Invocation invocation, TokenView remote, String subject)
       throws IOException {
     List<String> arguments = invocation.arguments();
-    OriginToken.read(remote, BridgeAddress.fromHex(arguments.get(1)))
+    OriginToken token = OriginToken.read(remote, BridgeAddress.fromHex(arguments.get(1)));
+    token.warnings().forEach(warnings);
+    token
         .verifyAllowingRename(
             new TokenMetadata(
                 arguments.get(2),

@@ -3,6 +3,7 @@ package dev.mallard.evm.admin;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
+import dev.mallard.chain.EndpointStatus.State;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -10,12 +11,15 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.chain.Change;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.rocksdb.Status;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
@@ -25,39 +29,13 @@ import org.web3j.utils.Numeric;
  * Progress is read from the chain, so the proposer, the approvers and the executor all run the same
  * CLI command.
  */
-public final class AdminChange {
+public final class AdminChange implements Change {
   private final WritableChain deployment;
   private final TokenBridge target;
   private final CouncilCall call;
   private final String data;
   private final Step step;
   private final Optional<AdminChange> prerequisite;
-
-  /** The progress of a change. */
-  public enum State {
-    /** The change has taken effect on chain. */
-    DONE,
-    /** The administrator must make the call, or a validator must propose it. */
-    OPEN,
-    /**
-     * A council proposal exists, but the validators that approve it do not yet hold enough stake.
-     */
-    PROPOSED,
-    /** The proposal is approved, and the council's delay has not yet passed. */
-    APPROVED,
-    /**
-     * The council has approved the proposal and its delay has passed, so any account may execute
-     * it.
-     */
-    READY
-  }
-
-  /**
-   * The progress of a change, with its council proposal if there is one.
-   *
-   * @param next describes who must act next, and how; empty if the change is done
-   */
-  public record Status(State state, OptionalLong proposal, String next) {}
 
   /**
    * Creates a change that calls the TokenBridge.
@@ -111,7 +89,7 @@ public final class AdminChange {
     return new AdminChange(this, earlier);
   }
 
-  /** Returns whether the change has taken effect on chain. */
+  @Override
   public boolean isDone() throws IOException {
     return step.isDone().holds();
   }
@@ -121,19 +99,29 @@ public final class AdminChange {
         "chain " + deployment.id() + " would refuse to " + description() + ": " + reason);
   }
 
-  /** Returns the chain file of the chain on which the call is made. */
+  @Override
   public ChainFile chain() {
     return deployment.file();
   }
 
-  /** Returns a description of the call, with all its values. */
+  @Override
   public String description() {
     return step.description();
   }
 
-  /** Returns the ABI-encoded call data, in hex. */
+  @Override
   public String data() {
     return data;
+  }
+
+  @Override
+  public BridgeAddress target() {
+    return BridgeAddress.fromHex(target.getContractAddress());
+  }
+
+  @Override
+  public TransactionPlan planAsAdmin() {
+    return deployment.plan(List.of(step));
   }
 
   private String admin() throws IOException {
@@ -144,6 +132,7 @@ public final class AdminChange {
    * Returns whether the user's account is the administrator, or a validator on the administering
    * council.
    */
+  @Override
   public boolean hasRole() throws IOException {
     Optional<CouncilClient> council = CouncilClient.at(deployment, admin());
     return council.isPresent()
@@ -158,6 +147,7 @@ public final class AdminChange {
    * @throws IOException if the call would revert; this is not checked while a prerequisite is
    *     pending
    */
+  @Override
   public TransactionPlan plan() throws IOException {
     if (step.isDone().holds()) {
       return deployment.plan(List.of());
@@ -205,7 +195,7 @@ public final class AdminChange {
     return deployment.plan(steps);
   }
 
-  /** Reads the progress of the change from the chain. */
+  @Override
   public Status status() throws IOException {
     if (step.isDone().holds()) {
       return new Status(State.DONE, OptionalLong.empty(), "");

@@ -6,11 +6,9 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.spi.Notation;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
@@ -21,10 +19,11 @@ import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.price.MessageGas;
 import dev.mallard.evm.price.Price;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.Stages;
-import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.register.TokenLink;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -33,30 +32,16 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Plans the transactions of the {@link Stages} by which an EVM chain registers a remote chain. */
 public final class ChainConnection {
   private final WritableChain local;
   private final BigInteger remoteId;
-  private final List<AdminChange> rateLimits;
 
-  /**
-   * Creates a connection that sets no rate limits.
-   *
-   * @param local the chain that registers the other chain
-   */
+  /** Creates the connection by which {@code local} registers the other chain. */
   public ChainConnection(WritableChain local, RsmId other) {
-    this(local, other, List.of());
-  }
-
-  /**
-   * Creates a connection that sets token rate limits as its final steps.
-   *
-   * @param rateLimits the calls that set the rate limits on the local chain
-   */
-  public ChainConnection(WritableChain local, RsmId other, List<AdminChange> rateLimits) {
-    this.rateLimits = List.copyOf(rateLimits);
     this.local = local;
     this.remoteId = BigInteger.valueOf(other.value());
   }
@@ -188,31 +173,17 @@ public final class ChainConnection {
   }
 
   /**
-   * Returns the remaining steps of the last stage: the message price, the remote TokenBridge, the
-   * tokens and their rate limits. Both chains' first epochs must be finalized.
+   * Returns the remaining steps of the last stage, without rate limits. Both chains' first epochs
+   * must be finalized.
    */
-  public TransactionPlan planBinding(WritableChain remote, BigInteger weiPerGas)
+  private TransactionPlan planBinding(WritableChain remote, BigInteger weiPerGas)
       throws IOException {
-    List<Step> steps = new ArrayList<>();
-    steps.add(planPrice(remote.finalRegistry().table(), weiPerGas));
-    steps.add(
-        new Step(
-            "bind the TokenBridge "
-                + remote.file().bridge().toHex()
-                + " of "
-                + ChainText.label(remote.file()),
-            60_000,
-            this::isBound,
-            local.transaction(
-                local.bridge(),
-                local.bridge().bindPeer(remoteId, remote.file().bridge().toHex()))));
-    steps.add(planDeposits(BridgeAddress.ZERO));
-    local.file().tokens().forEach(token -> steps.add(planDeposits(token)));
-    steps.addAll(planWrapping(remote));
-    for (AdminChange limit : rateLimits) {
-      steps.addAll(limit.plan().steps());
-    }
-    return local.plan(steps).remaining();
+    EvmTokenAdmin tokens = new EvmTokenAdmin(local);
+    List<Plan> plans = new ArrayList<>();
+    plans.add(local.plan(List.of(planPrice(remote.finalRegistry().table(), weiPerGas))));
+    plans.addAll(
+        new TokenLink(tokens, new EvmTokenAdmin(remote), _ -> Map.of()).planBinding(local.id()));
+    return tokens.join(plans).remaining();
   }
 
   /**
@@ -296,69 +267,5 @@ public final class ChainConnection {
         () -> callView(local.outbox().priceBounds(remoteId)).component1().signum() > 0,
         local.transaction(
             local.outbox(), local.outbox().setPrice(remoteId, weiPerGas, messageGas)));
-  }
-
-  private Step planDeposits(BridgeAddress token) {
-    return new Step(
-        "allow deposits of " + ChainText.token(local.file(), token),
-        TokenSetup.CALL_GAS,
-        () -> callView(local.bridge().isHome(token.toHex())),
-        local.transaction(local.bridge(), local.bridge().registerHome(token.toHex())));
-  }
-
-  /**
-   * Checks that the remote chain's tokens can be wrapped, without sending a transaction.
-   *
-   * @return a warning if the remote native token is about to get a placeholder name
-   * @throws IOException if a token cannot be wrapped with the metadata that it reports
-   */
-  public Optional<String> checkTokens(WritableChain remote) throws IOException {
-    List<Step> _ = planWrapping(remote);
-    ChainFile file = remote.file();
-    if (isWrapped(BridgeAddress.ZERO) || NativeToken.declared(file).missing().isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        ("the file of chain " + remoteId + " has no native-symbol, so its native token will")
-            + (" permanently be called " + NativeToken.orPlaceholder(file).symbol())
-            + (" on chain " + local.id())
-            + ". To name it, stop here and add native-symbol and native-name to that file");
-  }
-
-  /** Returns the steps that create the wrapped tokens which do not exist yet. */
-  private List<Step> planWrapping(WritableChain remote) throws IOException {
-    List<Step> steps = new ArrayList<>();
-    if (!isWrapped(BridgeAddress.ZERO)) {
-      steps.add(
-          planWrapping(
-              OriginToken.read(remote, BridgeAddress.ZERO),
-              NativeToken.orPlaceholder(remote.file())));
-    }
-    for (BridgeAddress address : remote.file().tokens().stream().distinct().toList()) {
-      if (!isWrapped(address)) {
-        OriginToken token = OriginToken.read(remote, address);
-        List<String> missing = token.reported().missing();
-        if (!missing.isEmpty()) {
-          throw new IOException(
-              (token.label() + " reports no " + String.join(" or ", missing))
-                  + ": remove it from the chain file's tokens, connect, and then give the values"
-                  + " to `mallard token add`");
-        }
-        steps.add(planWrapping(token, token.reported()));
-      }
-    }
-    return steps;
-  }
-
-  private boolean isWrapped(BridgeAddress token) throws IOException {
-    return local.wrapped(remoteId, token).isPresent();
-  }
-
-  private Step planWrapping(OriginToken token, TokenMetadata metadata) {
-    return new Step(
-        token.describeWrapping(metadata),
-        TokenSetup.WRAP_GAS,
-        () -> isWrapped(token.address()),
-        local.transaction(local.bridge(), token.registration(local.bridge(), metadata)));
   }
 }

@@ -98,16 +98,21 @@ public final class ChainClient implements AutoCloseable {
   /** Connects to the file's RPC endpoint, and fails if that endpoint serves a different chain. */
   public static ChainClient connectChecked(ChainFile file) throws IOException {
     ChainClient chain = connect(file);
-    if (chain.chainId() != file.id().value()) {
-      chain.close();
+    chain.requireChainOf(file);
+    return chain;
+  }
+
+  /** Closes this client and fails if it serves another chain than the file's. */
+  public void requireChainOf(ChainFile file) throws IOException {
+    if (chainId() != file.id().value()) {
+      close();
       throw new IOException(
           "the RPC in the file of chain "
               + file.id()
               + " serves chain "
-              + chain.chainId()
+              + chainId()
               + ": correct it");
     }
-    return chain;
   }
 
   /** Connects to the chain of a chain file, with the file's profile overrides. */

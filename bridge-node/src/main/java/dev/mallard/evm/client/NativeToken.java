@@ -54,6 +54,6 @@ public final class NativeToken {
    * name or symbol.
    */
   public static TokenMetadata orPlaceholder(ChainFile file) {
-    return declared(file).or(named("Coin of chain " + file.id(), "C" + file.id()));
+    return declared(file).orPlaceholder(file.id());
   }
 }

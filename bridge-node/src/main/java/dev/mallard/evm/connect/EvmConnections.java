@@ -10,7 +10,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.Connections;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 
 /** The EVM operations for connecting a chain to another. */
@@ -21,11 +21,11 @@ public final class EvmConnections implements Connections {
   }
 
   @Override
-  public ConnectionSide open(ChainDescriptor chain, BridgeKey key) throws IOException {
+  public ConnectionSide open(ChainDescriptor chain, AccountKey key) throws IOException {
     ChainFile file = (ChainFile) chain;
     ChainClient client = ChainClient.connect(file);
     try {
-      return new EvmSide(new WritableChain(file, client, Wallet.open(client, key)));
+      return new EvmSide(new WritableChain(file, client, Wallet.openOrReadOnly(client, key)));
     } catch (IOException unreadable) {
       client.close();
       throw unreadable;

@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.EvmTokenAdmin;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.WritableChain;
@@ -17,8 +18,9 @@ import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.Dialog;
+import dev.mallard.family.connect.Gateways;
 import dev.mallard.family.connect.Stages;
-import dev.mallard.family.connect.TokenLink;
+import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -36,7 +38,7 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
 
   @Override
   public String account() {
-    return chain.wallet().address();
+    return chain.wallet().isReadOnly() ? "none" : chain.wallet().address();
   }
 
   @Override
@@ -97,10 +99,15 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
   }
 
   @Override
-  public Optional<TokenLink> tokensWith(
-      ConnectionSide other, TokenLink.Limits limits, Dialog dialog) throws IOException {
+  public TokenAdmin tokens() throws IOException {
+    chain.chain().requireChainOf(chain.file());
+    return new EvmTokenAdmin(chain);
+  }
+
+  @Override
+  public Optional<Gateways> gatewaysWith(ConnectionSide other, Dialog dialog) {
     return other instanceof EvmSide(WritableChain remote)
-        ? Optional.of(new EvmTokenLink(chain, remote, limits, dialog))
+        ? Optional.of(new GatewayLinking(chain, remote, dialog))
         : Optional.empty();
   }
 

@@ -3,6 +3,7 @@ package dev.mallard.evm.connect;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.family.connect.Dialog;
+import dev.mallard.family.connect.Gateways;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,14 +12,16 @@ import java.util.List;
  * Links two chains' ERC-7786 gateways by registering each in the other. It sends transactions only
  * to the gateways that the signing account administers.
  */
-public record GatewayLinking(WritableChain one, WritableChain other, Dialog dialog) {
+public record GatewayLinking(WritableChain one, WritableChain other, Dialog dialog)
+    implements Gateways {
   /**
    * Registers the two chains' ERC-7786 gateways with each other, as part of {@code mallard
    * connect}. A missing or invalid gateway is reported, but does not fail that command.
    *
    * @return false if the user declined to send the transactions
    */
-  boolean afterConnect() throws IOException {
+  @Override
+  public boolean afterConnect() throws IOException {
     Dialog.Result end = dialog.execute(check().planLinks(List.of(one, other)));
     if (end.isDone()) {
       printState(check());
@@ -30,7 +33,8 @@ public record GatewayLinking(WritableChain one, WritableChain other, Dialog dial
    * Prints what {@link #afterConnect} would do, for a dry run that ends before the chains are
    * connected.
    */
-  void preview() throws IOException {
+  @Override
+  public void preview() throws IOException {
     GatewayLink link = check();
     if (!link.lacksOnlyLinks()) {
       printState(link);

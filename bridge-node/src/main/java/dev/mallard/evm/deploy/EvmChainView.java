@@ -248,8 +248,8 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
   }
 
   @Override
-  public Optional<BridgeAddress> tokenBridge() {
-    return Optional.of(deployment.file().bridge());
+  public BridgeAddress tokenBridge() {
+    return deployment.file().bridge();
   }
 
   @Override

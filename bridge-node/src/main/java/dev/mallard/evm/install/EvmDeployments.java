@@ -33,7 +33,6 @@ public final class EvmDeployments implements Deployments {
     return List.of(
         "--finality",
         "--profile",
-        "--token",
         "--stake-module",
         "--validator-contract",
         "--validator",

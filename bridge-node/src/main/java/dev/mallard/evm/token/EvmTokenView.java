@@ -14,6 +14,7 @@ import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -57,6 +58,18 @@ public record EvmTokenView(DeployedChain chain) implements TokenView {
   @Override
   public TokenMetadata metadata(BridgeAddress token) throws IOException {
     return Erc20Metadata.read(chain, token);
+  }
+
+  @Override
+  public void requireToken(BridgeAddress token) throws IOException {
+    if (!chain.chain().hasCode(token.toHex())) {
+      throw new IOException(label(token) + " has no contract code");
+    }
+    var balanceOf = chain.token(token).balanceOf(bridge().toHex());
+    if (Erc20Metadata.callRaw(chain.chain(), token, balanceOf).size() < Hash32.HASH_BYTES) {
+      throw new IOException(
+          label(token) + " is not an ERC-20 token: it does not implement balanceOf");
+    }
   }
 
   @Override

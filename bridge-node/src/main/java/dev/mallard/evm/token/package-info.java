@@ -1,4 +1,4 @@
-/** Reads and sets up the tokens of an EVM chain's TokenBridge. */
+/** Reads the tokens of an EVM chain's TokenBridge. */
 @NullMarked
 package dev.mallard.evm.token;
 

@@ -45,6 +45,9 @@ public interface ChainDescriptor {
   /** Returns a block that is not later than the Outbox's first entry. */
   long deploymentBlock();
 
+  /** Returns the tokens that a connection registers, in addition to the native token. */
+  List<BridgeAddress> tokens();
+
   /** Returns the details with which the chain is presented to users. */
   ChainListing listing();
 

@@ -109,8 +109,8 @@ public interface ChainView extends AutoCloseable {
    */
   Optional<BigInteger> replacements(RsmId source) throws IOException;
 
-  /** Returns the address of the token bridge, if the deployment has one. */
-  Optional<BridgeAddress> tokenBridge();
+  /** Returns the address of the token bridge. */
+  BridgeAddress tokenBridge() throws IOException;
 
   /** Returns the token bridge that this chain has bound for another, or the zero address. */
   BridgeAddress boundBridge(RsmId remote) throws IOException;

@@ -96,6 +96,7 @@ public final class Comparison {
     findings.addAll(destination.checkSource(source));
     compareOutbox();
     compareBridge();
+    comparePrice();
     compareSet();
     compareTrustingPeriod();
     if (withAccumulator) {
@@ -136,11 +137,6 @@ public final class Comparison {
 
   private void compareBridge() throws IOException {
     BridgeAddress peer = source.boundBridge(destination.id());
-    Optional<BridgeAddress> actual = destination.tokenBridge();
-    if (actual.isEmpty() || source.tokenBridge().isEmpty()) {
-      compareWithoutTokens(peer);
-      return;
-    }
     if (peer.equals(BridgeAddress.ZERO)) {
       add(
           Severity.WARNING,
@@ -149,19 +145,17 @@ public final class Comparison {
               + " has not bound the remote TokenBridge, so no token can be bridged",
           CONNECT);
     }
-    requireSame("TokenBridge", peer, actual.get());
+    requireSame("TokenBridge", peer, destination.tokenBridge());
   }
 
-  /** Checks the last stage of a connection that carries only messages. */
-  private void compareWithoutTokens(BridgeAddress peer) throws IOException {
-    if (!peer.equals(BridgeAddress.ZERO)) {
-      add(
-          Severity.ERROR,
-          ("chain " + source.id() + " has bound " + destination.notation().address(peer))
-              + (" as the TokenBridge of chain " + destination.id() + ", which has none"),
-          "that address can take deposits and create wrapped tokens: deploy again");
-    }
-    if (source.opening(destination.id()).isPresent() && !source.hasPrice(destination.id())) {
+  /**
+   * Reports a missing price between unlike chains. Between EVM chains, the unbound TokenBridge
+   * stands for it, with the exit code of a warning.
+   */
+  private void comparePrice() throws IOException {
+    if (!source.currency().equals(destination.currency())
+        && source.opening(destination.id()).isPresent()
+        && !source.hasPrice(destination.id())) {
       add(Severity.INCOMPLETE, "the Outbox has no price for messages", CONNECT);
     }
   }

@@ -1,10 +1,12 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Dialog.Result;
+import dev.mallard.family.register.LimitChoices;
+import dev.mallard.family.register.TokenLink;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +30,6 @@ public final class Connection {
   private final Pricing pricing;
   private final Finality finality;
   private final List<ConnectionSide> administered = new ArrayList<>();
-  private Optional<TokenLink> tokens = Optional.empty();
 
   /** Prepares a run. The order of the sides matters for the price in the terms. */
   public Connection(
@@ -44,6 +45,10 @@ public final class Connection {
   /** Takes steps until the chains are connected, or the other chain's administrator must act. */
   public Result run() throws IOException {
     List<Finding> findings = prepare();
+    TokenLink tokens = prepareTokens();
+    for (ConnectionSide side : List.of(first, second)) {
+      side.describeStake(terms.excluded()).forEach(dialog::println);
+    }
     Result end = FirstEpochs.begin(administered, terms, dialog);
     if (end.isDone() && remoteOf(administered.getFirst()).epoch().signum() == 0) {
       // The other chain has no epoch yet, so this run cannot finish. Opening this chain's stream
@@ -53,25 +58,26 @@ public final class Connection {
     if (end.isDone()) {
       finality.awaitEpoch(first.view());
       finality.awaitEpoch(second.view());
-      if (tokens.isPresent()) {
-        tokens.get().chooseLimits();
-      }
-      end = advance(pricing.now());
+      tokens.chooseLimits().forEach(dialog::println);
+      end = advance(pricing.now(), tokens);
     } else if (end == Result.ONLY_SHOWN) {
       dialog.println(
-          "Later, once both chains have an epoch: connect them"
-              + (tokens.isPresent() ? ", and " + limits().describe() + "." : "."));
+          "Later, once both chains have an epoch: connect them, and " + limits().describe() + ".");
     }
     if (end == Result.ONLY_SHOWN) {
       printWarnings(findings);
-      if (tokens.isPresent()) {
-        tokens.get().previewGateways();
+      Optional<Gateways> gateways = first.gatewaysWith(second, dialog);
+      if (gateways.isPresent()) {
+        gateways.get().preview();
       }
     }
-    return end.isDone() ? finish() : end;
+    return end.isDone() ? finish(tokens) : end;
   }
 
-  /** Makes every check that needs no transaction, and returns the comparison of the chains. */
+  /**
+   * Checks the chains and the terms without a transaction, and returns the comparison of the
+   * chains.
+   */
   private List<Finding> prepare() throws IOException {
     first.preflight(dialog::println);
     second.preflight(dialog::println);
@@ -80,22 +86,15 @@ public final class Connection {
     Stages.requireConnectable(first.view(), second.view());
     checkHandOver();
     pricing.check().ifPresent(dialog::println);
-    tokens = first.tokensWith(second, limits(), dialog);
-    if (tokens.isPresent()) {
-      for (ConnectionSide side : administered) {
-        tokens.get().checkTokens(side.id());
-      }
-    } else if (terms.limits().isPresent()) {
-      throw new ConnectionTerms.Unsuitable(
-          "no tokens cross between these chains: omit --limit, --limit-refill-hours and --no-limit");
-    } else {
-      dialog.println(
-          "Only messages cross between these chains: no token or gateway is registered.");
-    }
-    for (ConnectionSide side : List.of(first, second)) {
-      side.describeStake(terms.excluded()).forEach(dialog::println);
-    }
     return findings;
+  }
+
+  private TokenLink prepareTokens() throws IOException {
+    TokenLink tokens = new TokenLink(first.tokens(), second.tokens(), limits());
+    for (String warning : tokens.check(administered.stream().map(ConnectionSide::id).toList())) {
+      dialog.println("Warning: " + warning + ".");
+    }
+    return tokens;
   }
 
   private void findAdministered() throws IOException {
@@ -135,10 +134,10 @@ public final class Connection {
     }
   }
 
-  private Result advance(MessagePrice price) throws IOException {
+  private Result advance(MessagePrice price, TokenLink tokens) throws IOException {
     List<String> last = new ArrayList<>();
     for (ConnectionSide side : administered) {
-      for (String step : planLastStage(side, price).descriptions()) {
+      for (String step : planLastStage(side, price, tokens).descriptions()) {
         last.add("  - on chain " + side.id() + ", " + step);
       }
     }
@@ -146,7 +145,7 @@ public final class Connection {
       List<Plan> plans = new ArrayList<>();
       for (ConnectionSide side : administered) {
         finality.awaitOpening(side.view(), remoteOf(side));
-        planNextStage(side, price).ifPresent(plans::add);
+        planNextStage(side, price, tokens).ifPresent(plans::add);
       }
       List<String> steps = plans.stream().flatMap(plan -> plan.descriptions().stream()).toList();
       Result end = dialog.execute(plans);
@@ -164,14 +163,15 @@ public final class Connection {
     return Result.DONE;
   }
 
-  private Optional<Plan> planNextStage(ConnectionSide side, MessagePrice price) throws IOException {
+  private Optional<Plan> planNextStage(ConnectionSide side, MessagePrice price, TokenLink tokens)
+      throws IOException {
     ChainView remote = remoteOf(side);
     return Stages.planNext(
         side.view(),
         remote,
         planOpening(side, price),
         set -> side.planRegistration(remote, set),
-        () -> planLastStage(side, price));
+        () -> planLastStage(side, price, tokens));
   }
 
   /** Compares the chains again first, because the other administrator may have acted meanwhile. */
@@ -180,13 +180,12 @@ public final class Connection {
     return side.planOpening(remoteOf(side), pricing.on(side, price)).remaining();
   }
 
-  private Plan planLastStage(ConnectionSide side, MessagePrice price) throws IOException {
-    BigInteger weiPerGas = pricing.on(side, price);
-    Plan plan =
-        tokens.isPresent()
-            ? tokens.get().planBinding(side.id(), weiPerGas)
-            : side.planPrice(remoteOf(side), weiPerGas);
-    return plan.remaining();
+  private Plan planLastStage(ConnectionSide side, MessagePrice price, TokenLink tokens)
+      throws IOException {
+    List<Plan> plans = new ArrayList<>();
+    plans.add(side.planPrice(remoteOf(side), pricing.on(side, price)));
+    plans.addAll(tokens.planBinding(side.id()));
+    return side.tokens().join(plans).remaining();
   }
 
   /**
@@ -194,9 +193,10 @@ public final class Connection {
    * councils. The hand-over happens only once this account's chains are fully connected, because
    * the account then loses the right to connect them.
    */
-  private Result finish() throws IOException {
-    if (tokens.isPresent()) {
-      tokens.get().warnOfMissingLimits();
+  private Result finish(TokenLink tokens) throws IOException {
+    for (Change limit : tokens.missingLimits()) {
+      dialog.println("Still to do on " + limit.chain().label() + ": " + limit.description());
+      dialog.println("  Next: its administrator or council runs `mallard token add` for it.");
     }
     ChainView here = administered.getFirst().view();
     ChainView there = remoteOf(administered.getFirst());
@@ -208,7 +208,7 @@ public final class Connection {
       throw new IOException(
           "the chains are not connected: resolve the warnings above, then repeat this command");
     }
-    if (isDone && tokens.isPresent() && !tokens.get().linkGateways(here.id())) {
+    if (isDone && !linkGateways(administered.getFirst())) {
       return Result.REFUSED;
     }
     boolean isHandingOver = isDone && terms.isHandOverRequested();
@@ -232,10 +232,15 @@ public final class Connection {
     return end;
   }
 
-  private boolean isConnected(ChainView local, ChainView remote) throws IOException {
+  private boolean linkGateways(ConnectionSide side) throws IOException {
+    Optional<Gateways> gateways = side.gatewaysWith(side.equals(first) ? second : first, dialog);
+    return gateways.isEmpty() || gateways.get().afterConnect();
+  }
+
+  private static boolean isConnected(ChainView local, ChainView remote) throws IOException {
     return local.heldSet(remote.id()).isPresent()
         && local.hasPrice(remote.id())
-        && (tokens.isEmpty() || !local.boundBridge(remote.id()).equals(BridgeAddress.ZERO));
+        && !local.boundBridge(remote.id()).equals(BridgeAddress.ZERO);
   }
 
   private Result handOver() throws IOException {
@@ -291,7 +296,7 @@ public final class Connection {
     return administered.stream().filter(ConnectionSide::hasCouncil).toList();
   }
 
-  private TokenLink.Limits limits() {
-    return terms.limits().orElse(TokenLink.Limits.DEFAULT);
+  private LimitChoices limits() {
+    return terms.limits().orElse(LimitChoices.DEFAULT);
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.family.connect;
 
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -59,9 +60,13 @@ public interface ConnectionSide extends AutoCloseable {
   /** Plans the price of messages, unless opening the stream sets it. */
   Plan planPrice(ChainView remote, BigInteger weiPerGas) throws IOException;
 
-  /** Returns the set-up of tokens and gateways, or empty if this pair carries only messages. */
-  Optional<TokenLink> tokensWith(ConnectionSide other, TokenLink.Limits limits, Dialog dialog)
-      throws IOException;
+  /** Returns the token bridge, with this side's account. */
+  TokenAdmin tokens() throws IOException;
+
+  /** Returns the gateways, beginning with this side's, or empty if this pair can have none. */
+  default Optional<Gateways> gatewaysWith(ConnectionSide other, Dialog dialog) {
+    return Optional.empty();
+  }
 
   /** Returns whether the validators can become the administrator. */
   boolean hasCouncil();

@@ -1,5 +1,6 @@
 package dev.mallard.family.connect;
 
+import dev.mallard.family.register.LimitChoices;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -22,7 +23,7 @@ public record ConnectionTerms(
     Optional<BigInteger> weiPerGas,
     Set<BridgeAddress> excluded,
     Set<BridgeAddress> admitted,
-    Optional<TokenLink.Limits> limits,
+    Optional<LimitChoices> limits,
     boolean isHandOverRequested) {
   /** Returns the default terms at an exchange rate. */
   public static ConnectionTerms atCoinValue(BigDecimal coinValue) {

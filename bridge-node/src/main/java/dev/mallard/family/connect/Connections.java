@@ -1,7 +1,7 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 
 /** A family's operations for connecting a chain to another. The caller closes what they open. */
@@ -10,5 +10,5 @@ public interface Connections {
   ChainView view(ChainDescriptor chain) throws IOException;
 
   /** Opens a deployment of this family with a key, which need not be its administrator's. */
-  ConnectionSide open(ChainDescriptor chain, BridgeKey key) throws IOException;
+  ConnectionSide open(ChainDescriptor chain, AccountKey key) throws IOException;
 }

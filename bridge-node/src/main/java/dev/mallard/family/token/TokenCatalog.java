@@ -60,6 +60,11 @@ public final class TokenCatalog implements AutoCloseable {
               .findFirst();
     }
 
+    /** Returns the original's metadata, with the decimals of its amounts on a chain. */
+    public TokenMetadata unitOn(RsmId chain) {
+      return metadata().dropDecimals(at(chain).map(LocalToken::droppedDecimals).orElse(0));
+    }
+
     /**
      * Returns warnings about problems that prevent transfers of the token, or could mislead its
      * holders. Only the first metadata problem of each wrapped token is reported.

@@ -1,6 +1,7 @@
 package dev.mallard.family.token;
 
 import dev.mallard.config.input.Amounts;
+import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,6 +57,17 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
         name.isEmpty() ? other.name : name,
         symbol.isEmpty() ? other.symbol : symbol,
         decimals.isEmpty() ? other.decimals : decimals);
+  }
+
+  /** Completes a native token's name and symbol with placeholders made from its chain's id. */
+  public TokenMetadata orPlaceholder(RsmId chain) {
+    return or(new TokenMetadata("Coin of chain " + chain, "C" + chain, decimals));
+  }
+
+  /** Returns this metadata with fewer decimals, but not fewer than none. */
+  public TokenMetadata dropDecimals(int dropped) {
+    return new TokenMetadata(
+        name, symbol, decimals.stream().map(all -> Math.max(0, all - dropped)).findFirst());
   }
 
   /** Returns the names of the unknown fields, out of "name", "symbol" and "decimals". */

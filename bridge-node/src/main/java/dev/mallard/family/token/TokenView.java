@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Reads one chain's token bridge. Tokens have their 20-byte addresses on this chain, where zero is
@@ -33,6 +34,13 @@ public interface TokenView extends AutoCloseable {
   /** Returns what a token reports, whether or not it is registered. */
   TokenMetadata metadata(BridgeAddress token) throws IOException;
 
+  /** Fails with the reason if there is no token at an address other than zero. */
+  default void requireToken(BridgeAddress token) throws IOException {
+    if (metadata(token).decimals().isEmpty()) {
+      throw new IOException(label(token) + " does not exist");
+    }
+  }
+
   /** Returns the token that an address wraps, or else the address as a token of this chain. */
   TokenId originOf(BridgeAddress token) throws IOException;
 
@@ -50,6 +58,13 @@ public interface TokenView extends AutoCloseable {
 
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
+
+  /**
+   * Returns how many more transfers from a bound chain can be delayed, if this chain limits that.
+   */
+  default OptionalLong freeSlots(RsmId from) throws IOException {
+    return OptionalLong.empty();
+  }
 
   /** Describes the powers of a token's issuer over the escrow, as far as the chain shows them. */
   List<String> issuerWarnings(BridgeAddress token) throws IOException;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the connection of two unlike chains, between which no tokens cross. */
+/** Tests the connection of two unlike chains. */
 final class ConnectionTest {
   private static final Optional<BigDecimal> RATE = Optional.of(BigDecimal.TEN);
   private static final ConnectionTerms USUAL = ConnectionTerms.atCoinValue(BigDecimal.TEN);
@@ -58,6 +58,18 @@ final class ConnectionTest {
   }
 
   @Test
+  void chainsThatCarryOnlyMessagesGetTheirTokens() throws IOException {
+    run(USUAL);
+    algorand.tokens.peer = Optional.empty();
+    algorand.tokens.registered.clear();
+    algorand.tokens.limits.clear();
+    assertFalse(runAs(evm, USUAL).contains("The chains are connected"));
+    assertTrue(runAs(algorand, USUAL).contains("The chains are connected"));
+    assertEquals(2, algorand.tokens.registered.size());
+    assertEquals(2, algorand.tokens.limits.size());
+  }
+
+  @Test
   void onlyAChainWithACouncilIsHandedOver() throws IOException {
     assertTrue(run(HAND_OVER).contains("--hand-over applies only to chain 101"));
     assertFalse(evm.isAdmin);
@@ -72,15 +84,9 @@ final class ConnectionTest {
     assertRefused(priced(RATE, 99), "give at least 100");
     assertRefused(priced(RATE, 1L << 55), "ALGO, more than the Outbox can charge");
     assertRefused(priced(RATE, 1L << 56), "native tokens, more than the Outbox can charge");
-    assertRefused(
-        new ConnectionTerms(
-            RATE,
-            Optional.empty(),
-            Set.of(),
-            Set.of(),
-            Optional.of(TokenLink.Limits.DEFAULT),
-            false),
-        "no tokens cross");
+    algorand.tokens.peer = Optional.of(evm.outbox);
+    assertRefused(USUAL, "as the TokenBridge of chain 101, whose file names");
+    algorand.tokens.peer = Optional.empty();
     algorand.isAdmin = false;
     algorand.objections = List.of(Finding.error("stream", "it could be blocked", "deploy again"));
     assertRefused(USUAL, "it could be blocked");

@@ -8,6 +8,9 @@ import dev.mallard.evm.price.Price;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.register.FakePlan;
+import dev.mallard.family.register.FakeTokens;
+import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
@@ -24,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A deployment in memory that carries only messages, and has at most one remote chain. */
+/** A deployment in memory that has at most one remote chain. */
 public final class FakeChain implements ChainView, ConnectionSide {
   public static final long TRUSTING_SECONDS = 1_000;
 
@@ -46,12 +49,14 @@ public final class FakeChain implements ChainView, ConnectionSide {
   public long now;
   public BridgeAddress outbox = BridgeAddress.fromHex("0x" + "b0".repeat(20));
 
+  public final FakeTokens tokens;
   private final RsmId id;
   private final BridgeAddress address;
 
   public FakeChain(long id) {
     this.id = new RsmId(id);
     this.address = this.id.asAddress();
+    this.tokens = new FakeTokens(id);
   }
 
   @Override
@@ -199,13 +204,13 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
-  public Optional<BridgeAddress> tokenBridge() {
-    return Optional.empty();
+  public BridgeAddress tokenBridge() {
+    return address;
   }
 
   @Override
   public BridgeAddress boundBridge(RsmId remote) {
-    return BridgeAddress.ZERO;
+    return tokens.peer(remote).orElse(BridgeAddress.ZERO);
   }
 
   @Override
@@ -281,9 +286,8 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
-  public Optional<TokenLink> tokensWith(
-      ConnectionSide other, TokenLink.Limits limits, Dialog dialog) {
-    return Optional.empty();
+  public TokenAdmin tokens() {
+    return tokens;
   }
 
   @Override
@@ -307,29 +311,12 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   private Plan plan(String step, boolean isDone, Runnable effect) {
-    return new Plan() {
-      @Override
-      public Plan remaining() {
-        return this;
-      }
-
-      @Override
-      public List<String> descriptions() {
-        return isDone ? List.of() : List.of(step);
-      }
-
-      @Override
-      public Plan.Estimate estimate() {
-        throw new UnsupportedOperationException();
-      }
-
-      @Override
-      public void run(Consumer<String> progress) {
-        if (!isDone) {
+    return FakePlan.of(
+        step,
+        () -> isDone,
+        () -> {
           steps.add(step);
           effect.run();
-        }
-      }
-    };
+        });
   }
 }

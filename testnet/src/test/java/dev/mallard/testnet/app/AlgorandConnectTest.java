@@ -114,7 +114,8 @@ final class AlgorandConnectTest {
     assertEquals(200_000, algorand.stream(EVM).price());
     assertEquals(
         BigInteger.valueOf(50_000_000_000L), evm.outbox().priceBounds(NUMBER).send().component2());
-    assertEquals(BridgeAddress.ZERO, evm.deployed().peer(NUMBER), "a bridge can be bound later");
+    assertEquals(algorand.view.tokenBridge(), evm.deployed().peer(NUMBER));
+    assertEquals(evm.file().bridge(), algorand.view.boundBridge(EVM));
     List<Long> blocks = blocks();
     assertContains(TestCli.run(connect()), CONNECTED);
     assertEquals(blocks, blocks());
@@ -134,7 +135,7 @@ final class AlgorandConnectTest {
       evm.endEpoch();
     }
     assertFalse(TestCli.run(other).contains(CONNECTED));
-    assertEquals(doesEvmBegin, TestCli.run(one).contains(CONNECTED));
+    assertFalse(TestCli.run(one).contains(CONNECTED));
     assertContains(TestCli.run(other), CONNECTED);
     assertComplete(new EvmChainView(evm.deployed()));
     assertEquals(BigInteger.ONE, algorand.view.heldSet(EVM).orElseThrow().epoch());
@@ -203,7 +204,9 @@ final class AlgorandConnectTest {
     evm.deploy(2);
     algorand.register(2);
     assertRefused(2, connect(), "give --coin-value N");
-    assertRefused(2, connect(RATE, "--limit=5"), "no tokens cross");
+    assertRefused(1, connect(RATE, "--limit=native:31441=1e-9"), "is below 0.00000001 C31441");
+    assertRefused(
+        1, connect(RATE, "--limit=ALGO=1e13"), "exceeds the maximum rate limit on chain 4160");
     assertRefused(
         2,
         connect(algorand.path, evm.path, evm.key, RATE, "--wei-per-gas=1"),

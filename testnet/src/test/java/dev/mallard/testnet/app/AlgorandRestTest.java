@@ -2,7 +2,6 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
@@ -15,38 +14,24 @@ import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.client.NodeApi;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.family.Families;
-import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.node.NodeFeeds;
-import dev.mallard.family.validator.Membership;
-import dev.mallard.family.validator.ValidatorRegistry;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
-import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.node.ContractServices;
 import dev.mallard.node.MallardNode;
-import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.tuweni.bytes.Bytes;
@@ -95,8 +80,8 @@ final class AlgorandRestTest {
     started.add(evm);
     algorand = new AlgorandSetupChain(algod, temp, ALGORAND.value(), 0);
     TestCli.run(evm.deployCommand());
-    join(temp.resolve("algorand"), algorand.chain.file(), evm.file());
-    join(temp.resolve("evm"), evm.file(), algorand.chain.file());
+    configs.add(ValidatorHomes.join(temp.resolve("algorand"), algorand.chain.file(), evm.file()));
+    configs.add(ValidatorHomes.join(temp.resolve("evm"), evm.file(), algorand.chain.file()));
     for (NodeConfig config : configs) {
       started.add(MallardNode.start(config));
       nodes.add(NodeApi.of(config.api(), http));
@@ -237,31 +222,6 @@ final class AlgorandRestTest {
     assertNotices(List.of(Kind.REMOTE_REPLACEMENT, Kind.LAPSED, Kind.EXPIRY, Kind.EXPIRY));
     assertEquals(List.of("set-expired", "set-expired"), warnings(IN, ""));
     assertEquals(List.of("set-expired", "set-expired"), warnings(OUT, ""));
-  }
-
-  /** Configures a node as {@code mallard init} does, and bonds and funds its key. */
-  private void join(Path path, ChainDescriptor local, ChainDescriptor remote) throws IOException {
-    NodeFolder folder = new NodeFolder(path, new SecureRandom());
-    BridgeKey key = folder.makeKey(SignatureSchemes.fastest(), 2);
-    List<Integer> ports = FreePorts.pick(2);
-    Endpoint endpoint = new Endpoint("127.0.0.1", ports.getFirst());
-    folder.writeChain(local);
-    folder.writeChain(remote);
-    folder.writeConfig(
-        NodeFolder.configOf(
-            local, List.of(remote), Path.of("data"), endpoint, "127.0.0.1", ports.getLast()));
-    configs.add(
-        assertInstanceOf(
-                ConfigResult.Valid.class, ConfigFile.read(folder.config(), Map.of(), Map.of()))
-            .config());
-    BigInteger hundred = BigInteger.TEN.pow(Families.of(local).currency().decimals() + 2);
-    try (ValidatorRegistry registry = Families.of(local).validators().open(local)) {
-      Membership member =
-          registry.membership(
-              BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)), key.address());
-      member.planJoin(key, endpoint, hundred).remaining().run(_ -> {});
-      member.planFunding(hundred).remaining().run(_ -> {});
-    }
   }
 
   private void deployGreeter() throws IOException {

@@ -46,7 +46,6 @@ final class EvmOnlyCommandsTest {
   @ValueSource(
       strings = {
         "transfer",
-        "token list",
         "price",
         "gateway status",
         "recover status",
@@ -62,8 +61,6 @@ final class EvmOnlyCommandsTest {
       strings = {
         "transfer --to 9",
         "transfer --from 9",
-        "token add " + TOKEN + " --to 9",
-        "token limit native --none --from 9",
         "price --from 9",
         "price ./1.toml ./9.toml",
         "pause --at 9",

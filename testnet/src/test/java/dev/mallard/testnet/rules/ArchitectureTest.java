@@ -281,7 +281,8 @@ final class ArchitectureTest {
             "dev.mallard.app.cli.node",
             "dev.mallard.app.cli.validator")
         .or()
-        .haveNameMatching(".*[.](Probe|Deploy|Connect|Key|KeySend|Message)Command([$].*)?")
+        .haveNameMatching(
+            ".*[.](Token(Add|List|Limit|Slots)|Probe|Deploy|Connect|Key|KeySend|Message)Command([$].*)?")
         .or()
         .resideInAPackage("dev.mallard.algorand..")
         .should()

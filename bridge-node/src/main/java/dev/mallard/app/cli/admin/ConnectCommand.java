@@ -11,7 +11,7 @@ import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.Dialog;
 import dev.mallard.family.connect.LedgerConnection;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
@@ -38,8 +38,7 @@ import picocli.CommandLine.Parameters;
       "Register each chain's validator set, token bridge and tokens on the other chain.",
       "On a chain without an epoch, lists the registered validators and starts the first epoch with"
           + " them.",
-      "Proposes a rate limit for each token and direction that never had one.",
-      "Only messages cross to and from Algorand."
+      "Proposes a rate limit for each token and direction that never had one."
     },
     footer = {
       "",
@@ -128,7 +127,7 @@ public final class ConnectCommand extends BaseCommand {
     }
     ChainDescriptor firstFile = Families.read(files.getFirst());
     ChainDescriptor secondFile = Families.read(files.getLast());
-    BridgeKey key = options.open();
+    AccountKey key = options.openAccount();
     try (ConnectionSide first = open(firstFile, key);
         ConnectionSide second = open(secondFile, key)) {
       return exitCode(new Connection(first, second, terms(), new CommandDialog(options)).run());
@@ -166,7 +165,7 @@ public final class ConnectCommand extends BaseCommand {
         isHandOverRequested);
   }
 
-  private static ConnectionSide open(ChainDescriptor file, BridgeKey key) throws IOException {
+  private static ConnectionSide open(ChainDescriptor file, AccountKey key) throws IOException {
     return Families.of(file).connections().open(file, key);
   }
 

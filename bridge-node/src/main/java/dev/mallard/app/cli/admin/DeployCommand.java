@@ -15,7 +15,6 @@ import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.DeployRequest;
 import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -96,9 +95,10 @@ public final class DeployCommand extends BaseCommand {
   @Option(
       names = "--token",
       paramLabel = "ADDRESS",
-      converter = Converters.Address.class,
-      description = "An ERC-20 token to bridge in addition to the native token. Repeatable.")
-  private List<BridgeAddress> tokens = List.of();
+      converter = TokenArgument.Converter.class,
+      description =
+          "An ERC-20 token, or on Algorand an asset ID, to bridge in addition to the native token. Repeatable.")
+  private List<TokenArgument> tokens = List.of();
 
   @Option(
       names = "--guardian",
@@ -201,6 +201,15 @@ public final class DeployCommand extends BaseCommand {
 
   private void requireSameFamily(Family family, Optional<ChainDescriptor> existing)
       throws IOException {
+    for (TokenArgument listed : tokens) {
+      require(
+          listed.suits(family),
+          "--token "
+              + listed.text()
+              + " is no token of the family "
+              + family.name()
+              + ": give an address on an EVM chain, and an asset ID on Algorand");
+    }
     if (guardian != null) {
       guardian.requireFamily(family, message -> usageError("--guardian " + message));
     }
@@ -226,7 +235,7 @@ public final class DeployCommand extends BaseCommand {
         Optional.ofNullable(chainId).map(RsmId::new),
         listing.listing(),
         profile.settings(),
-        tokens,
+        tokens.stream().map(TokenArgument::address).toList(),
         stake.choice(),
         rules);
   }

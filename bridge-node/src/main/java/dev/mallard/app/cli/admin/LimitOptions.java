@@ -3,8 +3,9 @@ package dev.mallard.app.cli.admin;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.connect.LimitChoice;
-import dev.mallard.family.connect.TokenLink;
+import dev.mallard.family.register.BridgedAsset;
+import dev.mallard.family.register.LimitChoice;
+import dev.mallard.family.register.LimitChoices;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Option;
  * The options with which {@code connect} and {@code token add} choose a token's initial rate
  * limits.
  */
-final class LimitOptions extends CommandSupport implements TokenLink.Limits {
+final class LimitOptions extends CommandSupport implements LimitChoices {
   static final List<String> NAMES = List.of("--limit", "--limit-refill-hours", "--no-limit");
 
   private static final String NONE = "none";
@@ -32,8 +33,8 @@ final class LimitOptions extends CommandSupport implements TokenLink.Limits {
       paramLabel = "[TOKEN=]N",
       description = {
         "Rate limit: whole tokens that may arrive at once in each direction, or none (default:"
-            + " about 1 %% of an ERC-20 token's supply; 10 %% of the stake, and at least 1000, for"
-            + " a native token). May be repeated. TOKEN is a symbol, an origin address, native or"
+            + " about 1 %% of a token's supply; 10 %% of the stake, and at least 1000, for"
+            + " a native token). May be repeated. TOKEN is a symbol, an origin address or asset ID, native or"
             + " native:CHAIN; without it, N applies to all other tokens.",
         "A limit that was set or removed before is never changed: see `mallard token limit`."
       })
@@ -64,7 +65,7 @@ final class LimitOptions extends CommandSupport implements TokenLink.Limits {
    * {@code assets}. An invalid option is a usage error.
    */
   @Override
-  public <T extends TokenLink.Token> Map<T, LimitChoice> choose(List<T> assets) {
+  public Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> assets) {
     require(
         !isUnlimited || (limits.isEmpty() && !isGiven("--limit-refill-hours")),
         "--no-limit cannot be combined with --limit or --limit-refill-hours; for one token, write"
@@ -75,8 +76,8 @@ final class LimitOptions extends CommandSupport implements TokenLink.Limits {
     List<String> general = limits.stream().filter(text -> !text.contains("=")).toList();
     require(general.size() <= 1, "only one --limit may omit TOKEN=");
     List<String> unused = new ArrayList<>(limits.stream().filter(t -> t.contains("=")).toList());
-    Map<T, LimitChoice> choices = new LinkedHashMap<>();
-    for (T asset : assets) {
+    Map<BridgedAsset, LimitChoice> choices = new LinkedHashMap<>();
+    for (BridgedAsset asset : assets) {
       List<String> specific = limits.stream().filter(text -> refersTo(text, asset)).toList();
       require(specific.size() <= 1, "more than one --limit names " + asset.symbol());
       unused.removeAll(specific);
@@ -90,25 +91,28 @@ final class LimitOptions extends CommandSupport implements TokenLink.Limits {
     if (!unused.isEmpty()) {
       throw usageError(
           ("--limit '" + unused.getFirst() + "' names none of this command's tokens: ")
-              + assets.stream().map(TokenLink.Token::symbol).collect(Collectors.joining(", ")));
+              + assets.stream().map(BridgedAsset::symbol).collect(Collectors.joining(", ")));
     }
     return choices;
   }
 
-  private static boolean refersTo(String option, TokenLink.Token asset) {
+  private static boolean refersTo(String option, BridgedAsset asset) {
     int split = option.lastIndexOf('=');
     if (split < 0) {
       return false;
     }
     String name = option.substring(0, split).strip().toLowerCase(Locale.ROOT);
     boolean isNative =
-        name.equals(TokenChoice.NATIVE) || name.equals(TokenChoice.NATIVE + ":" + asset.originId());
+        name.equals(TokenChoice.NATIVE)
+            || name.equals(TokenChoice.NATIVE + ":" + asset.id().chain());
     return isNative
         ? asset.address().equals(BridgeAddress.ZERO)
-        : name.equalsIgnoreCase(asset.address().toHex()) || name.equalsIgnoreCase(asset.symbol());
+        : name.equalsIgnoreCase(asset.address().toHex())
+            || name.equalsIgnoreCase(asset.symbol())
+            || asset.origin().view().parse(name).equals(Optional.of(asset.address()));
   }
 
-  private BigInteger capacity(String option, TokenLink.Token asset) {
+  private BigInteger capacity(String option, BridgedAsset asset) {
     String amount = option.substring(option.lastIndexOf('=') + 1);
     if (NONE.equalsIgnoreCase(amount.strip())) {
       return BigInteger.ZERO;

@@ -12,6 +12,7 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.price.Price;
 import dev.mallard.evm.price.PriceSchedule;
+import dev.mallard.family.chain.Change;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -148,10 +149,10 @@ final class PriceUpdater {
 
   private void report(DueStep due, boolean isOnlyPlanned) throws IOException {
     AdminChange call = due.call();
-    AdminChange.Status status = call.status();
+    Change.Status status = call.status();
     String chain = ChainText.label(call.chain());
     String next = "";
-    if (status.state() != AdminChange.State.DONE) {
+    if (status.state() != Change.State.DONE) {
       next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
     } else if (due.change().schedule().steps().size() > 1) {
       next =
@@ -171,7 +172,7 @@ final class PriceUpdater {
       return;
     }
     out.println(
-        status.state() == AdminChange.State.DONE
+        status.state() == Change.State.DONE
             ? "The price on " + chain + " is now " + due.step().price().text() + "."
             : "Still to do on " + chain + ": " + call.description());
     if (!next.isEmpty()) {

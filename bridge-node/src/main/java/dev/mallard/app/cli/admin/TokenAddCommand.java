@@ -4,17 +4,19 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
-import dev.mallard.app.cli.WritableChains;
-import dev.mallard.evm.admin.LimitSetup;
-import dev.mallard.evm.admin.TokenSetup;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.family.connect.LimitChoice;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.register.BridgedAsset;
+import dev.mallard.family.register.LimitChoice;
+import dev.mallard.family.register.LimitSetup;
+import dev.mallard.family.register.TokenAdmin;
+import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,6 +30,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Register a token on its origin chain, and create its wrapped token on the others.",
       "Name, symbol and decimals are read from the token, and are permanent.",
+      "On Algorand, a wrapped asset has at most 8 decimals, and its name and symbol may be cut.",
       "Proposes a rate limit for each direction that never had one."
     },
     footer = {"", TokenCommand.SIGNERS_HELP})
@@ -37,13 +40,14 @@ final class TokenAddCommand extends BaseCommand {
 
   @Parameters(
       paramLabel = "TOKEN",
-      description = "The ERC-20 token's address on its origin chain, or native.")
+      description =
+          "The ERC-20 token's address on its origin chain, an Algorand asset's ID, or native.")
   private String token = "";
 
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "The ID of the origin chain (default: the only one with a contract at TOKEN).")
+      description = "The ID of the origin chain (default: the only one that has TOKEN).")
   private @Nullable Long from;
 
   @Option(
@@ -77,7 +81,12 @@ final class TokenAddCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     TokenChoice choice = new TokenChoice(this);
-    BridgeAddress address = choice.address("TOKEN", token).orElseGet(() -> address("TOKEN", token));
+    Optional<TokenArgument> assetId = TokenArgument.parseId(token);
+    BridgeAddress address =
+        assetId
+            .map(TokenArgument::address)
+            .or(() -> choice.address("TOKEN", token))
+            .orElseGet(() -> address("TOKEN", token));
     require(
         decimals == null || (decimals >= 0 && decimals <= TokenMetadata.DECIMALS_MAX),
         "--decimals " + decimals + " is not between 0 and " + TokenMetadata.DECIMALS_MAX);
@@ -87,67 +96,87 @@ final class TokenAddCommand extends BaseCommand {
     TokenMetadata given =
         new TokenMetadata(
             name, symbol, decimals == null ? OptionalInt.empty() : OptionalInt.of(decimals));
-    for (Long id : to) {
-      bridge.requireEvm(id);
-    }
-    List<ChainFile> files = bridge.chains(from, null);
-    List<ChainFile> named = to.stream().map(id -> choice.chain("--to", id, files)).toList();
-    List<ChainFile> origins = from == null ? files : List.of(choice.chain("--from", from, files));
-    try (WritableChains chains = new WritableChains(changes.key())) {
-      List<WritableChain> ends =
-          chains.open(
-              files.stream()
-                  .filter(file -> named.isEmpty() || named.contains(file) || origins.contains(file))
-                  .toList());
-      WritableChain origin =
-          origin(ends.stream().filter(end -> origins.contains(end.file())).toList(), address);
-      require(
-          !named.contains(origin.file()),
-          "--to " + origin.file().id() + " is the token's origin chain: name another one");
-      List<WritableChain> destinations = destinations(origin, ends, named);
-      TokenSetup.Addition addition = TokenSetup.planAddition(origin, address, destinations, given);
-      LimitChoice limit = limitOptions.choose(List.of(addition.asset())).values().iterator().next();
-      LimitSetup limits = new LimitSetup();
-      for (WritableChain destination : destinations) {
-        limits.add(addition.asset(), destination, limit);
+    List<ChainDescriptor> files = bridge.descriptors();
+    List<ChainDescriptor> named = to.stream().map(id -> choice.chain("--to", id, files)).toList();
+    List<ChainDescriptor> origins =
+        (from == null ? files : List.of(choice.chain("--from", from, files)))
+            .stream()
+                .filter(file -> assetId.isEmpty() || assetId.get().suits(Families.of(file)))
+                .toList();
+    require(
+        !origins.isEmpty(),
+        "TOKEN '"
+            + token
+            + "' is not a valid address, and an asset ID needs an Algorand origin chain");
+    try (OpenSides chains = changes.open()) {
+      List<TokenAdmin> ends = new ArrayList<>();
+      for (ChainDescriptor file : files) {
+        if (named.isEmpty() || named.contains(file) || origins.contains(file)) {
+          ends.add(chains.tokens(file));
+        }
       }
-      return changes.execute(addition.changes(), limits, "The token is registered.");
+      TokenAdmin origin =
+          origin(
+              ends.stream().filter(end -> origins.contains(end.view().file())).toList(), address);
+      require(
+          !named.contains(origin.view().file()),
+          "--to " + origin.id() + " is the token's origin chain: name another one");
+      List<TokenAdmin> destinations = destinations(origin, ends, named);
+      for (TokenAdmin destination : destinations) {
+        chains.requireRightBindings(origin.view().file(), destination.view().file());
+      }
+      return register(TokenSetup.planAddition(origin, address, destinations, given), destinations);
     }
   }
 
-  private WritableChain origin(List<WritableChain> candidates, BridgeAddress address)
+  private int register(TokenSetup.Addition addition, List<TokenAdmin> destinations)
       throws IOException {
+    BridgedAsset asset = addition.asset();
+    LimitChoice limit = limitOptions.choose(List.of(asset)).values().iterator().next();
+    LimitSetup limits = new LimitSetup();
+    for (TokenAdmin destination : destinations) {
+      limits.add(asset, destination, limit);
+    }
+    return changes.execute(
+        addition.changes(), limits, asset.token().warnings(), "The token is registered.");
+  }
+
+  private TokenAdmin origin(List<TokenAdmin> candidates, BridgeAddress address) throws IOException {
     if (candidates.size() == 1) {
       return candidates.getFirst();
     }
-    List<WritableChain> found = new ArrayList<>();
-    for (WritableChain end : candidates) {
-      if (end.chain().hasCode(address.toHex())) {
+    List<TokenAdmin> found = new ArrayList<>();
+    for (TokenAdmin end : candidates) {
+      if (end.exists(address)) {
         found.add(end);
       }
     }
+    String subject =
+        TokenArgument.parseId(token)
+            .map(id -> "token with the ID " + id.text())
+            .orElse("contract at " + address.toHex());
     if (found.isEmpty()) {
-      throw new IOException("there is no contract at " + address.toHex() + " on any of the chains");
+      throw new IOException("there is no " + subject + " on any of the chains");
     }
     require(
         found.size() == 1,
-        "several chains have a contract at "
-            + address.toHex()
-            + ": name the token's origin chain with --from");
+        "several chains have a " + subject + ": name the token's origin chain with --from");
     return found.getFirst();
   }
 
-  private static List<WritableChain> destinations(
-      WritableChain origin, List<WritableChain> ends, List<ChainFile> named) throws IOException {
-    List<WritableChain> destinations = new ArrayList<>();
-    for (WritableChain end : ends) {
-      if (named.isEmpty() ? TokenSetup.isConnected(origin, end) : named.contains(end.file())) {
+  private static List<TokenAdmin> destinations(
+      TokenAdmin origin, List<TokenAdmin> ends, List<ChainDescriptor> named) throws IOException {
+    List<TokenAdmin> destinations = new ArrayList<>();
+    for (TokenAdmin end : ends) {
+      if (named.isEmpty()
+          ? origin.view().peer(end.id()).isPresent()
+          : named.contains(end.view().file())) {
         destinations.add(end);
       }
     }
     if (destinations.isEmpty()) {
       throw new IOException(
-          ("chain " + origin.file().id() + " is connected to none of the others:")
+          ("chain " + origin.id() + " is connected to none of the others:")
               + " run `mallard connect` first, or name one with --to");
     }
     return destinations;

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.evm.admin.AdminChange;
-import dev.mallard.evm.admin.LimitSetup;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.family.chain.Change;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.register.LimitSetup;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -37,19 +35,21 @@ final class TokenChanges {
       boolean isComplete,
       boolean hasAllSteps,
       List<Step> steps,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
 
   record Step(
       RsmId chain,
       String description,
       BridgeAddress to,
       String data,
-      AdminChange.State state,
+      Change.State state,
       OptionalLong proposal,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String next) {}
 
-  BridgeKey key() throws IOException {
-    return options.open();
+  /** Opens the signing account, with which the caller then connects to chains. */
+  OpenSides open() throws IOException {
+    return new OpenSides(options.openAccount());
   }
 
   /**
@@ -58,8 +58,8 @@ final class TokenChanges {
    * @param done the message to print once all changes are done
    * @return the exit code
    */
-  int execute(List<AdminChange> changes, String done) throws IOException {
-    return execute(changes, new LimitSetup(), done);
+  int execute(List<Change> changes, String done) throws IOException {
+    return execute(changes, new LimitSetup(), List.of(), done);
   }
 
   /**
@@ -68,40 +68,41 @@ final class TokenChanges {
    * changes are done, a rate limit that another account has yet to set is reported, but does not
    * fail the command.
    */
-  int execute(List<AdminChange> required, LimitSetup limits, String done) throws IOException {
+  int execute(List<Change> required, LimitSetup limits, List<String> warnings, String done)
+      throws IOException {
     PrintWriter out = options.progressWriter();
+    warnings.forEach(warning -> out.println("Warning: " + warning + "."));
     limits.notes().forEach(out::println);
-    List<AdminChange> changes = new ArrayList<>(required);
+    List<Change> changes = new ArrayList<>(required);
     changes.addAll(limits.changes());
-    List<TransactionPlan> plans = new ArrayList<>();
+    List<Plan> plans = new ArrayList<>();
     boolean canParticipate = false;
-    for (AdminChange change : changes) {
+    for (Change change : changes) {
       plans.add(change.plan());
-      canParticipate |= !plans.getLast().steps().isEmpty() || change.hasRole();
+      canParticipate |= !plans.getLast().descriptions().isEmpty() || change.hasRole();
     }
     TransactionOptions.Result result = options.execute(plans);
     List<Step> steps = new ArrayList<>();
     boolean isComplete = true;
     boolean hasRequired = true;
     for (int i = 0; i < changes.size(); i++) {
-      AdminChange change = changes.get(i);
-      AdminChange.Status status = change.status();
+      Change change = changes.get(i);
+      Change.Status status = change.status();
       steps.add(
           new Step(
               change.chain().id(),
               change.description(),
-              change.chain().bridge(),
+              change.target(),
               change.data(),
               status.state(),
               status.proposal(),
               status.next()));
-      boolean isOnlyPlanned = !result.isDone() && !plans.get(i).steps().isEmpty();
-      if (status.state() != AdminChange.State.DONE) {
+      boolean isOnlyPlanned = !result.isDone() && !plans.get(i).descriptions().isEmpty();
+      if (status.state() != Change.State.DONE) {
         isComplete = false;
         hasRequired &= i >= required.size();
         if (!isOnlyPlanned) {
-          out.println(
-              "Still to do on " + ChainText.label(change.chain()) + ": " + change.description());
+          out.println("Still to do on " + change.chain().label() + ": " + change.description());
           out.println("  Next: " + status.next() + ".");
         }
       }
@@ -113,7 +114,7 @@ final class TokenChanges {
     } else if (!canParticipate) {
       out.println("This account is neither an administrator nor a validator on a council there.");
     }
-    output.print(new Report(hasRequired, isComplete, steps, limits.notes()));
+    output.print(new Report(hasRequired, isComplete, steps, limits.notes(), warnings));
     return result != TransactionOptions.Result.REFUSED && (hasRequired || canParticipate)
         ? ExitCode.OK
         : ExitCode.FAILED;

@@ -8,7 +8,12 @@ import picocli.CommandLine.Command;
     name = "token",
     description = "Add tokens to a bridge, list them, and set their rate limits.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {TokenAddCommand.class, TokenListCommand.class, TokenLimitCommand.class})
+    subcommands = {
+      TokenAddCommand.class,
+      TokenListCommand.class,
+      TokenLimitCommand.class,
+      TokenSlotsCommand.class
+    })
 public final class TokenCommand extends CommandGroup {
   /**
    * The help footer of {@code token add} and {@code token limit}, which explains which accounts

@@ -4,15 +4,15 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
-import dev.mallard.app.cli.WritableChains;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.admin.TokenSetup;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.transfer.TokenCatalog;
-import dev.mallard.evm.transfer.TokenCatalog.Entry;
-import dev.mallard.family.connect.LimitChoice;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.register.LimitChoice;
+import dev.mallard.family.register.Rate;
+import dev.mallard.family.register.TokenAdmin;
+import dev.mallard.family.register.TokenSetup;
+import dev.mallard.family.token.TokenCatalog;
+import dev.mallard.family.token.TokenCatalog.Entry;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class TokenLimitCommand extends BaseCommand {
   @Parameters(
       paramLabel = "TOKEN",
       description =
-          "The token's symbol, its address on any chain, or native for the native token of --from.")
+          "The token's symbol, its address or asset ID on any chain, or native for the native token of --from.")
   private String token = "";
 
   @Option(
@@ -75,21 +75,21 @@ final class TokenLimitCommand extends BaseCommand {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TokenChanges changes = new TokenChanges();
 
-  private record Direction(ChainFile source, ChainFile destination) {}
+  private record Direction(ChainDescriptor source, ChainDescriptor destination) {}
 
   @Override
   public Integer call() throws IOException {
     require(
         isRemoved ? capacity == null && perDay == null : capacity != null,
         "give either --capacity, with or without --per-day, or --none");
-    List<ChainFile> files = bridge.chains(from, to);
+    List<ChainDescriptor> files = bridge.descriptors();
     Entry entry = entry(files);
     Direction direction = direction(entry);
     BigInteger atOnce = BigInteger.ZERO;
     BigInteger perSecond = BigInteger.ZERO;
     BigDecimal wanted = capacity;
     if (wanted != null) {
-      TokenMetadata metadata = entry.metadata();
+      TokenMetadata metadata = entry.unitOn(direction.destination().id());
       atOnce = units("--capacity", wanted, metadata);
       perSecond =
           (perDay == null ? atOnce : units("--per-day", perDay, metadata))
@@ -100,34 +100,31 @@ final class TokenLimitCommand extends BaseCommand {
               + metadata.format(TokenSetup.DAY_SECONDS)
               + ", one smallest unit a second");
     }
-    try (WritableChains chains = new WritableChains(changes.key())) {
-      WritableChain end = chains.open(direction.destination());
+    try (OpenSides chains = changes.open()) {
+      TokenAdmin end = chains.tokens(direction.destination());
+      Rate rate = new Rate(atOnce, perSecond);
+      require(
+          end.canStore(rate),
+          "--capacity and --per-day together exceed the maximum rate limit on chain " + end.id());
       return changes.execute(
-          List.of(TokenSetup.setLimit(entry, direction.source(), end, atOnce, perSecond)),
+          List.of(TokenSetup.setLimit(entry, direction.source(), end, rate)),
           isRemoved ? "There is no limit." : "The limit is set.");
     }
   }
 
-  private Entry entry(List<ChainFile> files) throws IOException {
+  private Entry entry(List<ChainDescriptor> files) throws IOException {
     TokenChoice choice = new TokenChoice(this);
     Optional<BridgeAddress> address = choice.address("TOKEN", token);
-    Optional<ChainFile> source =
+    Optional<ChainDescriptor> source =
         Optional.ofNullable(from).map(id -> choice.chain("--from", id, files));
     if (to != null) {
-      ChainFile _ = choice.chain("--to", to, files);
+      ChainDescriptor _ = choice.chain("--to", to, files);
     }
     require(
         source.isPresent() || !address.equals(Optional.of(BridgeAddress.ZERO)),
         "each chain has a native token: name its chain with --from");
-    try (TokenCatalog catalog = TokenCatalog.open(files)) {
-      List<Entry> found =
-          address.isPresent()
-              ? catalog.withAddress(address.get())
-              : catalog.withSymbol(token.strip());
-      if (found.size() > 1 && address.isPresent() && source.isPresent()) {
-        found = found.stream().filter(one -> one.at(source.get().id()).equals(address)).toList();
-      }
-      return choice.only("TOKEN", token, found);
+    try (TokenCatalog catalog = Families.tokenCatalog(files)) {
+      return choice.resolve("TOKEN", token, catalog, source.map(ChainDescriptor::id));
     }
   }
 
@@ -137,25 +134,26 @@ final class TokenLimitCommand extends BaseCommand {
    */
   private Direction direction(Entry entry) {
     boolean isReturn =
-        isNamed(entry.origin(), to) || (from != null && !isNamed(entry.origin(), from));
+        isNamed(entry.origin().file(), to)
+            || (from != null && !isNamed(entry.origin().file(), from));
     List<Direction> found = new ArrayList<>();
     for (TokenCatalog.Wrapped wrapped : entry.wrapped()) {
       Direction one =
           isReturn
-              ? new Direction(wrapped.chain(), entry.origin())
-              : new Direction(entry.origin(), wrapped.chain());
+              ? new Direction(wrapped.chain().file(), entry.origin().file())
+              : new Direction(entry.origin().file(), wrapped.chain().file());
       if ((from == null || isNamed(one.source(), from))
           && (to == null || isNamed(one.destination(), to))) {
         found.add(one);
       }
     }
-    String name = ChainText.token(entry.origin(), entry.address());
+    String name = entry.origin().label(entry.address());
     require(!found.isEmpty(), name + " is not bridged in that direction: see `mallard token list`");
     require(found.size() == 1, name + " is wrapped on several chains: give both --from and --to");
     return found.getFirst();
   }
 
-  private static boolean isNamed(ChainFile chain, @Nullable Long id) {
+  private static boolean isNamed(ChainDescriptor chain, @Nullable Long id) {
     return id != null && chain.id().value() == id;
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.admin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.app.cli.BaseCommand;
@@ -7,14 +8,15 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
-import dev.mallard.evm.admin.TokenSetup;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.transfer.TokenCatalog;
-import dev.mallard.evm.transfer.TokenCatalog.Entry;
-import dev.mallard.evm.transfer.TokenCatalog.Wrapped;
+import dev.mallard.family.Families;
+import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.Slots;
+import dev.mallard.family.token.TokenCatalog;
+import dev.mallard.family.token.TokenCatalog.Entry;
+import dev.mallard.family.token.TokenCatalog.Wrapped;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -30,12 +32,16 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     description = "List the tokens that the chains have registered, with their rate limits.",
-    footer = {"", "Needs no key and no bridge node; it reads the TokenBridge's logs."})
+    footer = {
+      "",
+      "Needs no key and no bridge node; on EVM chains, it reads the TokenBridge's logs."
+    })
 final class TokenListCommand extends BaseCommand {
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
 
-  record Report(List<Token> tokens) {}
+  record Report(
+      List<Token> tokens, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Slots> slots) {}
 
   @JsonPropertyOrder("origin")
   record Token(
@@ -49,9 +55,21 @@ final class TokenListCommand extends BaseCommand {
       @JsonUnwrapped Contract contract, Optional<Limit> limit, Optional<Limit> returnLimit) {}
 
   record Contract(
-      RsmId chain, BridgeAddress address, String symbol, String name, OptionalInt decimals) {
-    static Contract of(ChainFile chain, BridgeAddress address, TokenMetadata token) {
-      return new Contract(chain.id(), address, token.symbol(), token.name(), token.decimals());
+      RsmId chain,
+      BridgeAddress address,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String asset,
+      String symbol,
+      String name,
+      OptionalInt decimals) {
+    static Contract of(TokenView chain, BridgeAddress address, TokenMetadata token) {
+      String written = chain.write(address);
+      return new Contract(
+          chain.id(),
+          address,
+          written.equals(address.toHex()) ? "" : written,
+          token.symbol(),
+          token.name(),
+          token.decimals());
     }
   }
 
@@ -63,36 +81,74 @@ final class TokenListCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    List<Entry> entries;
-    try (TokenCatalog catalog = TokenCatalog.open(bridge.chains())) {
-      entries = catalog.all();
+    try (TokenCatalog catalog = Families.tokenCatalog(bridge.descriptors())) {
+      List<Token> tokens = new ArrayList<>();
+      for (Entry entry : catalog.all()) {
+        List<String> warnings = warnings(entry);
+        print(entry, warnings);
+        tokens.add(describe(entry, warnings));
+      }
+      List<Slots> slots = Slots.read(catalog);
+      slots.forEach(one ->
+          json.printText(
+              "Free slots for delayed transfers from "
+                  + one.from()
+                  + " to "
+                  + one.to()
+                  + ": "
+                  + one.free()));
+      json.print(new Report(tokens, slots));
     }
-    entries.forEach(this::print);
-    json.print(new Report(entries.stream().map(TokenListCommand::describe).toList()));
     return ExitCode.OK;
   }
 
-  private void print(Entry entry) {
+  private static List<String> warnings(Entry entry) throws IOException {
+    List<String> warnings = new ArrayList<>(entry.warnings());
+    for (Wrapped wrapped : entry.wrapped()) {
+      RsmId remote = wrapped.chain().id();
+      if (entry.isRegistered() && !entry.origin().isRegistered(entry.address(), remote)) {
+        warnings.add(
+            "its origin chain has not registered it for chain "
+                + remote
+                + " yet: see `mallard token add`");
+      }
+    }
+    warnings.addAll(entry.origin().issuerWarnings(entry.address()));
+    return warnings;
+  }
+
+  private void print(Entry entry, List<String> warnings) {
     TokenMetadata token = entry.metadata();
     json.printText(
         (token.symbol().isEmpty() ? "unnamed" : token.symbol()) + ": " + token.describe());
     json.printText("  origin   " + location(entry.origin(), entry.address()));
     for (Wrapped wrapped : entry.wrapped()) {
-      json.printText("  wrapped  " + location(wrapped.chain(), wrapped.address()));
-      json.printText(limit(entry.origin(), wrapped.chain(), wrapped.limit(), token));
+      json.printText(
+          "  wrapped  "
+              + location(wrapped.chain(), wrapped.token().address())
+              + (wrapped.token().droppedDecimals() == 0
+                      && wrapped.chain().shorten(token).equals(token)
+                  ? ""
+                  : ", with " + wrapped.token().metadata().describe()));
+      json.printText(
+          limit(
+              entry.origin(),
+              wrapped.chain(),
+              wrapped.limit(),
+              entry.unitOn(wrapped.chain().id())));
       json.printText(limit(wrapped.chain(), entry.origin(), wrapped.returnLimit(), token));
     }
-    entry.warnings().forEach(warning -> json.printText("  Warning: " + warning + "."));
+    warnings.forEach(warning -> json.printText("  Warning: " + warning + "."));
   }
 
-  private static String location(ChainFile chain, BridgeAddress address) {
-    return (address.equals(BridgeAddress.ZERO) ? TokenChoice.NATIVE : address.toHex())
+  private static String location(TokenView chain, BridgeAddress address) {
+    return (address.equals(BridgeAddress.ZERO) ? TokenChoice.NATIVE : chain.write(address))
         + " on "
-        + ChainText.label(chain);
+        + chain.file().label();
   }
 
   private static String limit(
-      ChainFile from, ChainFile to, Optional<RateLimit> limit, TokenMetadata token) {
+      TokenView from, TokenView to, Optional<RateLimit> limit, TokenMetadata token) {
     return ("    limit from " + from.id() + " to " + to.id() + ": ")
         + limit
             .map(set ->
@@ -101,14 +157,14 @@ final class TokenListCommand extends BaseCommand {
             .orElse("none");
   }
 
-  private static Token describe(Entry entry) {
+  private static Token describe(Entry entry, List<String> warnings) {
     List<WrappedToken> wrapped = new ArrayList<>();
     for (Wrapped one : entry.wrapped()) {
-      Contract contract = Contract.of(one.chain(), one.address(), one.metadata());
+      Contract contract = Contract.of(one.chain(), one.token().address(), one.token().metadata());
       wrapped.add(
           new WrappedToken(contract, one.limit().map(Limit::of), one.returnLimit().map(Limit::of)));
     }
     Contract origin = Contract.of(entry.origin(), entry.address(), entry.metadata());
-    return new Token(origin, entry.isRegistered(), wrapped, entry.warnings());
+    return new Token(origin, entry.isRegistered(), wrapped, warnings);
   }
 }

@@ -1,22 +1,14 @@
-package dev.mallard.evm.admin;
+package dev.mallard.family.register;
 
-import static dev.mallard.evm.client.ContractViews.callView;
-
-import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * A token on its origin chain. Commands check a wrapped token's name, symbol and decimals against
@@ -26,40 +18,56 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * @param reported the metadata that the token itself reports; for the native token, the metadata in
  *     the chain file
  */
-record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported) {
+public record OriginToken(TokenView chain, BridgeAddress address, TokenMetadata reported) {
   /**
    * Reads a token from its origin chain.
    *
-   * @throws IOException if the address holds no ERC-20 token, or a wrapped token
+   * @throws IOException if the address holds no token, or a wrapped token
    */
-  static OriginToken read(DeployedChain origin, BridgeAddress address) throws IOException {
-    if (!address.equals(BridgeAddress.ZERO)) {
-      requireOriginal(origin, address);
-    }
-    return new OriginToken(origin.file(), address, Erc20Metadata.read(origin, address));
+  public static OriginToken read(TokenView origin, BridgeAddress address) throws IOException {
+    OriginToken token = new OriginToken(origin, address, origin.metadata(address));
+    token.requireOriginal();
+    return token;
   }
 
-  private static void requireOriginal(DeployedChain origin, BridgeAddress address)
-      throws IOException {
-    ChainClient chain = origin.chain();
-    String token = ChainText.token(origin.file(), address);
-    if (!chain.hasCode(address.toHex())) {
-      throw new IOException(token + " has no contract code");
+  TokenId id() {
+    return new TokenId(chain.id(), address);
+  }
+
+  void requireOriginal() throws IOException {
+    if (id().isNative()) {
+      return;
     }
-    var balanceOf = origin.token(address).balanceOf(origin.file().bridge().toHex());
-    if (Erc20Metadata.callRaw(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {
-      throw new IOException(token + " is not an ERC-20 token: it does not implement balanceOf");
-    }
-    var home = callView(origin.bridge().homeOf(address.toHex()));
-    BigInteger homeChain = home.component1();
-    if (!homeChain.equals(origin.number())) {
+    chain.requireToken(address);
+    TokenId home = chain.originOf(address);
+    if (!home.equals(id())) {
       throw new IOException(
-          token
+          label()
               + " is a wrapped token, which can only return to chain "
-              + homeChain
+              + home.chain()
               + ": specify the original token on that chain, "
-              + home.component2());
+              + home.address().toHex());
     }
+  }
+
+  /** Describes the powers of the token's issuer over the escrow. */
+  public List<String> warnings() throws IOException {
+    return chain.issuerWarnings(address).stream().map(warning -> label() + ": " + warning).toList();
+  }
+
+  /**
+   * Describes how a wrapped token's decimals, with those that it drops, differ from this token's.
+   */
+  Optional<String> decimalsMismatch(LocalToken wrapped) {
+    return new TokenMetadata("", "", reported.decimals())
+        .mismatch(wrapped.unscaled(), "the original")
+        .map(text ->
+            wrapped.droppedDecimals() == 0
+                ? text
+                : text
+                    + " (counting the "
+                    + wrapped.droppedDecimals()
+                    + " that the wrapped token drops)");
   }
 
   /**
@@ -90,8 +98,9 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
    * registered as it is. A different name or symbol only yields the returned warning, because it
    * does not affect amounts.
    */
-  Optional<String> verifyAllowingRename(TokenMetadata given, String subject) throws IOException {
-    new OriginToken(file, address, new TokenMetadata("", "", reported.decimals()))
+  public Optional<String> verifyAllowingRename(TokenMetadata given, String subject)
+      throws IOException {
+    new OriginToken(chain, address, new TokenMetadata("", "", reported.decimals()))
         .verify(given, subject);
     return reported
         .mismatch(given, label())
@@ -120,27 +129,20 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
 
   /**
    * Returns the user-facing description of the step that creates the wrapped token. It shows the
-   * given metadata, which cannot be changed later.
+   * given form, which cannot be changed later.
    */
-  String describeWrapping(TokenMetadata metadata) {
+  String describeWrapping(String form) {
     List<String> unchecked = reported.missing();
     return "create the wrapped token for "
         + label()
         + ", permanently with "
-        + metadata.describe()
+        + form
         + (unchecked.isEmpty()
             ? ""
             : " (not from the token: " + String.join(", ", unchecked) + ")");
   }
 
-  /** Returns the call that creates the wrapped token on the destination's TokenBridge. */
-  RemoteFunctionCall<?> registration(TokenBridge bridge, TokenMetadata metadata) {
-    BigInteger decimals = BigInteger.valueOf(metadata.decimals().orElseThrow());
-    return bridge.registerWrapped(
-        file.number(), address.toHex(), metadata.name(), metadata.symbol(), decimals);
-  }
-
   String label() {
-    return ChainText.token(file, address);
+    return chain.label(address);
   }
 }

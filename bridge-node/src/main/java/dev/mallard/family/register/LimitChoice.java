@@ -1,4 +1,4 @@
-package dev.mallard.family.connect;
+package dev.mallard.family.register;
 
 import java.math.BigInteger;
 import java.time.Duration;
@@ -8,8 +8,8 @@ import java.util.function.Function;
 /**
  * The rate limit that a user has chosen for a token.
  *
- * @param capacity the capacity in the token's smallest unit; zero for no limit, and empty for the
- *     default
+ * @param capacity the capacity in the token's smallest unit on its origin chain; zero for no limit,
+ *     and empty for the default
  * @param refill the time in which an exhausted capacity refills
  */
 public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
@@ -32,6 +32,10 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
     return units.signum() == 0
         ? units
         : units.divide(BigInteger.valueOf(refill.toSeconds())).max(BigInteger.ONE);
+  }
+
+  Rate rate(BigInteger units) {
+    return new Rate(units, perSecond(units));
   }
 
   /**

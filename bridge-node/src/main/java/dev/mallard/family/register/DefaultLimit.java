@@ -1,19 +1,11 @@
-package dev.mallard.evm.admin;
+package dev.mallard.family.register;
 
-import static dev.mallard.evm.client.ContractViews.callView;
-
-import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Erc20Metadata;
-import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The rate limit capacity that is proposed if the user chooses none. No chain knows a token's
@@ -38,15 +30,11 @@ record DefaultLimit(BigInteger capacity, String basis) {
 
   private static final MathContext ONE_DIGIT = new MathContext(1, RoundingMode.DOWN);
 
-  /**
-   * Computes a token's default rate limit capacity from the state of the token's origin chain.
-   * Address zero is the native token.
-   */
-  static DefaultLimit read(DeployedChain origin, BridgeAddress token, int decimals)
-      throws IOException {
-    return token.equals(BridgeAddress.ZERO)
-        ? ofStake(stake(origin), decimals)
-        : ofSupply(supply(origin, token), decimals);
+  /** Computes a token's default capacity from the state of its origin chain. */
+  static DefaultLimit read(BridgedAsset asset) throws IOException {
+    return asset.id().isNative()
+        ? ofStake(asset.origin().stake(), asset.decimals())
+        : ofSupply(asset.supply().circulating(), asset.decimals());
   }
 
   static DefaultLimit ofSupply(BigInteger supply, int decimals) {
@@ -82,22 +70,5 @@ record DefaultLimit(BigInteger capacity, String basis) {
 
   private static BigInteger round(BigInteger units) {
     return new BigDecimal(units).round(ONE_DIGIT).toBigInteger().min(CAPACITY_MAX);
-  }
-
-  /** Returns the token's total supply, or zero if the token does not report it. */
-  private static BigInteger supply(DeployedChain origin, BridgeAddress token) throws IOException {
-    Bytes response =
-        Erc20Metadata.callRaw(origin.chain(), token, origin.token(token).totalSupply());
-    return response.size() < Hash32.HASH_BYTES
-        ? BigInteger.ZERO
-        : response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger();
-  }
-
-  private static BigInteger stake(DeployedChain origin) throws IOException {
-    StakeRegistry registry = origin.registry();
-    BigInteger epoch = callView(registry.epoch());
-    List<StakeRegistry.Validator> set =
-        epoch.signum() == 0 ? List.of() : callView(registry.table(epoch)).component1();
-    return set.stream().map(validator -> validator.stake).reduce(BigInteger.ZERO, BigInteger::add);
   }
 }

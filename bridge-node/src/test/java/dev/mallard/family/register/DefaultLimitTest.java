@@ -1,8 +1,7 @@
-package dev.mallard.evm.admin;
+package dev.mallard.family.register;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.family.connect.LimitChoice;
 import dev.mallard.family.token.TokenMetadata;
 import java.math.BigDecimal;
 import java.math.BigInteger;

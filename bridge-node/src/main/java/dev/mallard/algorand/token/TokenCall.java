@@ -1,0 +1,82 @@
+package dev.mallard.algorand.token;
+
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Change;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * A call to Algorand's TokenBridge. There is no council, so it is either open or done.
+ *
+ * @param needsAdmin whether only the administrator may make it
+ */
+record TokenCall(
+    AlgorandTokenView view, AlgorandWallet wallet, AlgorandPlan.Step step, boolean needsAdmin)
+    implements Change {
+  @Override
+  public ChainDescriptor chain() {
+    return view.file();
+  }
+
+  @Override
+  public BridgeAddress target() {
+    return view.bridge();
+  }
+
+  @Override
+  public String description() {
+    return step.description();
+  }
+
+  @Override
+  public String data() {
+    return "0x";
+  }
+
+  @Override
+  public boolean isDone() throws IOException {
+    return step.isDone().holds();
+  }
+
+  @Override
+  public boolean hasRole() throws IOException {
+    return !needsAdmin || admin().equals(wallet.address());
+  }
+
+  @Override
+  public Plan plan() throws IOException {
+    return planOf(!isDone() && hasRole() ? List.of(step) : List.of());
+  }
+
+  @Override
+  public Plan planAsAdmin() {
+    return planOf(List.of(step));
+  }
+
+  @Override
+  public Change.Status status() throws IOException {
+    if (isDone()) {
+      return new Change.Status(Change.State.DONE, OptionalLong.empty(), "");
+    }
+    return new Change.Status(
+        Change.State.OPEN,
+        OptionalLong.empty(),
+        needsAdmin
+            ? "its administrator " + admin() + " must run this command"
+            : "any account can run this command");
+  }
+
+  private Address admin() throws IOException {
+    return view.chain().reader().globals().admin();
+  }
+
+  private Plan planOf(List<AlgorandPlan.Step> steps) {
+    return new AlgorandPlan(view.id().toString(), wallet, steps);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.mallard.algorand.token;
+
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.family.register.TokenAdmin;
+import dev.mallard.family.register.Wrapping;
+import dev.mallard.family.token.TokenMetadata;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/** Fits a token into an asset, whose amounts have 64 bits and whose texts are short. */
+final class WrappedAssets {
+  private static final int NAME_BYTES_MAX = 32;
+  private static final int SYMBOL_BYTES_MAX = 8;
+  private static final int DECIMALS_MAX = 8;
+
+  /** The factor by which a supply without a cap may grow, and still fit. */
+  private static final BigInteger HEADROOM = BigInteger.valueOf(100);
+
+  private WrappedAssets() {}
+
+  static TokenMetadata shorten(TokenMetadata original) {
+    return new TokenMetadata(
+        TokenMetadata.fit(original.name(), NAME_BYTES_MAX),
+        TokenMetadata.fit(original.symbol(), SYMBOL_BYTES_MAX),
+        original.decimals());
+  }
+
+  /**
+   * Keeps as many decimals as the supply allows. If it does not fit even without decimals, only a
+   * part of it can cross.
+   */
+  static Wrapping of(TokenMetadata original, TokenAdmin.Supply supply) throws IOException {
+    int decimals = original.decimals().orElseThrow();
+    BigInteger needed = supply.cap().orElseGet(() -> supply.circulating().multiply(HEADROOM));
+    int dropped = Math.max(0, decimals - DECIMALS_MAX);
+    while (dropped < decimals
+        && needed.divide(BigInteger.TEN.pow(dropped)).compareTo(TokenBox.WRAPPED_TOTAL) > 0) {
+      dropped++;
+    }
+    if (dropped > TokenBox.DROPPED_DECIMALS_MAX) {
+      throw new IOException(
+          (original.symbol() + " cannot be wrapped on Algorand: its asset would drop " + dropped)
+              + (" of its "
+                  + decimals
+                  + " decimals, and may drop only "
+                  + TokenBox.DROPPED_DECIMALS_MAX));
+    }
+    return new Wrapping(
+        shorten(original.dropDecimals(dropped)), dropped, Optional.of(TokenBox.WRAPPED_TOTAL));
+  }
+}

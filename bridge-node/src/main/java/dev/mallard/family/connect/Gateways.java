@@ -1,0 +1,12 @@
+package dev.mallard.family.connect;
+
+import java.io.IOException;
+
+/** The gateways for applications on the two chains of a connection. */
+public interface Gateways {
+  /** Links the gateways, and returns false if the user declined. */
+  boolean afterConnect() throws IOException;
+
+  /** Shows what {@link #afterConnect} would do once the chains are connected. */
+  void preview() throws IOException;
+}

@@ -1,0 +1,158 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.TestAsset;
+import dev.mallard.client.NodeApi;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.fixture.Waiter;
+import dev.mallard.node.MallardNode;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.web3j.abi.datatypes.Utf8String;
+
+/**
+ * A development algod and an anvil chain, connected by {@code mallard connect}, with an asset and
+ * an ERC-20 token. Test account 0 administers both chains, and holds both tokens. Each chain has
+ * one validator.
+ */
+final class AlgorandTokenBridge implements AutoCloseable {
+  static final RsmId EVM = new RsmId(31_461);
+  static final RsmId ALGORAND = new RsmId(4_160);
+
+  final Path folder;
+  final DevAlgod algod;
+  final SetupChain evm;
+  final AlgorandSetupChain algorand;
+
+  /** GOLD, with 6 decimals and every role. */
+  final TestAsset asset;
+
+  /** DUCK, with 18 decimals and a supply of a million. */
+  final BridgeAddress erc20;
+
+  /** The started nodes: Algorand's, then the EVM chain's. */
+  final List<NodeApi> nodes = new ArrayList<>();
+
+  private final List<NodeConfig> configs = new ArrayList<>();
+  private final List<Runnable> closers = new ArrayList<>();
+
+  /** Connects the chains with further options for {@code connect}. No node runs yet. */
+  AlgorandTokenBridge(Path folder, String... options) throws IOException {
+    this.folder = folder;
+    boolean isReady = false;
+    try {
+      algod = AlgorandSetupChain.startAlgod(folder.resolve("algod"));
+      closers.add(algod::close);
+      evm = new SetupChain(folder, EVM.value(), 0);
+      closers.add(evm::close);
+      algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 0);
+      asset = TestAsset.create(algod.client(), algorand.admin.signer(), "GOLD");
+      TestCli.run(deployOnAlgorand("--token=" + asset.id()));
+      erc20 = newErc20("Duck", "DUCK", BigInteger.TEN.pow(24));
+      TestCli.run(evm.deployCommand("--token=" + erc20.toHex(), "--native-symbol=ETH"));
+      configs.add(
+          ValidatorHomes.join(folder.resolve("algorand"), algorand.chain.file(), evm.file()));
+      configs.add(ValidatorHomes.join(folder.resolve("evm"), evm.file(), algorand.chain.file()));
+      TestCli.run(connect(options));
+      isReady = true;
+    } finally {
+      if (!isReady) {
+        close();
+      }
+    }
+  }
+
+  String[] deployOnAlgorand(String option) {
+    return new String[] {
+      "deploy",
+      "--rpc=" + algorand.chain.file().rpc(),
+      "--chain-id=" + ALGORAND,
+      "--out=" + algorand.path,
+      "--key",
+      algorand.key,
+      "--yes",
+      option
+    };
+  }
+
+  String[] connect(String... options) {
+    return Stream.concat(
+            Stream.of(
+                "connect",
+                evm.path.toString(),
+                algorand.path.toString(),
+                "--key",
+                evm.key,
+                "--coin-value=10000",
+                "--yes"),
+            Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  /** Splits a command at spaces, and adds the folder of the chain files. */
+  String[] command(String line) {
+    return (line + " --dir " + folder).split(" ", -1);
+  }
+
+  /** Deploys a token with 18 decimals, whose supply account 0 holds. */
+  BridgeAddress newErc20(String name, String symbol, BigInteger supply) throws IOException {
+    String token =
+        evm.client.deploy(
+            evm.admin(), TestToken.BINARY, List.of(new Utf8String(name), new Utf8String(symbol)));
+    TokenFixtures.mint(evm.client, token, evm.admin().address(), supply);
+    return BridgeAddress.fromHex(token);
+  }
+
+  /** Returns the asset that wraps a token of the EVM chain. */
+  long wrappedAsset(BridgeAddress token) throws IOException {
+    return algorand.chain.tokens().token(new Origin(EVM, token)).orElseThrow().asset();
+  }
+
+  /** Returns the ERC-20 token that wraps an asset, or ALGO as asset 0. */
+  BridgeAddress wrappedErc20(long id) throws IOException {
+    return evm.deployed()
+        .wrapped(BigInteger.valueOf(ALGORAND.value()), ShortAddresses.ofApplication(id))
+        .orElseThrow();
+  }
+
+  /** Starts one node on each chain, and waits until both are ready. */
+  void startNodes() throws Exception {
+    HttpClient http = NodeApi.newHttpClient();
+    for (NodeConfig config : configs) {
+      closers.add(MallardNode.start(config)::close);
+      nodes.add(NodeApi.of(config.api(), http));
+    }
+    closers.add(http::shutdownNow);
+    await(() -> nodes.stream().allMatch(NodeApi::isReady));
+  }
+
+  /** Makes blocks on both chains until a condition holds. */
+  void await(Callable<Boolean> condition) {
+    Waiter.waitForProcess(
+        () -> nodes.stream().map(NodeApi::statusText).toList().toString(),
+        Duration.ofMinutes(2),
+        Waiter.EXPENSIVE_POLL_INTERVAL,
+        () -> {
+          algod.makeBlock();
+          evm.rpc.order("anvil_mine", 1);
+          return condition.call();
+        });
+  }
+
+  @Override
+  public void close() {
+    closers.reversed().forEach(Runnable::run);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.validator.Membership;
+import dev.mallard.family.validator.ValidatorRegistry;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+
+/** Sets up the folders of validators on chains of any family. */
+final class ValidatorHomes {
+  private ValidatorHomes() {}
+
+  /** Configures a node as {@code mallard init} does, and bonds and funds its key. */
+  static NodeConfig join(Path path, ChainDescriptor local, ChainDescriptor remote)
+      throws IOException {
+    NodeFolder folder = new NodeFolder(path, new SecureRandom());
+    BridgeKey key = folder.makeKey(SignatureSchemes.fastest(), 2);
+    List<Integer> ports = FreePorts.pick(2);
+    Endpoint endpoint = new Endpoint("127.0.0.1", ports.getFirst());
+    folder.writeChain(local);
+    folder.writeChain(remote);
+    folder.writeConfig(
+        NodeFolder.configOf(
+            local, List.of(remote), Path.of("data"), endpoint, "127.0.0.1", ports.getLast()));
+    BigInteger hundred = BigInteger.TEN.pow(Families.of(local).currency().decimals() + 2);
+    try (ValidatorRegistry registry = Families.of(local).validators().open(local)) {
+      Membership member =
+          registry.membership(
+              BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)), key.address());
+      member.planJoin(key, endpoint, hundred).remaining().run(_ -> {});
+      member.planFunding(hundred).remaining().run(_ -> {});
+    }
+    return assertInstanceOf(
+            ConfigResult.Valid.class, ConfigFile.read(folder.config(), Map.of(), Map.of()))
+        .config();
+  }
+}
