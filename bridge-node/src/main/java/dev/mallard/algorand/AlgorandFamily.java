@@ -2,9 +2,11 @@ package dev.mallard.algorand;
 
 import dev.mallard.algorand.account.AlgorandAccounts;
 import dev.mallard.algorand.check.AlgorandChecks;
+import dev.mallard.algorand.claim.AlgorandClaims;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.connect.AlgorandConnections;
+import dev.mallard.algorand.deliver.AlgorandDelivery;
 import dev.mallard.algorand.deploy.AlgorandDeployments;
 import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.algorand.node.AlgorandNodeFeeds;
@@ -21,7 +23,9 @@ import dev.mallard.family.Family;
 import dev.mallard.family.account.Accounts;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
+import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Connections;
+import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
@@ -97,6 +101,16 @@ public final class AlgorandFamily implements Family {
   @Override
   public Messages messages() {
     return new AlgorandMessages();
+  }
+
+  @Override
+  public Deliveries deliveries() {
+    return AlgorandDelivery::open;
+  }
+
+  @Override
+  public Claims claims() {
+    return new AlgorandClaims();
   }
 
   @Override

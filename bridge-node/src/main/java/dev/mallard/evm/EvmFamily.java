@@ -6,8 +6,10 @@ import dev.mallard.config.TomlFields;
 import dev.mallard.evm.account.EvmAccounts;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.EvmChecks;
+import dev.mallard.evm.claim.EvmClaims;
 import dev.mallard.evm.connect.EvmConnections;
 import dev.mallard.evm.install.EvmDeployments;
+import dev.mallard.evm.message.EvmDelivery;
 import dev.mallard.evm.message.EvmMessages;
 import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.replace.EvmReplacements;
@@ -19,7 +21,9 @@ import dev.mallard.family.account.Accounts;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
+import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Connections;
+import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
@@ -96,6 +100,16 @@ public final class EvmFamily implements Family {
   @Override
   public Messages messages() {
     return new EvmMessages();
+  }
+
+  @Override
+  public Deliveries deliveries() {
+    return EvmDelivery::open;
+  }
+
+  @Override
+  public Claims claims() {
+    return new EvmClaims();
   }
 
   @Override

@@ -4,7 +4,9 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
+import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.token.TokenCatalog;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +51,15 @@ public final class Families {
   public static TokenCatalog tokenCatalog(List<? extends ChainDescriptor> files)
       throws IOException {
     return TokenCatalog.open(files, file -> of(file).tokens().open(file));
+  }
+
+  /** Returns the chains on which a key claims, releases and retries. */
+  public static ClaimChains claimChains(List<ChainDescriptor> files, Optional<AccountKey> payer) {
+    return new ClaimChains(
+        files.stream()
+            .map(file -> new ClaimChains.Member(file, of(file).claims(), of(file).messages()))
+            .toList(),
+        payer);
   }
 
   /** Reads a chain file of any family. */

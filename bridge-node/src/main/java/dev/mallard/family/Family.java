@@ -7,7 +7,9 @@ import dev.mallard.family.account.Accounts;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
+import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.Connections;
+import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
@@ -63,6 +65,12 @@ public interface Family {
 
   /** Returns the operations for finding and counting messages. */
   Messages messages();
+
+  /** Returns the operations for delivering messages from a user's account. */
+  Deliveries deliveries();
+
+  /** Returns the operations for claims, waiting payouts and retries. */
+  Claims claims();
 
   /** Returns the operations for replacing a remote validator set after notice. */
   Replacements replacements();

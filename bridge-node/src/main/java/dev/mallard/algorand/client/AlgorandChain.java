@@ -10,6 +10,7 @@ import dev.mallard.family.chain.Currency;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes32;
 
@@ -67,6 +68,11 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
   /** Returns the account that the key controls on this network. */
   public AlgorandWallet wallet(AccountKey key) {
     return AlgorandWallet.of(algod, file.genesisHash(), key);
+  }
+
+  /** Returns the last block's time, which is the time that applications see. */
+  public Instant time() throws IOException {
+    return algod.block(algod.status().lastRound()).timestamp();
   }
 
   private void verify() throws IOException {

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Reads counts and pending entries from the applications' boxes, and all else from blocks. */
-record AlgorandMessageReader(AlgorandChain chain) implements MessageReader {
+public record AlgorandMessageReader(AlgorandChain chain) implements MessageReader {
   @Override
   public long sentTo(RsmId destination) throws IOException {
     return chain.reader().stream(destination).map(box -> box.value().count()).orElse(0L);

@@ -12,8 +12,10 @@ import dev.mallard.family.message.Lookup;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Finds an event that the applications' state shows to have happened. */
 public record EventSearch(AlgorandChain chain) {
@@ -42,8 +44,32 @@ public record EventSearch(AlgorandChain chain) {
                 : Optional.empty());
   }
 
+  /** Searches backwards from the last block for the newest event that {@code match} takes. */
+  public <T> Lookup<T> newest(Function<AppEvent, Optional<T>> match) throws IOException {
+    return searchBlocks(
+        Optional.empty(),
+        block ->
+            eventsIn(block).reversed().stream().map(match).flatMap(Optional::stream).findFirst());
+  }
+
+  /** Returns the events of a round, or empty if its block is pruned. */
+  public Optional<List<AppEvent>> inRound(long round) throws IOException {
+    return block(round).map(this::eventsIn);
+  }
+
+  private List<AppEvent> eventsIn(Block block) {
+    return block.transactions().stream()
+        .flatMap(entry -> EventDecoder.events(chain.apps(), entry.transaction()).stream())
+        .toList();
+  }
+
   private <T> Lookup<T> find(
       Optional<Instant> near, BiFunction<ChainLocation, AppEvent, Optional<T>> match)
+      throws IOException {
+    return searchBlocks(near, block -> firstIn(block, match));
+  }
+
+  private <T> Lookup<T> searchBlocks(Optional<Instant> near, Function<Block, Optional<T>> match)
       throws IOException {
     BlockSearch search =
         new BlockSearch(
@@ -53,7 +79,7 @@ public record EventSearch(AlgorandChain chain) {
             chain.algod().status().lastRound(),
             InstantSource.system());
     try {
-      return search.find(near, block -> firstIn(block, match));
+      return search.find(near, match);
     } catch (IllegalArgumentException malformed) {
       throw new IOException(
           "algod at "

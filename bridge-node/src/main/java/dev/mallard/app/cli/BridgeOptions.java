@@ -221,11 +221,24 @@ public final class BridgeOptions extends CommandSupport {
     if (chains.isEmpty()) {
       refuseSkipped(_ -> id == null);
     }
-    if (findDescriptors().isEmpty()) {
+    List<ChainFile> named = ChainFile.among(descriptorsAt(id));
+    if (id == null) {
+      warnOfSkipped();
+    }
+    return named;
+  }
+
+  /**
+   * Returns the chain that {@code --at} names, or all chains if {@code id} is null. Fails rather
+   * than return an empty list.
+   */
+  public List<ChainDescriptor> descriptorsAt(@Nullable Long id) throws IOException {
+    List<ChainDescriptor> chains = findDescriptors();
+    if (chains.isEmpty()) {
       refuseLocalNetwork("a chain");
       throw new IOException("no chain file was found: name one with --chain");
     }
-    List<ChainFile> named =
+    List<ChainDescriptor> named =
         chains.stream().filter(chain -> id == null || chain.id().value() == id).toList();
     if (named.isEmpty()) {
       throw new IOException(
@@ -236,13 +249,16 @@ public final class BridgeOptions extends CommandSupport {
                   .map(chain -> chain.id().toString())
                   .collect(Collectors.joining(", ")));
     }
-    if (id == null) {
-      warnOfSkipped();
-    }
     return named;
   }
 
   /** Returns the source and destination chains of a message, in that order. */
+  public List<ChainDescriptor> ends(MessageId id) throws IOException {
+    var _ = descriptors();
+    return List.of(descriptor(id.stream().source()), descriptor(id.stream().destination()));
+  }
+
+  /** Returns {@link #ends} for a command that supports only EVM chains. */
   public List<ChainFile> of(MessageId id) throws IOException {
     var _ = chains(id.stream().source().value(), id.stream().destination().value());
     return List.of(named(id.stream().source()), named(id.stream().destination()));
@@ -251,7 +267,12 @@ public final class BridgeOptions extends CommandSupport {
   /** Returns the file of a chain that a message ID refers to, and fails if there is none. */
   public ChainFile named(RsmId id) throws IOException {
     requireEvm(id.value());
-    return ChainFile.find(findChains(), id)
+    return (ChainFile) descriptor(id);
+  }
+
+  /** Returns {@link #named} for a chain of any family. */
+  public ChainDescriptor descriptor(RsmId id) throws IOException {
+    return ChainDescriptor.find(findDescriptors(), id)
         .orElseThrow(() ->
             new IOException("check the ID, or give the file of chain " + id + " with --chain"));
   }

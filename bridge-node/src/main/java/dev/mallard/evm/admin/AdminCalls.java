@@ -411,6 +411,12 @@ public final class AdminCalls {
    * @throws IOException if the call would revert
    */
   public TransactionPlan planCall(Wallet caller, CouncilCall call, String data) throws IOException {
+    return planCall(local, caller, call, data);
+  }
+
+  /** Plans a call that needs no other chain, and fails if it would revert. */
+  public static TransactionPlan planCall(
+      DeployedChain local, Wallet caller, CouncilCall call, String data) throws IOException {
     ChainClient chain = local.chain();
     String target = call.target(local.file());
     String text = CouncilCall.describe(call.contract(), Numeric.hexStringToByteArray(data));

@@ -43,6 +43,11 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
   }
 
   @Override
+  public boolean blocksPayer(IOException failure) {
+    return failure instanceof UnconfirmedException;
+  }
+
+  @Override
   public TransactionPlan remaining() throws IOException {
     List<Step> remaining = new ArrayList<>();
     for (Step step : steps) {

@@ -26,7 +26,7 @@ import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads messages from the logs of one EVM chain. Closing it closes the chain's client. */
-record EvmMessageReader(DeployedChain deployment) implements MessageReader {
+public record EvmMessageReader(DeployedChain deployment) implements MessageReader {
   private static final ContractErrors ERRORS = new ContractErrors();
 
   @Override

@@ -2,6 +2,8 @@ package dev.mallard.evm.recovery;
 
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -58,15 +60,49 @@ public final class DeliveryCalldata {
    * are the last ones.
    */
   List<Entry> entries(StreamId stream, long firstIndex, int count) throws IOException {
+    List<Entry> entries = new ArrayList<>();
+    for (BigInteger at : lastEntries(count)) {
+      entries.add(entry(stream, firstIndex + entries.size(), at));
+    }
+    return entries;
+  }
+
+  /**
+   * Returns the fields of the last {@code count} entries. They are truncated to their types, so the
+   * caller must check the result against an accumulator.
+   */
+  public List<OutboxEntry> contents(long firstIndex, int count) throws IOException {
+    List<OutboxEntry> entries = new ArrayList<>();
+    for (BigInteger at : lastEntries(count)) {
+      entries.add(
+          new OutboxEntry(
+              firstIndex + entries.size(),
+              address(plus(at, 1)),
+              address(plus(at, 2)),
+              number(plus(at, 3)).longValue(),
+              number(plus(at, FLAGS_WORD)).intValue(),
+              number(plus(at, 5)).longValue(),
+              number(plus(at, 6)),
+              Bytes.wrap(dynamic(resolveOffset(at, ENTRY_WORDS)))));
+    }
+    return entries;
+  }
+
+  private Bytes address(BigInteger at) {
+    return Bytes.wrap(copy(at, WORD)).slice(WORD - BridgeAddress.ADDRESS_BYTES);
+  }
+
+  /** Returns the positions of the last {@code count} entries. */
+  private List<BigInteger> lastEntries(int count) {
     BigInteger array = resolveOffset(ARGUMENTS, 1);
     BigInteger offsets = plus(array, 1);
     BigInteger skipped = number(array).subtract(BigInteger.valueOf(count));
-    List<Entry> entries = new ArrayList<>();
+    List<BigInteger> positions = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       BigInteger slot = plus(offsets.add(skipped.multiply(BigInteger.valueOf(WORD))), i);
-      entries.add(entry(stream, firstIndex + i, offsets.add(number(slot)).mod(WRAP)));
+      positions.add(offsets.add(number(slot)).mod(WRAP));
     }
-    return entries;
+    return positions;
   }
 
   private Entry entry(StreamId stream, long index, BigInteger at) throws IOException {

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
@@ -88,20 +87,6 @@ public final class DelayedPayouts {
   /** Returns all pending payouts, oldest first. */
   public List<Payout> waiting() throws IOException {
     return waiting(deployment.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT), delayed -> true);
-  }
-
-  /**
-   * Returns the pending payouts that one remote chain caused for one recipient.
-   *
-   * @param index if present, the index of the only transfer whose payout is returned
-   */
-  List<Payout> waiting(RsmId remote, String recipient, OptionalLong index) throws IOException {
-    long first = deployment.file().deploymentBlock();
-    return waiting(
-            remote, first, event -> index.isEmpty() || index.getAsLong() == event.index.longValue())
-        .stream()
-        .filter(payout -> isSame(payout.recipient(), recipient))
-        .toList();
   }
 
   /**
@@ -260,23 +245,5 @@ public final class DelayedPayouts {
     return to.isPresent()
         ? bridge.releaseTo(payout.number(), to.get().toHex())
         : bridge.release(payout.number());
-  }
-
-  /** Returns a sentence that tells the user that the obstacle prevents the payout's release. */
-  public String describeObstacle(Payout payout, String obstacle) {
-    return "Payout "
-        + payout.number()
-        + " on chain "
-        + deployment.id()
-        + " cannot be released yet: "
-        + obstacle
-        + ".";
-  }
-
-  Claimable toClaimable(Payout payout, Wallet payer) throws IOException {
-    Optional<String> obstacle = obstacle(payout, payer.address(), Optional.empty());
-    return obstacle.isPresent()
-        ? new Claimable.Blocked(describeObstacle(payout, obstacle.get()))
-        : new Claimable.Due(planRelease(List.of(payout), payer, Optional.empty()), List::of);
   }
 }

@@ -24,6 +24,14 @@ public interface Plan {
   void run(Consumer<String> progress) throws IOException;
 
   /**
+   * Returns whether a failure of {@link #run} has left a transaction for which the payer's later
+   * ones would wait.
+   */
+  default boolean blocksPayer(IOException failure) {
+    return false;
+  }
+
+  /**
    * A plan's cost and its payer's spendable balance, in the currency's smallest unit.
    *
    * @param chain the chain's id, or its network's name if it has no id yet

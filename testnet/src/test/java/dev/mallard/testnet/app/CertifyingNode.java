@@ -1,6 +1,5 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.api.ApiServer;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.bundle.BundleBuilder;
 import dev.mallard.c3b.stream.Attestation;
@@ -13,25 +12,13 @@ import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.transfer.QuoteService;
-import dev.mallard.replica.source.SourceStatus;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.RsmId;
-import dev.mallard.stake.Stake;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
-import dev.mallard.status.NodeView;
-import dev.mallard.store.index.MessageIndex;
-import dev.mallard.store.index.MessageRecord;
-import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,28 +42,17 @@ import org.web3j.protocol.core.methods.response.Log;
  * the source chain's entries into bundles, and certifies them with the key of the only validator of
  * a {@link HolderBridge}.
  */
-final class CertifyingNode implements NodeView, AutoCloseable {
+final class CertifyingNode extends FakeBundleNode {
   private final Map<StreamId, List<Side>> streams = new LinkedHashMap<>();
   private final Map<StreamId, List<BuiltBundle>> built = new ConcurrentHashMap<>();
-  private final ApiServer server;
-  private final int port;
 
   /** Applied to each bundle before it is served, so that a test can drop or alter bundles. */
   volatile Function<CertifiedBundle, Optional<CertifiedBundle>> bundleFilter = Optional::of;
 
-  /** The highest quacked bundle that the node reports. */
-  volatile long quacked;
-
   CertifyingNode(Side a, Side b) throws IOException {
+    super(StreamId.parse(a.chain().id + "-" + b.chain().id));
     streams.put(StreamId.parse(a.chain().id + "-" + b.chain().id), List.of(a, b));
     streams.put(StreamId.parse(b.chain().id + "-" + a.chain().id), List.of(b, a));
-    NodeConfig.Api api = new NodeConfig.Api("127.0.0.1", 0, Optional.empty());
-    this.server = new ApiServer(api, this, () -> "", QuoteService.open(List.of()));
-    this.port = server.start();
-  }
-
-  String url() {
-    return "http://127.0.0.1:" + port;
   }
 
   /**
@@ -86,18 +62,7 @@ final class CertifyingNode implements NodeView, AutoCloseable {
   @Override
   public NodeStatus status() {
     built.clear();
-    return new NodeStatus(
-        new NodeStatus.Identity(
-            new RsmId(1), 0, BridgeAddress.ZERO, Stake.ZERO, Stake.ZERO, Epoch.FIRST),
-        "",
-        0,
-        new NodeStatus.Chain(
-            Optional.empty(), Optional.empty(), 0, new ChainHealth(List.of(), 1), Optional.empty()),
-        streams.keySet().stream()
-            .map(stream -> new SourceStatus(stream, 0, 0, 0, 0, quacked, 0, true, 0, 0, "", ""))
-            .toList(),
-        List.of(),
-        List.of());
+    return super.status();
   }
 
   @Override
@@ -176,35 +141,5 @@ final class CertifyingNode implements NodeView, AutoCloseable {
     } catch (Exception failure) { // The web3j call declares Exception.
       throw new IllegalStateException(failure);
     }
-  }
-
-  @Override
-  public List<GovernanceStatus> governance() {
-    return List.of();
-  }
-
-  @Override
-  public List<Peer> peers() {
-    return List.of();
-  }
-
-  @Override
-  public List<StreamWait> waits() {
-    return List.of();
-  }
-
-  @Override
-  public MessageIndex messages() {
-    return new NoOpIndex();
-  }
-
-  @Override
-  public String waitsOn(MessageRecord message) {
-    return "";
-  }
-
-  @Override
-  public void close() {
-    server.close();
   }
 }

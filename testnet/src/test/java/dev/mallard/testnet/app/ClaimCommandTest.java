@@ -110,10 +110,10 @@ final class ClaimCommandTest extends HolderTestBase {
     v2.deliver(id + third).expect(0, "executed");
     cancelLast(v2.b);
     v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
-    v2.run("claim" + third).expect(0, id + " is refunded", "it skips that chain");
+    v2.run("claim" + third).expect(1, id + " is refunded", "chain 9 was not checked");
+    v2.run("release" + third).expect(1, "chain 9: algod at ");
     v2.run("retry " + id + third).expect(0, "nothing to retry");
-    for (String command :
-        List.of("audit", "token list", "price", "release --list", "recover status")) {
+    for (String command : List.of("audit", "token list", "price", "recover status")) {
       TestCli.assertContains(
           TestCli.run(v2.readOnlyCommand((command + third).split(" "))), "it skips that chain");
     }

@@ -21,7 +21,7 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.message.SelfDelivery;
+import dev.mallard.evm.message.EvmDelivery;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -144,7 +144,7 @@ final class DeliverCommandTest extends HolderTestBase {
             }
           };
 
-      new SelfDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken))
+      new EvmDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken))
           .plan()
           .execute(step -> {});
     }

@@ -9,15 +9,9 @@ import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.message.MessageRetry;
-import dev.mallard.family.Families;
-import dev.mallard.family.message.MessageReader;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -31,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -266,21 +259,6 @@ final class RemedyCommandsTest extends HolderTestBase {
     bridge.run("retry " + id).expect(0, "done: retry the response to " + id);
     bridge.run("retry " + id).expect(0, "nothing to retry");
     assertEquals(1, calls(bridge.a, address(OTHER)));
-  }
-
-  @Test
-  void aResponseIsRetriedThroughTheReaderOfAnyFamily() throws Exception {
-    MessageId id = MessageId.parse(sendWithFailedResponse(v2)).orElseThrow();
-    chains.a.rpc.order("anvil_setCode", address(OTHER), COUNTING_CODE);
-    WritableChain source =
-        new WritableChain(
-            ChainFile.read(v2.a.file()), chains.a.client, Wallet.open(chains.a.client, HOLDER));
-    ChainFile destination = ChainFile.read(v2.b.file());
-    try (MessageReader reader = Families.of(destination).messages().open(destination)) {
-      MessageRetry.planResponse(id, source, reader).orElseThrow().run(_ -> {});
-      assertEquals(Optional.empty(), MessageRetry.planResponse(id, source, reader));
-    }
-    assertEquals(1, calls(v2.a, address(OTHER)));
   }
 
   private String sendWithFailedResponse(HolderBridge bridge) throws Exception {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import java.io.IOException;
@@ -61,7 +60,7 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
     cli.expect(0, "claim 31337-4160-2" + asOther, "done: tell the sender");
     cli.expect(0, "claim 31337-4160-1" + asOther, "done: tell the sender");
     cli.expect(0, "claim 31337-4160-1" + asOther, "has told its sender");
-    cli.expect(0, "claim" + asOther, "no open claim and no delayed payout on the EVM chains");
+    cli.expect(0, "claim" + asOther, "no open claim and no delayed payout.");
     assertEquals("settled", json("message 31337-4160-1").path("claim").asString());
     assertEquals(
         entries.reversed().stream().map(entry -> List.of(Outcome.FAILED, entry.payload())).toList(),
@@ -86,21 +85,10 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
     cli.expect(0, "message 4160-31337-1", ": executed", "transaction " + id);
     cli.expect(0, "deliver 4160-31337-1" + bridge.asAdmin, "was already delivered: executed");
 
-    long last = algod.client().status().lastRound();
-    for (int made = 0; made < 10_000 && hasBlock(last); made += 100) {
-      bridge.passRounds(100);
-    }
+    bridge.pruneBlocks();
     cli.expect(
         0, "message 4160-31337-1", ": executed", "it was sent, but", "has pruned the blocks");
     cli.expect(0, "message 31337-4160-1", ": arrived", "has pruned the blocks");
-  }
-
-  private boolean hasBlock(long round) throws IOException {
-    try {
-      return algod.client().block(round).round() == round;
-    } catch (AlgodException.NotFound pruned) {
-      return false;
-    }
   }
 
   private JsonNode json(String command) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.stake.BridgeAddress;
@@ -49,7 +50,6 @@ final class EvmOnlyCommandsTest {
         "price",
         "gateway status",
         "recover status",
-        "claim --chain ./9.toml",
         "pause --chain ./9.toml"
       })
   void refusesABridgeWithoutEnoughEvmChains(String command) {
@@ -65,11 +65,6 @@ final class EvmOnlyCommandsTest {
         "price ./1.toml ./9.toml",
         "pause --at 9",
         "resume --at 9",
-        "deliver 1-9-1",
-        "retry 9-1-1",
-        "release --at 9",
-        "release 1-9-1",
-        "claim 9-1-1",
         "migrate --successor ./1.toml --successor ./9.toml --dir ./",
         "gateway retry 1-9-1",
         "gateway link ./1.toml ./9.toml",
@@ -81,10 +76,23 @@ final class EvmOnlyCommandsTest {
     assertTrue(output.strip().endsWith(REFUSAL), output);
   }
 
-  @Test
-  void retryOfAMessageToAlgorandAsksItsAlgod() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"retry 1-9-1", "deliver 1-9-1", "claim 9-1-1", "release --at 9"})
+  void aHoldersCommandAsksTheAlgod(String command) throws IOException {
     FolderCli cli = new FolderCli(temp);
-    cli.expect(1, "retry 1-9-1" + cli.keyOptions(0), "algod at ");
+
+    cli.expect(1, command + cli.keyOptions(0), "algod at ");
+  }
+
+  @Test
+  void eachFamilyTakesOnlyItsOwnNameOfAPayout() {
+    FolderCli cli = new FolderCli(temp);
+
+    cli.expect(2, "release 3 --at 9", "give the transfer's ID");
+    cli.expect(2, "release 9-1-3 --to " + TOKEN, "--to needs a payout's number");
+    cli.expect(2, "release 3 --at 1 --to " + Address.ofApplication(5), "the chain's family is evm");
+    cli.expect(2, "council call TokenBridge.cancel 3 --at 9", "by its transfer's ID");
+    cli.expect(2, "council call TokenBridge.cancel 9-1-3", "by its number");
   }
 
   @Test

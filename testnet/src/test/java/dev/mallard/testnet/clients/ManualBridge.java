@@ -1,6 +1,7 @@
 package dev.mallard.testnet.clients;
 
 import static dev.mallard.evm.client.ContractViews.callView;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
@@ -154,6 +155,15 @@ final class ManualBridge {
   void passRounds(int rounds) throws IOException {
     for (int round = 0; round < rounds; round++) {
       algod.makeBlock();
+    }
+  }
+
+  /** Makes blocks until algod has pruned all current ones. */
+  void pruneBlocks() throws IOException {
+    long last = algod.client().status().lastRound();
+    for (int made = 0; new EventSearch(algorand).inRound(last).isPresent(); made += 100) {
+      assertTrue(made < 10_000, "algod prunes its blocks");
+      passRounds(100);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.clients;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
@@ -29,7 +30,12 @@ abstract class ManualBridgeTestBase {
     algod = DevAlgod.start(Files.createDirectory(temp.resolve("algod")));
     anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 1, 2, temp);
     client = anvil.client();
-    bridge = new ManualBridge(algod, anvil, client, temp);
+    bridge = new ManualBridge(algod, anvil, client, temp, version());
     cli = bridge.cli;
+  }
+
+  /** Returns the version of the EVM contracts. */
+  ContractsVersion version() {
+    return ContractsVersion.CURRENT;
   }
 }

@@ -284,6 +284,8 @@ final class ArchitectureTest {
         .haveNameMatching(
             ".*[.](Token(Add|List|Limit|Slots)|Probe|Deploy|Connect|Key|KeySend|Message)Command([$].*)?")
         .or()
+        .haveNameMatching(".*[.](Claim|Release|Deliver|Retry)Command([$].*)?")
+        .or()
         .resideInAPackage("dev.mallard.algorand..")
         .should()
         .dependOnClassesThat()

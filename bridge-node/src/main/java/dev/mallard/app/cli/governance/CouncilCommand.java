@@ -5,6 +5,7 @@ import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.CouncilCall;
@@ -18,6 +19,8 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.ClaimChain;
+import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.keys.AccountKey;
@@ -82,7 +85,9 @@ public final class CouncilCommand extends CommandGroup {
                   + chain.family()
                   + "\", which has no council:")
               + (" its administrator can use `mallard council call` with "
-                  + String.join(", ", REPLACEMENT_CALLS)));
+                  + String.join(", ", REPLACEMENT_CALLS)
+                  + ", "
+                  + CouncilCall.CANCEL));
     }
 
     /** Returns the selected chain, of any family. Without {@code --at}, EVM chains come first. */
@@ -213,7 +218,8 @@ public final class CouncilCommand extends CommandGroup {
         "",
         "It takes the same calls as `mallard council propose`, with the same checks.",
         "Any account may call Outbox.withdrawReplacement once an announcement has lapsed.",
-        "Algorand has only that call, Outbox.announceReplacement and Inbox.renewTable."
+        "Algorand has only that call, Outbox.announceReplacement, Inbox.renewTable and",
+        "TokenBridge.cancel, which there takes a transfer's ID from `mallard release --list`."
       })
   int call(
       @Parameters(
@@ -226,6 +232,9 @@ public final class CouncilCommand extends CommandGroup {
       @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
       throws IOException {
+    if (what.getFirst().equalsIgnoreCase(CouncilCall.CANCEL)) {
+      return cancelPayout(what, at, options);
+    }
     CouncilCall call = named(what);
     if (REPLACEMENT_CALLS.contains(call.name())) {
       return callReplacement(call.name(), what.getLast(), at, options);
@@ -235,6 +244,27 @@ public final class CouncilCommand extends CommandGroup {
       String data = calls.encode(call, arguments(what), false);
       TransactionPlan plan = calls.planCall(Wallet.open(chain.chain(), options.open()), call, data);
       return options.execute(plan).exitCode();
+    }
+  }
+
+  private int cancelPayout(List<String> what, ChainSelection at, TransactionOptions options)
+      throws IOException {
+    boolean isTransfer = what.size() == 2 && MessageId.parse(what.getLast()).isPresent();
+    if (!isTransfer) {
+      var _ = named(what);
+    }
+    ChainDescriptor file = at.descriptor();
+    Claims claims = Families.of(file).claims();
+    if (isTransfer == claims.numbersPayouts()) {
+      throw usageError(
+          "chain "
+              + file.id()
+              + " names a payout by "
+              + (isTransfer ? "its number" : "its transfer's ID")
+              + ": see `mallard release --list`, and name the paying chain with --at");
+    }
+    try (ClaimChain chain = claims.open(file, Optional.of(options.openAccount()))) {
+      return options.execute(chain.payouts().planCancellation(what.getLast())).exitCode();
     }
   }
 

@@ -4,24 +4,15 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.evm.UnconfirmedException;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.transfer.Claimable;
-import dev.mallard.evm.transfer.Claimables;
-import dev.mallard.evm.transfer.MessageClaims;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
-import dev.mallard.stake.RsmId;
+import dev.mallard.family.claim.ClaimChains;
+import dev.mallard.family.claim.Claimable;
+import dev.mallard.family.claim.Claimables;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,63 +45,19 @@ public final class ClaimCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     Optional<MessageId> id = Optional.ofNullable(text).map(this::messageId);
-    Map<RsmId, Integer> cancelling = cancellingChains();
-    Integer bytesMax = id.map(one -> cancelling.get(one.stream().destination())).orElse(null);
-    if (bytesMax != null) {
-      return claimMessage(id.orElseThrow(), bytesMax);
-    }
-    List<ChainFile> files =
-        id.isPresent()
-            ? bridge.of(id.get())
-            : cancelling.isEmpty() ? bridge.chains() : bridge.at(null);
-    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
-      List<WritableChain> ends = chains.open(files);
-      List<Claimable> found =
-          id.isPresent()
-              ? Claimables.of(id.get(), ends.getFirst(), ends.getLast())
-              : all(ends, cancelling.keySet());
+    List<ChainDescriptor> files = id.isPresent() ? bridge.ends(id.get()) : bridge.descriptors();
+    try (ClaimChains chains =
+        Families.claimChains(files, Optional.of(options.openAccount(bridge.testUserKeystore())))) {
+      Claimables search = new Claimables(chains);
+      List<Claimable> found = id.isPresent() ? search.of(id.get()) : search.all();
       if (found.isEmpty()) {
-        println(
-            "There is no open claim and no delayed payout"
-                + (cancelling.isEmpty() || id.isPresent() ? "." : " on the EVM chains."));
-        for (MessageId last : Claimables.inFlight(ends)) {
+        println("There is no open claim and no delayed payout.");
+        for (MessageId last : search.inFlight()) {
           println("Entries in flight may still create one:  mallard deliver " + last);
         }
       }
       return collect(found);
     }
-  }
-
-  /**
-   * Returns the chains that cancel failed messages, each with the longest payload that it answers.
-   */
-  private Map<RsmId, Integer> cancellingChains() throws IOException {
-    Map<RsmId, Integer> chains = new LinkedHashMap<>();
-    for (ChainDescriptor chain : bridge.findDescriptors()) {
-      Families.of(chain)
-          .messages()
-          .answeredBytesMax()
-          .ifPresent(bytes -> chains.put(chain.id(), bytes));
-    }
-    return chains;
-  }
-
-  private int claimMessage(MessageId id, int answeredBytesMax) throws IOException {
-    ChainFile source = bridge.named(id.stream().source());
-    try (WritableChains chains = new WritableChains(options.open(bridge.testUserKeystore()))) {
-      return collect(List.of(new MessageClaims(chains.open(source)).of(id, answeredBytesMax)));
-    }
-  }
-
-  private static List<Claimable> all(List<WritableChain> ends, Set<RsmId> cancelling)
-      throws IOException {
-    List<Claimable> found = new ArrayList<>(Claimables.all(ends));
-    for (WritableChain source : ends) {
-      for (RsmId destination : cancelling) {
-        found.addAll(new MessageClaims(source).list(destination));
-      }
-    }
-    return found;
   }
 
   /**
@@ -133,9 +80,10 @@ public final class ClaimCommand extends BaseCommand {
               code = ExitCode.FAILED;
             }
             due.nextSteps().get().forEach(this::println);
-          } catch (UnconfirmedException pending) {
-            throw pending;
           } catch (IOException failure) {
+            if (due.plan().blocksPayer(failure)) {
+              throw failure;
+            }
             err().println("mallard: " + failure.getMessage());
             code = ExitCode.FAILED;
           }

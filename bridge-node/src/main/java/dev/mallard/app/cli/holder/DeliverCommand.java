@@ -7,14 +7,11 @@ import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
 import dev.mallard.client.NodeApi;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.message.SelfDelivery;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.deliver.SelfDelivery;
 import dev.mallard.family.message.MessageReader;
+import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.util.List;
@@ -47,39 +44,44 @@ public final class DeliverCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     MessageId id = messageId(text);
-    ChainFile destination = bridge.named(id.stream().destination());
+    ChainDescriptor destination = bridge.descriptor(id.stream().destination());
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      List<NodeApi> nodes = nodeOptions.nodes(bridge.folder(), http);
+      AccountKey payer = options.openAccount(bridge.testUserKeystore());
+      try (SelfDelivery delivery =
+          Families.of(destination).deliveries().open(destination, payer, id, nodes)) {
+        return deliver(id, destination, delivery, !nodes.isEmpty());
+      }
+    }
+  }
+
+  private int deliver(
+      MessageId id, ChainDescriptor destination, SelfDelivery delivery, boolean hasNodes)
+      throws IOException {
     Optional<ChainDescriptor> source =
         ChainDescriptor.find(bridge.findDescriptors(), id.stream().source());
-    try (HttpClient http = NodeApi.newHttpClient();
-        ChainClient chain = ChainClient.connect(destination)) {
-      List<NodeApi> nodes = nodeOptions.nodes(bridge.folder(), http);
-      Wallet payer = Wallet.open(chain, options.open(bridge.testUserKeystore()));
-      SelfDelivery delivery =
-          new SelfDelivery(new WritableChain(destination, chain, payer), id, nodes);
-      boolean wasDone = delivery.isDone();
-      if (!wasDone) {
-        if (source.isPresent() && isUnsent(id, source.get())) {
-          throw new IOException("message " + id + " has not been sent: check the ID");
-        }
-        if (nodes.isEmpty()) {
-          throw new IOException("name a node of either chain with --node URL");
-        }
-        TransactionOptions.Result end = options.execute(delivery.plan());
-        if (!end.isDone()) {
-          return end.exitCode();
-        }
+    boolean wasDone = delivery.isDone();
+    if (!wasDone) {
+      if (source.isPresent() && isUnsent(id, source.get())) {
+        throw new IOException("message " + id + " has not been sent: check the ID");
       }
-      String outcome = source.map(_ -> outcome(id, destination)).orElse("");
-      println("message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
-      boolean canDeliverReply = source.stream().allMatch(ChainFile.class::isInstance);
-      delivery
-          .reply()
-          .ifPresent(reply ->
-              println(
-                  "Receipts and refunds return automatically"
-                      + (canDeliverReply ? ", or with:  mallard deliver " + reply : ".")));
-      return ExitCode.OK;
+      if (!hasNodes) {
+        throw new IOException("name a node of either chain with --node URL");
+      }
+      TransactionOptions.Result end = options.execute(delivery.plan());
+      if (!end.isDone()) {
+        return end.exitCode();
+      }
     }
+    delivery.leftPending().forEach(this::warn);
+    String outcome = source.map(_ -> outcome(id, destination)).orElse("");
+    println("message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
+    delivery
+        .reply()
+        .ifPresent(reply ->
+            println(
+                "Receipts and refunds return automatically, or with:  mallard deliver " + reply));
+    return ExitCode.OK;
   }
 
   /**
@@ -95,7 +97,7 @@ public final class DeliverCommand extends BaseCommand {
     }
   }
 
-  private static String outcome(MessageId id, ChainFile destination) {
+  private static String outcome(MessageId id, ChainDescriptor destination) {
     try (MessageReader reader = Families.of(destination).messages().open(destination)) {
       return reader
           .arrival(id, Optional.empty())

@@ -6,19 +6,15 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.transfer.Claimables;
-import dev.mallard.evm.transfer.DelayedPayouts;
-import dev.mallard.evm.transfer.DelayedPayouts.Payout;
-import dev.mallard.keys.BridgeKey;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.family.AccountAddress;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.claim.ClaimChains;
+import dev.mallard.family.claim.Payout;
+import dev.mallard.family.claim.Payouts;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -37,10 +33,13 @@ import picocli.CommandLine.Parameters;
     name = "release",
     description = {
       "List or pay the payouts that a pause or a rate limit has delayed.",
+      "On Algorand, a refund also waits while its account cannot receive it.",
       "Any account may pay the gas; tokens go only to each payout's recipient."
     },
     footer = {"", "Exits with 1 if the named payout cannot be released, or if a chain fails."})
 public final class ReleaseCommand extends BaseCommand {
+  private static final String TO_USAGE =
+      "--to needs a payout's number, and no --list; on Algorand it needs the transfer's ID";
 
   @Parameters(
       paramLabel = "ID",
@@ -61,10 +60,11 @@ public final class ReleaseCommand extends BaseCommand {
   @Option(
       names = "--to",
       paramLabel = "ADDRESS",
-      converter = Converters.Address.class,
+      converter = Converters.Account.class,
       description =
-          "Pay this account instead. Needs the payout's number, and its recipient's --key.")
-  private @Nullable BridgeAddress to;
+          "Pay this account instead. Needs the payout's number (on Algorand, the transfer's ID),"
+              + " and its recipient's --key.")
+  private @Nullable AccountAddress to;
 
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -81,7 +81,7 @@ public final class ReleaseCommand extends BaseCommand {
 
   record Listed(
       RsmId chain,
-      BigInteger number,
+      Optional<BigInteger> number,
       long remote,
       long index,
       String token,
@@ -89,29 +89,18 @@ public final class ReleaseCommand extends BaseCommand {
       String recipient,
       boolean ready,
       Optional<Instant> readyAt,
-      Optional<String> obstacle) {}
+      Optional<String> obstacle,
+      String name,
+      String account) {}
 
   @Override
   public Integer call() throws IOException {
-    List<ChainFile> files = chains();
-    Optional<BridgeKey> key =
-        isListing ? Optional.empty() : Optional.of(options.open(bridge.testUserKeystore()));
-    for (ChainFile file : files) {
-      try (ChainClient client = WritableChains.connect(file)) {
-        DeployedChain chain = new DeployedChain(file, client);
-        List<Payout> payouts = find(chain);
-        isAnyFound |= !payouts.isEmpty();
-        if (key.isPresent()) {
-          release(new DelayedPayouts(chain), payouts, Wallet.open(client, key.get()));
-        } else {
-          list(chain, payouts);
-        }
-      } catch (IOException failure) {
-        if (text != null) {
-          throw failure;
-        }
-        errors.add("chain " + file.id() + ": " + failure.getMessage());
-        err().println("mallard: " + errors.getLast());
+    List<ChainDescriptor> files = chains();
+    Optional<AccountKey> key =
+        isListing ? Optional.empty() : Optional.of(options.openAccount(bridge.testUserKeystore()));
+    try (ClaimChains chains = Families.claimChains(bridge.findDescriptors(), key)) {
+      for (ChainDescriptor file : files) {
+        process(chains, file.id());
       }
     }
     if (!isAnyFound && errors.isEmpty()) {
@@ -127,49 +116,84 @@ public final class ReleaseCommand extends BaseCommand {
     return errors.isEmpty() && !isRefused && !isMissing ? ExitCode.OK : ExitCode.FAILED;
   }
 
+  private void process(ClaimChains chains, RsmId id) throws IOException {
+    try {
+      Payouts chain = chains.get(id).payouts();
+      List<Payout> payouts = find(chains, chain);
+      isAnyFound |= !payouts.isEmpty();
+      if (isListing) {
+        list(chain, payouts);
+      } else {
+        release(chain, payouts);
+      }
+    } catch (IOException failure) {
+      if (text != null) {
+        throw failure;
+      }
+      errors.add("chain " + id + ": " + failure.getMessage());
+      err().println("mallard: " + errors.getLast());
+    }
+  }
+
   /** Parses and validates the arguments, and returns the chains that may hold the payouts. */
-  private List<ChainFile> chains() throws IOException {
+  private List<ChainDescriptor> chains() throws IOException {
     Optional<String> typed = Optional.ofNullable(text).map(PastedText::trim);
     number = typed.filter(id -> id.matches("[0-9]{1,19}")).map(BigInteger::new);
     transfer = typed.filter(id -> number.isEmpty()).map(id -> messageId(id));
     require(isListing || !json.isChosen(), "--json requires --list");
-    require(
-        to == null || (number.isPresent() && !isListing),
-        "--to needs a payout's number, and no --list");
+    require(to == null || (typed.isPresent() && !isListing), TO_USAGE);
     if (isListing) {
       warnOfUnused("with --list", TransactionOptions.NAMES);
     }
-    List<ChainFile> files = bridge.at(at);
+    List<ChainDescriptor> files = bridge.descriptorsAt(at);
     require(
         number.isEmpty() || files.size() == 1,
         "each chain numbers its own payouts: name one with --at");
-    if (transfer.isEmpty()) {
+    require(
+        number.isEmpty() || numbersPayouts(files.getFirst()),
+        "chain " + files.getFirst().id() + " does not number its payouts: give the transfer's ID");
+    if (transfer.isPresent()) {
+      files = bridge.ends(transfer.get()).stream().filter(files::contains).toList();
+      require(!files.isEmpty(), "--at " + at + " is not a chain of " + transfer.get());
+    }
+    return to == null ? files : redirecting(files, to);
+  }
+
+  /**
+   * Returns the chains on which the argument names exactly one payout that the account could take.
+   */
+  private List<ChainDescriptor> redirecting(List<ChainDescriptor> files, AccountAddress account) {
+    if (number.isPresent()) {
+      account.requireFamily(Families.of(files.getFirst()), this::usageError);
       return files;
     }
-    List<ChainFile> ends = bridge.of(transfer.get()).stream().filter(files::contains).toList();
-    require(!ends.isEmpty(), "--at " + at + " is not a chain of " + transfer.get());
-    return ends;
+    List<ChainDescriptor> named =
+        files.stream()
+            .filter(file -> !numbersPayouts(file) && file.family().equals(account.family()))
+            .toList();
+    require(!named.isEmpty(), TO_USAGE + ", and an Algorand address");
+    return named;
   }
 
-  private List<Payout> find(DeployedChain chain) throws IOException {
-    if (transfer.isEmpty()) {
-      return new DelayedPayouts(chain)
-          .waiting().stream()
-              .filter(payout -> number.map(payout.number()::equals).orElse(true))
-              .toList();
-    }
-    ChainFile source = bridge.of(transfer.get()).getFirst();
-    try (ChainClient client = WritableChains.connect(source)) {
-      return Claimables.payouts(transfer.get(), new DeployedChain(source, client), chain);
-    }
+  private static boolean numbersPayouts(ChainDescriptor file) {
+    return Families.of(file).claims().numbersPayouts();
   }
 
-  private void release(DelayedPayouts delayed, List<Payout> payouts, Wallet payer)
-      throws IOException {
-    Optional<BridgeAddress> alternateRecipient = Optional.ofNullable(to);
+  private List<Payout> find(ClaimChains chains, Payouts chain) throws IOException {
+    if (transfer.isPresent()) {
+      MessageId id = transfer.get();
+      return chain.of(id, () -> chains.transfer(id));
+    }
+    return chain.waiting().stream()
+        .filter(payout -> number.isEmpty() || number.equals(payout.number()))
+        .toList();
+  }
+
+  private void release(Payouts delayed, List<Payout> payouts) throws IOException {
+    Optional<String> alternateRecipient = Optional.ofNullable(to).map(AccountAddress::text);
     List<Payout> ready = new ArrayList<>();
     for (Payout payout : payouts) {
-      Optional<String> obstacle = delayed.obstacle(payout, payer.address(), alternateRecipient);
+      Optional<String> obstacle = delayed.obstacleForPayer(payout, alternateRecipient);
       if (obstacle.isEmpty() && text == null) {
         obstacle = delayed.obstacle(payout);
       }
@@ -177,41 +201,46 @@ public final class ReleaseCommand extends BaseCommand {
         ready.add(payout);
       } else {
         isRefused |= text != null;
-        json.printText(delayed.describeObstacle(payout, obstacle.get()));
+        json.printText(payout.describeObstacle(obstacle.get()));
       }
     }
-    TransactionPlan plan = delayed.planRelease(ready, payer, alternateRecipient);
-    isRefused |= options.execute(plan) == TransactionOptions.Result.REFUSED;
+    if (!ready.isEmpty()) {
+      isRefused |=
+          options.execute(delayed.planRelease(ready, alternateRecipient))
+              == TransactionOptions.Result.REFUSED;
+    }
   }
 
-  private void list(DeployedChain chain, List<Payout> payouts) throws IOException {
-    DelayedPayouts delayed = new DelayedPayouts(chain);
+  private void list(Payouts delayed, List<Payout> payouts) throws IOException {
+
     for (Payout payout : payouts) {
       Optional<String> obstacle = delayed.obstacle(payout);
       json.printText(
           "Payout "
-              + payout.number()
+              + payout.name()
               + " on chain "
-              + chain.file().id()
+              + payout.chain()
               + ", from chain "
               + payout.remote()
               + ": "
               + delayed.describeAmount(payout)
               + " to "
-              + payout.recipient());
+              + payout.owner());
       json.printText("  " + obstacle.map(why -> "waits: " + why).orElse("ready"));
       listed.add(
           new Listed(
-              chain.file().id(),
+              payout.chain(),
               payout.number(),
               payout.remote(),
               payout.index(),
-              payout.token(),
+              payout.token().toHex(),
               payout.amount(),
-              payout.recipient(),
+              payout.recipient().toHex(),
               obstacle.isEmpty(),
-              payout.limitEnd(),
-              obstacle));
+              payout.readyAt(),
+              obstacle,
+              payout.name(),
+              payout.owner()));
     }
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Plans groups that execute entries, within what the entries' gas limits pay for ([AVM-4]). */
-record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
+public record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
   /**
    * Up to this price of a congested pool, in microALGO a byte, the node pays the surcharge itself.
    * A window runs on during congestion, so waiting could make a deliverable message fail.
@@ -78,7 +78,8 @@ record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
                 candidate.pageHashes())));
   }
 
-  private static long transactionsMax(OutboxEntry entry) {
+  /** Returns how many transactions an entry's gas limit pays for. */
+  public static long transactionsMax(OutboxEntry entry) {
     return OVERHEAD_TRANSACTIONS
         + (entry.has(OutboxEntry.SYSTEM) ? SYSTEM_GAS : entry.gasLimit()) / GAS_PER_TRANSACTION;
   }

@@ -1,7 +1,8 @@
-package dev.mallard.evm.transfer;
+package dev.mallard.evm.claim;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.EntryProof;
@@ -9,7 +10,10 @@ import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.claim.ClaimText;
+import dev.mallard.family.claim.Claimable;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -74,8 +78,8 @@ final class Claim {
       return "tell the sender of " + sent.id() + " that it failed on chain " + remote;
     }
     return sent.entry().has(OutboxEntry.SYSTEM)
-        ? "confirm a refund to chain " + remote + ", by sending " + sent.id() + " again"
-        : "refund " + sent.id() + ", whose payout chain " + remote + " cancelled";
+        ? ClaimText.resend(sent.id())
+        : ClaimText.refund(sent.id());
   }
 
   private boolean isClosed() throws IOException {
@@ -99,25 +103,22 @@ final class Claim {
             .acc();
   }
 
-  private List<String> nextSteps(TransactionReceipt receipt) {
+  /** Says whether a transaction has paid or delayed the refund of a transfer. */
+  static List<String> describeRefund(MessageId id, TransactionReceipt receipt) {
     List<String> lines = new ArrayList<>();
     TokenBridge.getTransferRefundedEvents(receipt)
-        .forEach(refund -> lines.add(sent.id() + " is refunded to " + refund.refundTo + "."));
+        .forEach(refund -> lines.add(ClaimText.refunded(id, refund.refundTo)));
     TokenBridge.getTransferDelayedEvents(receipt)
-        .forEach(delayed ->
-            lines.add(
-                "The refund is a delayed payout. Release it when it is ready:  mallard claim "
-                    + sent.id()));
+        .forEach(_ -> lines.add(ClaimText.refundWaits(id)));
+    return lines;
+  }
+
+  private List<String> nextSteps(TransactionReceipt receipt) {
+    List<String> lines = new ArrayList<>(describeRefund(sent.id(), receipt));
+    RsmId other = sent.stream().destination();
     for (Sent followUp : SentSearch.in(receipt.getLogs(), deployment.file(), remote)) {
-      lines.add(
-          "Next, "
-              + followUp.id()
-              + " must be delivered: automatically, or with  mallard deliver "
-              + followUp.id());
-      lines.add(
-          isForRefund
-              ? "Then repeat this command: a claim opens on chain " + remote + "."
-              : "Then chain " + remote + " pays the refund; repeat this command if it does not.");
+      lines.add(ClaimText.deliverNext(followUp.id()));
+      lines.add(isForRefund ? ClaimText.thenClaim(other) : ClaimText.thenRefund(other));
     }
     return lines;
   }

@@ -1,16 +1,20 @@
-package dev.mallard.evm.transfer;
+package dev.mallard.evm.claim;
 
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.SentEntries;
+import dev.mallard.family.claim.ClaimChain;
+import dev.mallard.family.claim.ClaimText;
+import dev.mallard.family.claim.Claimable;
+import dev.mallard.family.claim.SentTransfer;
 import dev.mallard.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -21,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -29,12 +32,16 @@ import org.web3j.protocol.core.methods.response.Log;
  * Outbox entry that must be proven to settle the claim.
  */
 final class ClaimSearch {
-  private final WritableChain deployment;
+  private final DeployedChain deployment;
+  private final Payer payer;
+  private final ClaimChain.Streams streams;
   private final BigInteger remote;
 
-  ClaimSearch(WritableChain deployment, RsmId remote) {
+  ClaimSearch(DeployedChain deployment, Payer payer, ClaimChain.Streams streams) {
+    this.payer = payer;
+    this.streams = streams;
     this.deployment = deployment;
-    this.remote = BigInteger.valueOf(remote.value());
+    this.remote = BigInteger.valueOf(streams.remote().value());
   }
 
   /**
@@ -44,20 +51,23 @@ final class ClaimSearch {
    * @param only if present, restricts the result to the claims about this transfer, which either
    *     chain may have sent
    */
-  List<Claimable> find(Optional<Sent> only) throws IOException {
+  List<Claimable> find(Optional<SentTransfer> only) throws IOException {
     Map<Hash32, List<byte[]>> causes = openCausesBySubject();
     List<Claimable> found = new ArrayList<>();
     for (Map.Entry<Hash32, Sent> proof : proofs(causes.keySet()).entrySet()) {
       Sent sent = proof.getValue();
       for (byte[] cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
-        if (only.isEmpty() || isAbout(sent, only.get())) {
+        if (only.isEmpty() || OutboxLog.logged(sent).isAbout(only.get())) {
+          boolean isForRefund = !proof.getKey().equals(sent.hash());
           found.add(
-              new Claim(deployment, cause, sent, !proof.getKey().equals(sent.hash()))
-                  .toClaimable());
+              payer.claim(
+                  sent.id(), chain -> new Claim(chain, cause, sent, isForRefund).toClaimable()));
         }
       }
     }
-    if (only.isEmpty()) {
+    if (only.isEmpty() && streams.cancelsMessages()) {
+      found.addAll(new MessageClaims(deployment, payer).list(streams.remote(), causes.keySet()));
+    } else if (only.isEmpty()) {
       causes.values().stream().flatMap(List::stream).map(this::forged).forEach(found::add);
     }
     return found;
@@ -65,16 +75,10 @@ final class ClaimSearch {
 
   private Claimable forged(byte[] cause) {
     return new Claimable.Blocked(
-        "Claim "
-            + Hash32.of(cause).toHex()
-            + " on chain "
-            + deployment.id()
-            + " matches no transfer to chain "
-            + remote
-            + " in the Outbox's logs: its payout was forged. It stays open.");
+        ClaimText.forged(Hash32.of(cause), new StreamId(deployment.id(), streams.remote())));
   }
 
-  Map<Hash32, List<byte[]>> openCausesBySubject() throws IOException {
+  private Map<Hash32, List<byte[]>> openCausesBySubject() throws IOException {
     Map<Hash32, List<byte[]>> causes = new LinkedHashMap<>();
     Set<Hash32> seen = new HashSet<>();
     for (Log log : deployment.events(deployment.outbox(), Outbox.CLAIMOPENED_EVENT).all()) {
@@ -126,20 +130,5 @@ final class ClaimSearch {
       return List.of();
     }
     return List.of(sent.hash(), SentEntries.refundOf(entry.index(), entry.payload()));
-  }
-
-  /**
-   * Returns whether {@code sent} is the given transfer itself, or an entry in the opposite
-   * direction that responds to the transfer or reports the cancellation of its payout.
-   */
-  private static boolean isAbout(Sent sent, Sent transfer) {
-    if (sent.stream().equals(transfer.stream())) {
-      return sent.id().equals(transfer.id());
-    }
-    Bytes payload = sent.entry().payload();
-    return sent.entry().has(OutboxEntry.SYSTEM)
-        && AnswerPayload.of(sent.entry())
-            .map(answer -> answer.index() == transfer.entry().index())
-            .orElseGet(() -> payload.slice(1).equals(Bytes.wrap(transfer.hash().toBytes())));
   }
 }

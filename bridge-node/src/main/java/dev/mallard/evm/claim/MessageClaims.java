@@ -1,10 +1,11 @@
-package dev.mallard.evm.transfer;
+package dev.mallard.evm.claim;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.CancelledMessage;
+import dev.mallard.family.claim.Claimable;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -19,9 +20,9 @@ import java.util.Set;
  * The claims for messages whose destination has reported their failure by a cancellation ([AVM-4]).
  * Only the source is read.
  */
-public record MessageClaims(WritableChain source) {
+record MessageClaims(DeployedChain source, Payer payer) {
   /** Returns the settlement of one message's claim, or the reason why there is none. */
-  public Claimable of(MessageId id, int answeredBytesMax) throws IOException {
+  Claimable of(MessageId id, int answeredBytesMax) throws IOException {
     CancelledMessage message = CancelledMessage.read(id, source);
     if (!message.isOpen()) {
       return new Claimable.Blocked(
@@ -42,8 +43,15 @@ public record MessageClaims(WritableChain source) {
               + " has failed. Its sender is no contract, so there is no callback to run.");
     }
     Claimable claim =
-        new Claim(source, message.cause().orElseThrow().toBytes(), sent, /* isForRefund= */ false)
-            .toClaimable();
+        payer.claim(
+            id,
+            chain ->
+                new Claim(
+                        chain,
+                        message.cause().orElseThrow().toBytes(),
+                        sent,
+                        /* isForRefund= */ false)
+                    .toClaimable());
     // The next steps of a token claim do not apply to whatever the callback logs or sends.
     return claim instanceof Claimable.Due due ? new Claimable.Due(due.plan(), List::of) : claim;
   }
@@ -52,9 +60,8 @@ public record MessageClaims(WritableChain source) {
    * Lists the open claims for messages to a chain. It plans none of them, because a claim runs the
    * code of the message's sender without a gas limit, and any contract can open one.
    */
-  public List<Claimable> list(RsmId destination) throws IOException {
-    Set<Hash32> subjects =
-        new HashSet<>(new ClaimSearch(source, destination).openCausesBySubject().keySet());
+  List<Claimable> list(RsmId destination, Set<Hash32> cancelled) throws IOException {
+    Set<Hash32> subjects = new HashSet<>(cancelled);
     List<Claimable> found = new ArrayList<>();
     if (!subjects.isEmpty()) {
       var _ =

@@ -1,4 +1,4 @@
-package dev.mallard.evm.message;
+package dev.mallard.family.deliver;
 
 import dev.mallard.bundle.BundlePage;
 import dev.mallard.bundle.BundleSource;
@@ -7,49 +7,57 @@ import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
-import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.deliver.DeliveryAssembly;
 import dev.mallard.deliver.DeliveryLimits;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Fetches the bundles for one delivery transaction from one untrusted node. An instance is used
  * once.
  */
-final class BundleFetch {
+public final class BundleFetch {
+  /** The destination's limit on one delivery. The first bundle is taken even if it exceeds that. */
+  @FunctionalInterface
+  public interface Capacity {
+    /** Returns whether the entries fit, with a certificate of the given signers. */
+    boolean fits(List<OutboxEntry> entries, BitSet signers);
+  }
+
   /**
-   * Limits a delivery to 256 entries; the other two values are unused here. A transaction normally
-   * reaches its gas limit with far fewer entries.
+   * Limits a delivery to 256 entries; the other two values are unused here. A destination's
+   * capacity is normally lower.
    */
   private static final DeliveryLimits LIMITS = new DeliveryLimits(256, 1, 1);
 
   private final BundleSource node;
   private final MessageId target;
-  private final long gasMax;
+  private final Capacity capacity;
+  private final List<OutboxEntry> taken = new ArrayList<>();
   private final DeliveryAssembly assembly =
       new DeliveryAssembly(LIMITS, BundleLimits.V1.payloadBytesMax());
   private long count;
   private long sequence;
-  private long entriesGas;
 
   /**
    * Creates a fetch that continues from the Inbox's position.
    *
    * @param count the Inbox's entry count before the transaction
    * @param sequence the number of the last bundle that the Inbox has accepted
-   * @param gasMax the destination's transaction gas limit
    */
-  BundleFetch(BundleSource node, MessageId target, long count, long sequence, long gasMax) {
+  public BundleFetch(
+      BundleSource node, MessageId target, long count, long sequence, Capacity capacity) {
     this.node = node;
     this.target = target;
     this.count = count;
     this.sequence = sequence;
-    this.gasMax = gasMax;
+    this.capacity = capacity;
   }
 
   /**
@@ -58,7 +66,7 @@ final class BundleFetch {
    *
    * @throws IOException with the reason, if the node does not supply the next bundle
    */
-  Delivery delivery() throws IOException {
+  public Delivery delivery() throws IOException {
     BundlePage page = node.bundles(target.stream(), sequence + 1);
     if (page.bundles().isEmpty()) {
       throw new IOException(
@@ -95,16 +103,12 @@ final class BundleFetch {
         || header.sequence() != sequence + 1) {
       throw new IOException("serves a bundle that does not begin with message " + next());
     }
-    long gas = entriesGas;
-    for (OutboxEntry entry : entries.get()) {
-      gas += Math.min(DeliveryCost.gas(entry), gasMax);
-    }
-    BitSet signers = bundle.proof().signers();
-    long certificateGas = DeliveryCost.certificateGas(signers.length(), signers.cardinality());
-    if ((assembly.last().isPresent() && gas + certificateGas > gasMax) || !assembly.add(bundle)) {
+    List<OutboxEntry> all = Stream.concat(taken.stream(), entries.get().stream()).toList();
+    if ((!taken.isEmpty() && !capacity.fits(all, bundle.proof().signers()))
+        || !assembly.add(bundle)) {
       return false;
     }
-    entriesGas = gas;
+    taken.addAll(entries.get());
     count = header.lastIndex();
     sequence = header.sequence();
     return true;

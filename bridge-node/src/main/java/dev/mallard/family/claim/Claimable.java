@@ -1,6 +1,6 @@
-package dev.mallard.evm.transfer;
+package dev.mallard.family.claim;
 
-import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.family.chain.Plan;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -15,7 +15,7 @@ public sealed interface Claimable {
    * @param nextSteps supplies lines of text that tell the user the next steps, once the plan has
    *     been executed
    */
-  record Due(TransactionPlan plan, Supplier<List<String>> nextSteps) implements Claimable {}
+  record Due(Plan plan, Supplier<List<String>> nextSteps) implements Claimable {}
 
   /**
    * A claim or payout that cannot be collected now.

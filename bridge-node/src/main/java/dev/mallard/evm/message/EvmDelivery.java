@@ -9,16 +9,22 @@ import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.deliver.BundleFetch;
+import dev.mallard.family.deliver.BundleNodes;
+import dev.mallard.family.deliver.SelfDelivery;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -28,13 +34,13 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * supply the bundles but are not trusted: each transaction is simulated first, and a node whose
  * bundles the Inbox refuses is skipped.
  */
-public final class SelfDelivery {
+public final class EvmDelivery implements SelfDelivery {
   private final WritableChain destination;
   private final ChainClient chain;
   private final Inbox inbox;
   private final MessageId target;
   private final BigInteger source;
-  private final List<BundleSource> nodes;
+  private final BundleNodes nodes;
   private long lastReply;
 
   /**
@@ -48,28 +54,40 @@ public final class SelfDelivery {
    *
    * @param nodes bridge nodes of either chain, in the order in which they are asked for bundles
    */
-  public SelfDelivery(
+  public EvmDelivery(
       WritableChain destination, MessageId target, List<? extends BundleSource> nodes) {
     this.destination = destination;
     this.chain = destination.chain();
     this.inbox = destination.inbox();
     this.target = target;
     this.source = BigInteger.valueOf(target.stream().source().value());
-    this.nodes = new ArrayList<>(nodes);
+    this.nodes = new BundleNodes(nodes, target);
   }
 
-  /** Returns whether the Inbox has accepted the target message. */
+  /** Connects to the destination with a new client. */
+  public static SelfDelivery open(
+      ChainDescriptor destination,
+      AccountKey payer,
+      MessageId target,
+      List<? extends BundleSource> nodes)
+      throws IOException {
+    ChainFile file = (ChainFile) destination;
+    ChainClient client = ChainClient.connect(file);
+    try {
+      return new EvmDelivery(
+          new WritableChain(file, client, Wallet.open(client, payer)), target, nodes);
+    } catch (IOException failure) {
+      client.close();
+      throw failure;
+    }
+  }
+
+  @Override
   public boolean isDone() throws IOException {
     return position().count() >= target.index();
   }
 
-  /**
-   * Returns a plan whose single step delivers all missing entries up to the target, in as many
-   * transactions as needed.
-   *
-   * @throws IOException if the Inbox would refuse the first transaction, or no node supplies one of
-   *     the bundles
-   */
+  @Override
   public TransactionPlan plan() throws IOException {
     Position start = position();
     long gas = 0;
@@ -92,19 +110,19 @@ public final class SelfDelivery {
     }
     String description =
         "deliver "
-            + (at.count() == start.count() + 1
-                ? "message " + at.count()
-                : "messages " + (start.count() + 1) + " to " + at.count())
+            + SelfDelivery.describeRange(start.count() + 1, at.count())
             + " from chain "
             + source
             + (transactions == 1 ? " in 1 transaction" : " in " + transactions + " transactions");
     return destination.plan(List.of(new Step(description, gas, this::isDone, this::deliverAll)));
   }
 
-  /**
-   * Returns the last entry, such as a receipt or refund, that the deliveries made by this instance
-   * sent back to the source, or empty if they sent none.
-   */
+  @Override
+  public void close() {
+    destination.close();
+  }
+
+  @Override
   public Optional<MessageId> reply() {
     StreamId back = target.stream().reverse();
     return lastReply == 0 ? Optional.empty() : Optional.of(new MessageId(back, lastReply));
@@ -134,15 +152,7 @@ public final class SelfDelivery {
 
   /** Simulates a delivery that a node supplied, and throws if the Inbox would refuse it. */
   private void simulate(Delivery delivery, Position at) throws IOException {
-    if (delivery.epoch().number() != at.epoch()) {
-      throw new IOException(
-          "has a certificate of epoch "
-              + delivery.epoch().number()
-              + ", and the Inbox trusts the validator set of epoch "
-              + at.epoch()
-              + "; after a replacement of the set, only the destination's nodes can have"
-              + " older messages signed again");
-    }
+    SelfDelivery.requireEpoch(delivery, at.epoch());
     String call = InboxCalls.deliver(delivery);
     Optional<String> refusal =
         chain.revertReason(destination.wallet().address(), inbox.getContractAddress(), call);
@@ -153,23 +163,19 @@ public final class SelfDelivery {
 
   private Delivery fetch(Position at, boolean isSimulated) throws IOException {
     long gasMax = chain.gasMax();
-    StringBuilder reasons = new StringBuilder();
-    for (int tried = 0; tried < nodes.size(); tried++) {
-      BundleSource node = nodes.getFirst();
-      try {
-        Delivery delivery =
-            new BundleFetch(node, target, at.count(), at.sequence(), gasMax).delivery();
-        if (isSimulated) {
-          simulate(delivery, at);
-        }
-        return delivery;
-      } catch (IOException e) {
-        reasons.append("\n  ").append(node.url()).append(' ').append(e.getMessage());
-        nodes.add(nodes.removeFirst());
+    BundleFetch.Capacity capacity =
+        (entries, signers) ->
+            entries.stream().mapToLong(entry -> Math.min(DeliveryCost.gas(entry), gasMax)).sum()
+                    + DeliveryCost.certificateGas(signers.length(), signers.cardinality())
+                <= gasMax;
+    return nodes.ask(node -> {
+      Delivery delivery =
+          new BundleFetch(node, target, at.count(), at.sequence(), capacity).delivery();
+      if (isSimulated) {
+        simulate(delivery, at);
       }
-    }
-    throw new IOException(
-        "no node could provide the bundles up to message " + target + ":" + reasons);
+      return delivery;
+    });
   }
 
   private void requireOpenInbox(Position at) throws IOException {

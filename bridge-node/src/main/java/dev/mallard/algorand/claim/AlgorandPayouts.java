@@ -1,0 +1,194 @@
+package dev.mallard.algorand.claim;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Tickets;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.token.TokenEvent;
+import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.Payout;
+import dev.mallard.family.claim.Payouts;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bouncycastle.util.BigIntegers;
+
+/**
+ * The payouts that wait in Algorand's TokenBridge ([AVM-8]). A transfer has at most one, so its ID
+ * names it.
+ */
+record AlgorandPayouts(Claimant claimant) implements Payouts {
+  private static final String GONE = "it has just been paid or cancelled";
+
+  @Override
+  public List<Payout> waiting() throws IOException {
+    return read(claimant.tokens().payouts());
+  }
+
+  @Override
+  public List<Payout> own(RsmId remote) throws IOException {
+    return waiting().stream()
+        .filter(payout -> payout.remote() == remote.value() && isOwn(payout))
+        .toList();
+  }
+
+  @Override
+  public List<Payout> of(MessageId id, TransferLookup transfer) throws IOException {
+    return named(id);
+  }
+
+  @Override
+  public String describeAmount(Payout payout) throws IOException {
+    long asset = ShortAddresses.applicationId(payout.token()).orElse(0);
+    if (asset == 0) {
+      return AlgorandChain.ALGO.exact(payout.amount());
+    }
+    return claimant
+            .chain()
+            .algod()
+            .asset(asset)
+            .map(found -> Amounts.format(payout.amount(), found.decimals()))
+            .orElse(payout.amount() + " units")
+        + " of asset "
+        + Long.toUnsignedString(asset);
+  }
+
+  @Override
+  public Optional<String> obstacle(Payout payout) throws IOException {
+    return obstacleForPayer(payout, Optional.empty());
+  }
+
+  @Override
+  public Optional<String> obstacleForPayer(Payout payout, Optional<String> to) throws IOException {
+    if (to.isPresent() && !to.get().equals(payout.owner()) && !isOwn(payout)) {
+      return Optional.of(
+          "only its owner, " + payout.owner() + ", may redirect the payout to another account");
+    }
+    Optional<TransferBox> box = claimant.tokens().payout(boxName(payout));
+    return box.isEmpty()
+        ? Optional.of(GONE)
+        : new ReleaseCheck(claimant, box.get()).obstacle(receiver(payout, to));
+  }
+
+  @Override
+  public Plan planRelease(List<Payout> payouts, Optional<String> to) throws IOException {
+    List<AlgorandPlan.Step> steps = new ArrayList<>();
+    for (Payout payout : payouts) {
+      steps.add(step("release", payout, receiver(payout, to), () -> release(payout, to)));
+    }
+    return claimant.plan(steps);
+  }
+
+  @Override
+  public Plan planCancellation(String name) throws IOException {
+    RsmId chain = claimant.chain().id();
+    Payout payout =
+        named(MessageId.parse(name).orElseThrow()).stream()
+            .findFirst()
+            .orElseThrow(() ->
+                new IOException(
+                    "no payout is waiting for "
+                        + name
+                        + " on chain "
+                        + chain
+                        + ": see `mallard release --list`"));
+    TokenClient bridge = claimant.tokens().client();
+    Address admin = claimant.chain().reader().globals().admin();
+    if (!admin.equals(claimant.wallet().address())) {
+      throw new IOException(
+          ("the administrator of chain " + chain + " is " + admin)
+              + (": give its keystore with --key, or have it call application " + bridge.id())
+              + (" with cancel(" + boxName(payout).toHex() + ")"));
+    }
+    Transaction call = bridge.cancel(claimant.signer(), boxName(payout));
+    return claimant.plan(
+        List.of(
+            step(
+                "cancel",
+                payout,
+                receiver(payout, Optional.empty()),
+                () -> claimant.execute(List.of(call)))));
+  }
+
+  /** The step is never skipped: a payout that is gone may have been paid as well as cancelled. */
+  private AlgorandPlan.Step step(
+      String verb, Payout payout, Address receiver, AlgorandPlan.Task task) throws IOException {
+    return new AlgorandPlan.Step(
+        verb + " payout " + payout.name() + " to " + receiver + ": " + describeAmount(payout),
+        Claimant.CALL_MICROALGOS,
+        () -> false,
+        task);
+  }
+
+  private void release(Payout payout, Optional<String> to) throws IOException {
+    TokenClient bridge = claimant.tokens().client();
+    ExecutedTransaction result =
+        claimant.execute(
+            List.of(bridge.release(claimant.signer(), boxName(payout), receiver(payout, to))));
+    for (TokenEvent event : TokenEvent.of(bridge, result)) {
+      // A refund that had no funds enters the rate limit only now.
+      if (event instanceof TokenEvent.Delayed delayed) {
+        throw new IOException(
+            "payout "
+                + payout.name()
+                + " has its funds now, and the rate limit delays it until "
+                + Instant.ofEpochSecond(delayed.readyAt())
+                + ": repeat this command then");
+      }
+    }
+  }
+
+  private List<Payout> named(MessageId id) throws IOException {
+    boolean isArrival = id.stream().destination().equals(claimant.chain().id());
+    List<Payout> candidates =
+        isArrival ? read(List.of(Tickets.ofArrival(id.stream().source(), id.index()))) : waiting();
+    return candidates.stream().filter(payout -> payout.transfer().equals(Optional.of(id))).toList();
+  }
+
+  private List<Payout> read(List<BridgeAddress> names) throws IOException {
+    List<Payout> found = new ArrayList<>();
+    for (BridgeAddress name : names) {
+      claimant.tokens().payout(name).ifPresent(box -> found.add(toPayout(name, box)));
+    }
+    return found;
+  }
+
+  private Payout toPayout(BridgeAddress name, TransferBox box) {
+    return new Payout(
+        claimant.chain().id(),
+        new BigInteger(1, name.toBytes()),
+        Optional.of(claimant.idOf(box)),
+        box.chain().value(),
+        box.index(),
+        ShortAddresses.ofApplication(box.asset()),
+        box.amount(),
+        ShortAddresses.ofAccount(box.account()),
+        box.account().toString(),
+        box.readyAt() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(box.readyAt())));
+  }
+
+  private boolean isOwn(Payout payout) {
+    return payout.owner().equals(claimant.wallet().address().toString());
+  }
+
+  private static Address receiver(Payout payout, Optional<String> to) {
+    return Address.parse(to.orElse(payout.owner()));
+  }
+
+  private static BridgeAddress boxName(Payout payout) {
+    return BridgeAddress.of(
+        BigIntegers.asUnsignedByteArray(BridgeAddress.ADDRESS_BYTES, payout.key()));
+  }
+}

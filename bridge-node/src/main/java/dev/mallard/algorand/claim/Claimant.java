@@ -1,0 +1,115 @@
+package dev.mallard.algorand.claim;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.token.Tickets;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.claim.SentTransfer;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/** A deployment, and the key that pays for claims and releases there. */
+record Claimant(AlgorandChain chain, TokenReader tokens, Optional<AccountKey> key) {
+  /** An estimate of the fee of one call with its inner transactions. */
+  static final long CALL_MICROALGOS = 15_000;
+
+  private static final int OWN_TRANSFERS_MAX = 10_000;
+
+  AlgorandWallet wallet() {
+    return chain.wallet(key.orElseThrow());
+  }
+
+  Signer signer() {
+    return wallet().signer();
+  }
+
+  BridgeAddress bridge() {
+    return ShortAddresses.ofApplication(tokens.client().id());
+  }
+
+  Plan plan(List<AlgorandPlan.Step> steps) {
+    return new AlgorandPlan(chain.id().toString(), wallet(), steps);
+  }
+
+  /** Sends a group, and returns the result of its last call. */
+  ExecutedTransaction execute(List<Transaction> calls) throws IOException {
+    return wallet().execute(chain.apps(), calls).getLast();
+  }
+
+  StreamBox stream(RsmId remote) throws IOException {
+    return chain.reader().stream(remote)
+        .orElseThrow(
+            () -> new IOException("chain " + chain.id() + " is not connected to chain " + remote))
+        .value();
+  }
+
+  /** Describes the pause of the traffic with a chain, if there is one. */
+  Optional<String> pause(RsmId remote) throws IOException {
+    Instant end = Instant.ofEpochSecond(stream(remote).pausedUntil());
+    return end.isAfter(Instant.EPOCH) && chain.time().isBefore(end)
+        ? Optional.of("the bridge is paused until " + end)
+        : Optional.empty();
+  }
+
+  /** Returns the record of a sent transfer, also while its refund waits. */
+  Optional<TransferBox> recordOf(BridgeAddress ticket) throws IOException {
+    Optional<TransferBox> sent = tokens.transfer(ticket);
+    return sent.isPresent() ? sent : tokens.payout(ticket);
+  }
+
+  /** Returns the transfer in an entry, if the TokenBridge's record confirms it. */
+  Optional<SentTransfer> transferIn(LoggedEntry entry) throws IOException {
+    Optional<SentTransfer> claimed = SentTransfer.in(entry, bridge());
+    return claimed.isPresent()
+            && recordOf(claimed.get().refundTo())
+                .filter(box -> box.entryHash().equals(entry.hash()))
+                .isPresent()
+        ? claimed
+        : Optional.empty();
+  }
+
+  /** Reads the transfers that the key has sent from their records, which need no block. */
+  List<SentTransfer> ownTransfers() throws IOException {
+    if (key.isEmpty()) {
+      return List.of();
+    }
+    Bytes prefix = Tickets.prefixOf(wallet().address());
+    Stream<BridgeAddress> waiting =
+        tokens.payouts().stream()
+            .filter(name -> Bytes.wrap(name.toBytes(), 0, prefix.size()).equals(prefix));
+    List<SentTransfer> found = new ArrayList<>();
+    for (BridgeAddress ticket :
+        Stream.concat(waiting, tokens.tickets(prefix).stream()).limit(OWN_TRANSFERS_MAX).toList()) {
+      recordOf(ticket)
+          .ifPresent(box ->
+              found.add(new SentTransfer(idOf(box), box.entryHash(), ticket, Optional.empty())));
+    }
+    return found;
+  }
+
+  MessageId idOf(TransferBox box) {
+    StreamId outgoing = new StreamId(chain.id(), box.chain());
+    return new MessageId(
+        box.state() == TransferBox.State.DELAYED_ARRIVAL ? outgoing.reverse() : outgoing,
+        box.index());
+  }
+}

@@ -1,0 +1,298 @@
+package dev.mallard.algorand.deliver;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.client.Trial;
+import dev.mallard.bundle.BundleSource;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.app.StoredTable;
+import dev.mallard.chain.algorand.internal.send.Executions;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.deliver.BundleFetch;
+import dev.mallard.family.deliver.BundleNodes;
+import dev.mallard.family.deliver.SelfDelivery;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Has the Inbox accept a stream's certificates up to a target message, and settles the entries
+ * ([AVM-3]). Acceptance starts an entry's window, so it also executes the later entries of the
+ * target's bundle.
+ */
+public final class AlgorandDelivery implements SelfDelivery {
+  private static final long MIN_FEE = 1_000;
+  private static final long ACCEPT_MICROALGOS = 30_000;
+  private static final int NOTES_MAX = 10;
+
+  private final AlgorandChain chain;
+  private final AlgorandWallet payer;
+  private final MessageId target;
+  private final RsmId source;
+  private final BundleNodes nodes;
+  private final EntrySettlement settlement;
+
+  /** A delivery, and the simulated group that accepts it. */
+  private record Acceptance(Delivery delivery, Trial trial) {}
+
+  private AlgorandDelivery(
+      AlgorandChain chain, AccountKey key, MessageId target, BundleNodes nodes) {
+    this.chain = chain;
+    this.payer = chain.wallet(key);
+    this.target = target;
+    this.source = target.stream().source();
+    this.nodes = nodes;
+    this.settlement = new EntrySettlement(chain, payer, target);
+  }
+
+  /** Connects to the destination's algod. */
+  public static SelfDelivery open(
+      ChainDescriptor destination,
+      AccountKey payer,
+      MessageId target,
+      List<? extends BundleSource> nodes)
+      throws IOException {
+    return new AlgorandDelivery(
+        AlgorandChain.connect((AlgorandChainFile) destination),
+        payer,
+        target,
+        new BundleNodes(nodes, target));
+  }
+
+  @Override
+  public boolean isDone() throws IOException {
+    SourceBox inbox = inbox();
+    return inbox.count() >= target.index() && pages(inbox).isEmpty();
+  }
+
+  @Override
+  public Plan plan() throws IOException {
+    SourceBox start = inbox();
+    requireOpen(start);
+    List<PageEntries> pending = pending(start);
+    long cost = pending.stream().mapToLong(page -> cost(page.entries())).sum();
+    long count = start.count();
+    long sequence = start.sequence();
+    while (count < target.index()) {
+      // Only the first group can be simulated now. A balance that is too low is reported with the
+      // plan.
+      Optional<Acceptance> first =
+          count == start.count() && payer.spendable() >= ACCEPT_MICROALGOS
+              ? acceptance(start)
+              : Optional.empty();
+      Delivery delivery =
+          first.isPresent() ? first.get().delivery() : nodes.ask(after(count, sequence));
+      cost += ACCEPT_MICROALGOS + cost(delivery.entries());
+      count = delivery.lastIndex();
+      sequence = delivery.sequence();
+    }
+    String settle = "execute or give up the pending messages up to " + target;
+    String deliver =
+        "deliver " + SelfDelivery.describeRange(start.count() + 1, count) + " from chain " + source;
+    String description =
+        count == start.count() ? settle : pending.isEmpty() ? deliver : settle + ", and " + deliver;
+    return new AlgorandPlan(
+        chain.id().toString(),
+        payer,
+        List.of(new AlgorandPlan.Step(description, cost, this::isDone, this::deliverAll)));
+  }
+
+  @Override
+  public Optional<MessageId> reply() {
+    return settlement.reply();
+  }
+
+  @Override
+  public List<String> leftPending() {
+    return settlement.obstacles().keySet().stream()
+        .limit(NOTES_MAX)
+        .map(this::describePending)
+        .toList();
+  }
+
+  @Override
+  public void close() {}
+
+  private static long cost(List<OutboxEntry> entries) {
+    return MIN_FEE * entries.stream().mapToLong(Executions::transactionsMax).sum();
+  }
+
+  private void deliverAll() throws IOException {
+    // Entries that another account accepts meanwhile are settled from their pages.
+    long tried = 0;
+    while (tried < target.index()) {
+      SourceBox inbox = inbox();
+      requireOpen(inbox);
+      if (inbox.count() > tried) {
+        for (PageEntries page : pending(inbox)) {
+          settlement.settle(page.entries(), page.hashes());
+        }
+        tried = inbox.count();
+      } else {
+        tried = deliverNext(inbox);
+      }
+    }
+    if (settlement.due(target.index()) != 0) {
+      throw new IOException(describePending(target.index()));
+    }
+  }
+
+  /** Accepts and settles one delivery, and returns the last index that it has tried. */
+  private long deliverNext(SourceBox inbox) throws IOException {
+    Optional<Acceptance> next = acceptance(inbox);
+    if (next.isEmpty()) {
+      return inbox.count();
+    }
+    Optional<String> refusal = settlement.send(next.get().trial());
+    if (refusal.isEmpty()) {
+      settlement.settle(next.get().delivery().entries(), Bytes.EMPTY);
+      return next.get().delivery().lastIndex();
+    }
+    if (inbox().count() > inbox.count()) {
+      return inbox.count();
+    }
+    throw new AlgodException.Rejected(
+        Stream.concat(refusal.stream(), leftPending().stream())
+            .collect(Collectors.joining("\n  ")));
+  }
+
+  /** Returns the next delivery, or empty if another account has delivered since the given state. */
+  private Optional<Acceptance> acceptance(SourceBox inbox) throws IOException {
+    try {
+      StoredTable set =
+          chain
+              .reader()
+              .trustedTable(source, inbox)
+              .orElseThrow(
+                  () -> new IOException("the validator set has just changed: repeat this command"));
+      BridgeAddress outbox = chain.reader().stream(source).orElseThrow().value().remoteOutbox();
+      return Optional.of(
+          nodes.ask(node ->
+              simulate(after(inbox.count(), inbox.sequence()).send(node), set.table(), outbox)));
+    } catch (IOException failure) {
+      if (inbox().count() > inbox.count()) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  private Acceptance simulate(Delivery delivery, StakeTable set, BridgeAddress outbox)
+      throws IOException {
+    SelfDelivery.requireEpoch(delivery, set.epoch().number());
+    Trial trial =
+        Trial.of(chain, payer, chain.apps().inbox().accept(payer.signer(), delivery, set, outbox));
+    // The Inbox checks its pages after the certificate, so this refusal is not the node's fault.
+    Optional<String> refusal =
+        trial.refusal().filter(why -> !why.endsWith("too many entries are pending"));
+    if (refusal.isPresent()) {
+      throw new IOException("serves bundles that the Inbox refuses: " + refusal.get());
+    }
+    return new Acceptance(delivery, trial);
+  }
+
+  private BundleNodes.Request<Delivery> after(long count, long sequence) {
+    return node ->
+        new BundleFetch(
+                node,
+                target,
+                count,
+                sequence,
+                (entries, _) -> entries.size() <= InboxClient.DELIVERY_ENTRIES_MAX)
+            .delivery();
+  }
+
+  /** Fetches the pending entries up to the target. Only the target's own page is required. */
+  private List<PageEntries> pending(SourceBox inbox) throws IOException {
+    List<PageEntries> found = new ArrayList<>();
+    for (Page page : pages(inbox)) {
+      try {
+        PageEntries all =
+            nodes.ask(
+                node -> PageEntries.fetch(node, target.stream(), page, inbox.count(), inbox.acc()));
+        found.add(
+            new PageEntries(
+                all.entries().stream().filter(entry -> entry.index() <= target.index()).toList(),
+                all.hashes()));
+      } catch (IOException unavailable) {
+        if (page.due(target.index()) != 0) {
+          throw unavailable;
+        }
+        settlement.leave(page.pending().getFirst(), String.valueOf(unavailable.getMessage()));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns the pages with pending entries up to the target. All pages are among a stream's newest.
+   */
+  private List<Page> pages(SourceBox inbox) throws IOException {
+    List<Page> pages = new ArrayList<>();
+    long last = Math.min(inbox.count(), target.index());
+    long oldest = Math.max(0, Page.numberOf(inbox.count()) - inbox.pagesMax() + 1);
+    for (long number = oldest; inbox.pending() > 0 && number <= Page.numberOf(last); number++) {
+      chain
+          .reader()
+          .page(source, number)
+          .map(BridgeReader.At::value)
+          .filter(page -> page.pending().stream().anyMatch(index -> index <= last))
+          .ifPresent(pages::add);
+    }
+    return pages;
+  }
+
+  private String describePending(long index) {
+    return "message "
+        + new MessageId(target.stream(), index)
+        + " is accepted, but still pending: "
+        + settlement.obstacles().getOrDefault(index, "repeat this command");
+  }
+
+  private void requireOpen(SourceBox inbox) throws IOException {
+    long now = chain.time().getEpochSecond();
+    if (inbox.stoppedRound() != 0 && now < inbox.pausedUntil()) {
+      throw new IOException(
+          name() + " is paused for chain " + source + ": try again when the pause has ended");
+    }
+    if (inbox.count() < target.index() && now > inbox.tableEnd()) {
+      throw new IOException(
+          ("the validator set of chain "
+                  + source
+                  + " expired at "
+                  + Instant.ofEpochSecond(inbox.tableEnd()))
+              + ": nothing can be delivered until the administrator replaces it");
+    }
+  }
+
+  private SourceBox inbox() throws IOException {
+    return chain
+        .reader()
+        .source(source)
+        .orElseThrow(() -> new IOException(name() + " is not connected to chain " + source))
+        .value();
+  }
+
+  private String name() {
+    return "the Inbox of chain " + chain.id();
+  }
+}

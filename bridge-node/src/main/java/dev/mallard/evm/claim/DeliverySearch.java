@@ -1,0 +1,131 @@
+package dev.mallard.evm.claim;
+
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.recovery.DeliveryCalldata;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
+
+/**
+ * One backward search through the entries that an Inbox has accepted. Only an externally owned
+ * account can deliver, so they are always in the transactions' call data.
+ */
+final class DeliverySearch {
+  private static final int ENTRIES_MAX = 100_000;
+
+  private final DeployedChain destination;
+  private final StreamId stream;
+  private final Predicate<LoggedEntry> match;
+  private final long last;
+
+  /** The delivery that is read next, once the one before it has supplied the accumulator. */
+  private Optional<Inbox.DeliveredEventResponse> next = Optional.empty();
+
+  private Optional<LoggedEntry> found = Optional.empty();
+  private int entriesRead;
+
+  DeliverySearch(DeployedChain destination, RsmId source, long last, Predicate<LoggedEntry> match) {
+    this.destination = destination;
+    this.stream = new StreamId(source, destination.id());
+    this.last = last;
+    this.match = match;
+  }
+
+  Optional<LoggedEntry> run() throws IOException {
+    BigInteger source = BigInteger.valueOf(stream.source().value());
+    try {
+      if (destination
+          .events(destination.inbox(), Inbox.DELIVERED_EVENT, source)
+          .newest(this::endsAt)
+          .isEmpty()) {
+        throw lacks("the logs of earlier deliveries");
+      }
+    } catch (UncheckedIOException failure) {
+      throw failure.getCause();
+    }
+    return found;
+  }
+
+  private boolean endsAt(Log log) {
+    Inbox.DeliveredEventResponse delivery = Inbox.getDeliveredEventFromLog(log);
+    long wanted = next.map(later -> later.firstIndex.longValue() - 1).orElse(last);
+    // This also skips the deliveries that a rewind has undone.
+    if (delivery.firstIndex.longValue() > wanted) {
+      return false;
+    }
+    try {
+      if (next.isPresent()) {
+        search(next.get(), Hash32.of(delivery.acc));
+      }
+      next = Optional.of(delivery);
+      if (found.isEmpty() && delivery.firstIndex.equals(BigInteger.ONE)) {
+        search(delivery, Hash32.ZERO);
+        return true;
+      }
+      return found.isPresent();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private void search(Inbox.DeliveredEventResponse delivery, Hash32 accBefore) throws IOException {
+    entriesRead += delivery.outcomes.length;
+    if (entriesRead > ENTRIES_MAX) {
+      throw new IOException(
+          "the search of chain "
+              + destination.id()
+              + " reached its limit of "
+              + ENTRIES_MAX
+              + " delivered entries");
+    }
+    List<LoggedEntry> entries = new ArrayList<>();
+    Hash32 acc = accBefore;
+    for (OutboxEntry entry :
+        calldata(delivery.log)
+            .contents(delivery.firstIndex.longValue(), delivery.outcomes.length)) {
+      acc = new KeccakAccumulator().extend(stream, acc, entry);
+      entries.add(new LoggedEntry(stream, entry, acc));
+    }
+    if (!acc.equals(Hash32.of(delivery.acc))) {
+      throw lacks("the entries of transaction " + delivery.log.getTransactionHash());
+    }
+    found =
+        entries.reversed().stream()
+            .filter(entry -> entry.index() <= last)
+            .filter(match)
+            .findFirst();
+  }
+
+  /** Reads by position, because nodes drop old transactions from their index of hashes. */
+  private DeliveryCalldata calldata(Log log) throws IOException {
+    var transaction =
+        destination
+            .chain()
+            .web3j()
+            .ethGetTransactionByBlockHashAndIndex(log.getBlockHash(), log.getTransactionIndex())
+            .send()
+            .getResult();
+    if (transaction == null) {
+      throw lacks("transaction " + log.getTransactionHash());
+    }
+    return new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
+  }
+
+  private IOException lacks(String what) {
+    return new IOException(
+        "the RPC of chain " + destination.id() + " lacks " + what + ": use an archive RPC");
+  }
+}

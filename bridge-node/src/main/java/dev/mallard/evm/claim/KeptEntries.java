@@ -1,0 +1,194 @@
+package dev.mallard.evm.claim;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.message.EvmMessageReader;
+import dev.mallard.family.claim.ClaimChain;
+import dev.mallard.family.claim.Claimable;
+import dev.mallard.family.claim.EntryLog;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.claim.Retry;
+import dev.mallard.family.claim.SentTransfer;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/**
+ * Retries the entries that an Inbox keeps after a failure: messages whose sender asked for that,
+ * and responses that the sending contract failed to handle.
+ */
+record KeptEntries(DeployedChain deployment, Payer payer) {
+  /** The gas estimate includes {@code Inbox.RETRY_GAS}, which must be available. */
+  private static final long GAS = 2_300_000;
+
+  Optional<Retry> message(LoggedEntry message) throws IOException {
+    return isKept(message)
+        ? Optional.of(retry("message " + message.id(), message, _ -> {}))
+        : Optional.empty();
+  }
+
+  Optional<Retry> response(MessageId id, EntryLog incoming) throws IOException {
+    Optional<LoggedEntry> kept = keptResponse(id, incoming);
+    return kept.isEmpty()
+        ? Optional.empty()
+        : Optional.of(retry(Retry.responseName(id, kept.get().id()), kept.get(), _ -> {}));
+  }
+
+  /** Returns the refunds whose answer is kept: those of one transfer, or else the payer's own. */
+  List<Claimable> refunds(ClaimChain.Streams streams, Optional<SentTransfer> only) {
+    List<Claimable> found = new ArrayList<>();
+    try {
+      for (long index : unhandled(streams.remote(), only)) {
+        LoggedEntry sent = streams.outgoing().at(index);
+        Optional<BridgeAddress> owner =
+            SentTransfer.in(sent, deployment.file().bridge()).map(SentTransfer::refundTo);
+        if (owner.isPresent() && (only.isPresent() || owner.equals(payer.address()))) {
+          refund(sent, streams.incoming()).ifPresent(found::add);
+        }
+      }
+    } catch (IOException e) {
+      found.add(
+          new Claimable.Unknown(
+              "not all kept refunds on chain "
+                  + deployment.id()
+                  + " were checked: "
+                  + e.getMessage()));
+    }
+    return found;
+  }
+
+  /** Returns the indexes of the sent messages whose last response has failed. */
+  private Set<Long> unhandled(RsmId remote, Optional<SentTransfer> only) throws IOException {
+    if (only.isPresent()) {
+      MessageId id = only.get().id();
+      return id.stream().destination().equals(remote) ? Set.of(id.index()) : Set.of();
+    }
+    long sent = new EvmMessageReader(deployment).sentTo(remote);
+    Set<Long> indexes = new TreeSet<>();
+    deployment
+        .events(deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, number(remote))
+        .forEach(
+            deployment.chain().latestBlock(),
+            log -> {
+              var answer = Inbox.getAnswerReceivedEventFromLog(log);
+              long index = answer.index.longValue();
+              if (answer.handled) {
+                indexes.remove(index);
+              } else if (index > 0 && index <= sent) {
+                indexes.add(index);
+              }
+            });
+    return indexes;
+  }
+
+  private Optional<Claimable> refund(LoggedEntry transfer, EntryLog incoming) throws IOException {
+    MessageId id = transfer.id();
+    // The other chain also answers forged transfers, which have the indexes of genuine ones.
+    Optional<LoggedEntry> kept =
+        keptResponse(id, incoming)
+            .filter(response ->
+                response
+                    .answer()
+                    .filter(answer -> answer.echo().equals(transfer.entry().payload()))
+                    .isPresent());
+    if (kept.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        payer.claim(
+            id,
+            _ -> {
+              List<String> next = new ArrayList<>();
+              Retry retry =
+                  retry(
+                      Retry.responseName(id, kept.get().id()),
+                      kept.get(),
+                      receipt -> next.addAll(Claim.describeRefund(id, receipt)));
+              return retry.obstacle().isPresent()
+                  ? new Claimable.Blocked(
+                      "The refund of "
+                          + id
+                          + " cannot be paid yet: "
+                          + retry.obstacle().get()
+                          + ".")
+                  : new Claimable.Due(retry.plan(), () -> next);
+            }));
+  }
+
+  private Optional<LoggedEntry> keptResponse(MessageId id, EntryLog incoming) throws IOException {
+    Optional<Inbox.AnswerReceivedEventResponse> unhandled =
+        deployment
+            .events(
+                deployment.inbox(),
+                Inbox.ANSWERRECEIVED_EVENT,
+                number(id.stream().destination()),
+                BigInteger.valueOf(id.index()))
+            .newest()
+            .map(Inbox::getAnswerReceivedEventFromLog)
+            .filter(answer -> !answer.handled);
+    if (unhandled.isEmpty()) {
+      return Optional.empty();
+    }
+    MessageId back = new MessageId(id.stream().reverse(), unhandled.get().entry.longValueExact());
+    try {
+      LoggedEntry response = incoming.at(back.index());
+      return isKept(response) ? Optional.of(response) : Optional.empty();
+    } catch (IOException e) {
+      throw new IOException(Retry.responseName(id, back) + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  private Retry retry(String name, LoggedEntry kept, Consumer<TransactionReceipt> onMined)
+      throws IOException {
+    Wallet wallet = payer.writable().wallet();
+    var call =
+        deployment.inbox().retry(number(kept.stream().source()), InboxCalls.entry(kept.entry()));
+    Step step =
+        new Step(
+            "retry " + name,
+            GAS,
+            () -> !isKept(kept),
+            () -> onMined.accept(wallet.send(deployment.inbox(), BigInteger.ZERO, call)));
+    return new Retry(name, obstacle(kept, wallet, call), wallet.plan(List.of(step)));
+  }
+
+  private Optional<String> obstacle(LoggedEntry kept, Wallet wallet, RemoteFunctionCall<?> call)
+      throws IOException {
+    BigInteger until = keptUntil(kept);
+    if (until.compareTo(ChainTime.now(deployment.chain())) < 0) {
+      return Optional.of("the Inbox kept it only until " + ChainTime.instant(until));
+    }
+    if (deployment.chain().hasCode(wallet.address())) {
+      return Optional.of(
+          "the Inbox accepts no retry from an account with code (EIP-7702): use another --key");
+    }
+    return wallet.revertReason(deployment.inbox(), call);
+  }
+
+  private boolean isKept(LoggedEntry entry) throws IOException {
+    return keptUntil(entry).signum() > 0;
+  }
+
+  private BigInteger keptUntil(LoggedEntry entry) throws IOException {
+    return SentSearch.keptUntil(deployment.inbox(), entry.stream().source(), entry.entry());
+  }
+
+  private static BigInteger number(RsmId chain) {
+    return BigInteger.valueOf(chain.value());
+  }
+}

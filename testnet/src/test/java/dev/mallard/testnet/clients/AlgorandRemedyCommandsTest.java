@@ -1,0 +1,191 @@
+package dev.mallard.testnet.clients;
+
+import static dev.mallard.stake.BridgeAddress.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.TestAsset;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.evm.client.SentSearch.Sent;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Tests {@code mallard release} and {@code deliver} with Algorand, and the claims that need many
+ * entries.
+ */
+@Tag("clients")
+@Tag("AVM-8")
+final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
+  @Test
+  void delayedArrivalsAreReleasedOnBothChains() throws IOException {
+    optIn(holder, tokens.wrappedEther);
+    tokens.limitOnAlgorand(ManualTokens.ETHER, true);
+    tokens.limitOnEvm(tokens.wrappedAlgo, true);
+    MessageId ether = sendEther();
+    MessageId algo = tokens.sendToEvm(holder, 0, ALGO, EVM_HOLDER);
+    deliver(0, ether);
+    deliver(0, algo);
+    cli.expect(1, "release " + ether + asPayer, "the rate limit delays the payout until 20");
+    JsonNode listed =
+        JsonMapper.shared().readTree(cli.expect(0, "release --list --json")).path("payouts");
+    assertEquals(ether.toString(), listed.at("/0/name").asString());
+    assertEquals(holder.address().toString(), listed.at("/0/account").asString());
+    assertEquals(1, listed.at("/1/number").asInt());
+    bridge.advanceTime(Duration.ofDays(7));
+    bridge.run(List.of(bridge.apps.inbox().pause(bridge.admin, ManualBridge.EVM)));
+    cli.expect(0, "release --list", "waits: the bridge is paused until 20");
+    deliver(1, bridge.evm.sent().getLast().id(), "is paused for chain 31337");
+    bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
+    // A rekeyed account, like a mnemonic's, exists only on Algorand.
+    cli.expect(
+        0,
+        "claim " + algo + asPayer + " --account " + holder.address(),
+        "this key has no account on chain 31337");
+
+    cli.expect(0, "release " + algo + asPayer, "done: release payout 1");
+    cli.expect(
+        0,
+        "release" + asPayer,
+        "done: release payout " + ether,
+        "1 of asset " + tokens.wrappedEther);
+
+    cli.expect(1, "release " + ether + asPayer, "was paid or cancelled");
+    assertEquals(100_000_000, holding(holder, tokens.wrappedEther));
+    assertEquals(
+        BigInteger.valueOf(ALGO), bridge.evm.chain().balance(tokens.wrappedAlgo, EVM_HOLDER));
+  }
+
+  @Test
+  void theOwnerRedirectsARefundThatCannotBePaid() throws IOException {
+    TestAsset asset = TestAsset.create(algod.client(), bridge.admin, "USD");
+    Address escrow = tokens.reader.client().address();
+    tokens.register(asset.id(), "USD");
+    asset.give(holder.signer(), ALGO);
+    MessageId id = sendFailing(asset.id());
+    asset.freeze(holder.address(), true);
+    deliverNext(deliver(0, id, "failed"));
+    String redirect = "release " + id + " --to " + payer.address();
+
+    cli.expect(
+        0, "claim" + asHolder, holder.address() + " is frozen by the issuer", "--to ADDRESS");
+    cli.expect(1, redirect + asPayer, "only its owner, " + holder.address());
+    cli.expect(1, redirect + asHolder, payer.address() + " has not opted in");
+    cli.expect(1, "release " + id + " --to " + escrow + asHolder, "belongs to the bridge");
+    optIn(payer, asset.id());
+    asset.freeze(escrow, true);
+    cli.expect(1, redirect + asHolder, "has frozen the escrow");
+    asset.freeze(escrow, false);
+    asset.clawBack(escrow, 1);
+    cli.expect(1, redirect + asHolder, "has clawed back the escrow");
+    bridge.run(
+        List.of(Transaction.transferAsset(bridge.admin, asset.id(), escrow, BigInteger.ONE)));
+    cli.expect(0, redirect + asHolder, "done: release payout");
+
+    cli.expect(1, redirect + asHolder, "was paid or cancelled");
+    assertEquals(ALGO, holding(payer, asset.id()));
+    assertEquals(0, holding(holder, asset.id()));
+  }
+
+  @Test
+  void aSmallRefundIsNotRedirectedToAnEmptyAccount() throws IOException {
+    MessageId id = tokens.sendToEvm(holder, 0, 40_000, bridge.evm.chain().file().bridge());
+    tokens.limitOnAlgorand(ManualTokens.ALGO, true);
+    deliverNext(deliver(0, id));
+    tokens.limitOnAlgorand(ManualTokens.ALGO, false);
+    Address empty = algod.newAccount(0).address();
+
+    cli.expect(
+        1,
+        "release " + id + " --to " + empty + asHolder,
+        "below its minimum balance: send it 0.06 ALGO");
+    cli.expect(0, "release " + id + asPayer, "0.04 ALGO");
+
+    assertAllRefunded();
+  }
+
+  @Test
+  void deliversABacklogAndAnOldPendingEntryDespiteAFalseNode() throws IOException {
+    optIn(holder, tokens.wrappedEther);
+    MessageId old =
+        tokens.sendToAlgorand(1, ZERO, ETHER, EVM_HOLDER, Bytes.repeat((byte) 1, 5_000));
+    MessageId first = sendEther();
+    for (Sent sent : bridge.evm.sent()) {
+      bridge.accept(sent.entry());
+    }
+    MessageId last = first;
+    for (int i = 0; i < SourceBox.RECENT_ENTRIES; i++) {
+      last = sendEther();
+    }
+    try (ManualNode forger = new ManualNode(bridge, entry -> entry.withPayload(Bytes.of(1)))) {
+      cli.expect(
+          1,
+          "deliver " + first + forger.option() + asPayer,
+          "serves other entries than the Inbox has accepted");
+      cli.expect(
+          1,
+          "deliver " + last + forger.option() + asPayer,
+          "serves bundles that the Inbox refuses");
+      cli.expect(
+          1, "deliver " + last + node.option() + cli.keyOptions(3), "has 0 ALGO and needs about");
+      deliver(0, last + " --dry-run", "deliver messages 3 to 130");
+      assertEquals(2, bridge.source().pending());
+
+      deliver(
+          0,
+          last + forger.option(),
+          "is delivered: executed",
+          old + " is accepted, but still pending");
+      deliver(0, old + forger.option(), "failed (not executed within its window)");
+    }
+
+    deliver(0, last, "was already delivered");
+    assertEquals(0, bridge.source().pending());
+    assertEquals(129 * 100_000_000L, holding(holder, tokens.wrappedEther));
+  }
+
+  @Test
+  void claimsOnTheOverflowStackAreRestoredAndProvedInBatches() throws IOException {
+    List<MessageId> ids = new ArrayList<>();
+    for (int i = 0; i < 18; i++) {
+      ids.add(sendEther());
+    }
+    BigInteger ether = ether();
+    tokens.limitOnEvm(ZERO, true);
+    deliverNext(deliver(0, ids.getLast()));
+    tokens.asEvmAdmin(
+        tokens.contract.cancelRange(ManualTokens.REMOTE, BigInteger.ONE, BigInteger.valueOf(18)));
+    tokens.limitOnEvm(ZERO, false);
+    // Claims run newest first, and the reserve pays for 16, so the two oldest overflow.
+    cli.expect(0, "claim" + asPayer, "confirm the cancelled refund");
+    deliver(0, bridge.evm.sent().getLast().id());
+    OutboxClient.Message filler =
+        new OutboxClient.Message(ManualBridge.EVM, EVM_HOLDER, 10_000, 0, 0, Bytes.EMPTY);
+    for (int i = 0; i < 115; i++) {
+      bridge.run(bridge.apps.outbox().send(bridge.admin, ALGO, filler));
+    }
+
+    deliverNext(
+        claim(
+            ids.get(1),
+            "in up to 3 groups",
+            "done: pay for the storage",
+            "and of up to 1 kept after it"));
+    assertEquals(ether.add(ETHER), ether());
+    cli.expect(0, "claim" + asPayer, "done: confirm a refund");
+
+    assertAllRefunded();
+    assertEquals(ether.add(ETHER.multiply(BigInteger.valueOf(18))), ether());
+  }
+}
