@@ -185,7 +185,8 @@ public final class GroupPlanner {
       draft.addReferences(simulation.undeclared());
       return true;
     }
-    long missing = simulation.budgetConsumed() - simulation.budgetAdded();
+    long spare = group.transactions().stream().mapToLong(Transaction::spareBudget).sum();
+    long missing = simulation.budgetConsumed() + spare - simulation.budgetAdded();
     draft.addBudget(Math.ceilDiv(missing, BUDGET_PER_CALL), simulation.innerTransactions().size());
     return missing > 0;
   }

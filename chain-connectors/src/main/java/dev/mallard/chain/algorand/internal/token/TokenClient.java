@@ -47,6 +47,12 @@ public record TokenClient(long id) {
           + Deposits.box(1 + Origin.BYTES + Long.BYTES + RouteBox.LAYOUT.headSize());
 
   /**
+   * Others send while a transfer is being signed, so it may come to end a segment ([AVM-5]). It
+   * then appends up to two system entries.
+   */
+  private static final int SEND_SPARE_BUDGET = 1_700;
+
+  /**
    * A transfer to send.
    *
    * @param asset the asset, or 0 for ALGO
@@ -145,7 +151,7 @@ public record TokenClient(long id) {
     return List.of(
         paidCall.getFirst(),
         deposit.withNote(Bytes.ofUnsignedLong(transfer.nonce())),
-        paidCall.getLast());
+        paidCall.getLast().withSpareBudget(SEND_SPARE_BUDGET));
   }
 
   /** Pays a waiting payout. Only its owner may name a receiver other than itself. */

@@ -22,12 +22,23 @@ public final class Transaction {
   private final MsgpackMap fields;
   private final References references;
   private final long balanceNeeded;
+  private final int spareBudget;
 
   private Transaction(Signer sender, MsgpackMap fields, References references, long balanceNeeded) {
+    this(sender, fields, references, balanceNeeded, 0);
+  }
+
+  private Transaction(
+      Signer sender,
+      MsgpackMap fields,
+      References references,
+      long balanceNeeded,
+      int spareBudget) {
     this.sender = sender;
     this.fields = fields;
     this.references = references;
     this.balanceNeeded = balanceNeeded;
+    this.spareBudget = spareBudget;
   }
 
   public static Transaction pay(Signer sender, Address receiver, long microAlgos) {
@@ -119,12 +130,24 @@ public final class Transaction {
 
   /** Replaces the references of an application call. */
   public Transaction withReferences(References declared) {
-    return new Transaction(sender, fields, declared, balanceNeeded);
+    return new Transaction(sender, fields, declared, balanceNeeded, spareBudget);
   }
 
   /** Adds references to an application call. */
   public Transaction plus(References more) {
     return withReferences(references.and(more));
+  }
+
+  /**
+   * Asks the planner for opcode budget beyond the simulated need, which can grow before the call
+   * runs.
+   */
+  public Transaction withSpareBudget(int opcodes) {
+    return new Transaction(sender, fields, references, balanceNeeded, opcodes);
+  }
+
+  public int spareBudget() {
+    return spareBudget;
   }
 
   public Signer sender() {
@@ -164,6 +187,6 @@ public final class Transaction {
   }
 
   private Transaction with(MsgpackMap changed) {
-    return new Transaction(sender, changed, references, balanceNeeded);
+    return new Transaction(sender, changed, references, balanceNeeded, spareBudget);
   }
 }
