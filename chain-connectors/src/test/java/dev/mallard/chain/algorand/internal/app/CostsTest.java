@@ -2,12 +2,19 @@ package dev.mallard.chain.algorand.internal.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.TestPeer;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -121,6 +128,74 @@ class CostsTest {
                 Deposits.source(0),
                 "page",
                 Deposits.PAGE)));
+  }
+
+  @Test
+  @Tag("AVM-7")
+  void transfersLockOnlyTheirRecordsAndCostASubmitterOnlyFees() throws IOException {
+    TestBridge bridge = TestBridge.start(algod, 1);
+    TestPeer peer = TestPeer.connect(bridge, 1);
+    TokenClient client = peer.client();
+    Signer holder = algod.newAccount(100 * TestBridge.ALGO);
+    long peerAndSlot = bridge.balance(client.address());
+    peer.registerHome(0);
+    long withAlgo = bridge.balance(client.address());
+    Origin ether = peer.registerWrapped(BridgeAddress.ZERO);
+    long locked = bridge.balance(client.address());
+    long asset = peer.tokens().token(ether).orElseThrow().asset();
+    BigInteger amount = BigInteger.TEN.pow(18);
+    System.out.printf(
+        "first peer %d, ALGO %d, asset %d, slot or record %d%n",
+        peerAndSlot - TokenClient.RECORD_DEPOSIT,
+        withAlgo - peerAndSlot,
+        locked - withAlgo,
+        TokenClient.RECORD_DEPOSIT);
+
+    execute("rejection", peer, peer.transfer(ether, amount, holder.address()));
+    bridge.run(Transaction.optIn(holder, asset));
+    execute("arrival", peer, peer.transfer(ether, amount, holder.address()));
+    execute(
+        "14 arrivals",
+        peer,
+        Stream.generate(() -> peer.transfer(ether, amount, holder.address()))
+            .limit(14)
+            .toArray(OutboxEntry[]::new));
+    execute("refund", peer, peer.fail(peer.send(holder, asset, 1)));
+    OutboxEntry sent = peer.send(holder, asset, 1);
+    OutboxEntry cancellation = peer.cancel(sent);
+    peer.remote().deliver(cancellation);
+    submit(
+        "claim", bridge, List.of(client.claim(bridge.user(), TestPeer.ticket(sent), cancellation)));
+    peer.setLimit(ether, 1, 1);
+    execute("delayed arrival", peer, peer.transfer(ether, amount, holder.address()));
+    execute("rejection without a slot", peer, peer.transfer(ether, amount, holder.address()));
+    bridge.passSeconds(7 * TestBridge.DAY);
+    submit(
+        "release",
+        bridge,
+        List.of(
+            client.release(bridge.user(), peer.tokens().payouts().getFirst(), holder.address())));
+    TokenClient.Transfer transfer =
+        new TokenClient.Transfer(
+            asset, BigInteger.ONE, peer.chain(), TestPeer.HOLDER, holder.address(), 0, 0, 0);
+    System.out.println(
+        "send: " + send(bridge, List.of(client.send(holder, TestBridge.ALGO, transfer))));
+
+    assertEquals(locked + 3 * TokenClient.RECORD_DEPOSIT, bridge.balance(client.address()));
+    assertEquals(TokenClient.RECORD_DEPOSIT, bridge.surplus(client.id()), "the free slot");
+  }
+
+  private void execute(String name, TestPeer peer, OutboxEntry... entries) throws IOException {
+    peer.remote().acceptAll();
+    submit(name, peer.bridge(), peer.remote().executions(List.of(entries)));
+  }
+
+  private void submit(String name, TestBridge bridge, List<Transaction> calls) throws IOException {
+    long before = algod.client().account(bridge.user().address()).spendable();
+    Cost cost = send(bridge, List.of(calls));
+    assertEquals(
+        before - cost.microAlgos(), algod.client().account(bridge.user().address()).spendable());
+    System.out.println(name + ": " + cost);
   }
 
   private Cost send(TestBridge bridge, List<List<Transaction>> groups) throws IOException {

@@ -265,6 +265,10 @@ public final class TestRemote {
         .toList();
   }
 
+  public long timesSent(Bytes payload) {
+    return sent().stream().filter(entry -> entry.payload().equals(payload)).count();
+  }
+
   /** Returns the accumulator after some of the sent entries, as an EVM chain computes it. */
   public Hash32 sentAcc(long count) {
     Hash32 acc = Hash32.ZERO;

@@ -40,13 +40,17 @@ public record TestAsset(Algod algod, Signer issuer, long id) {
 
   /** Ends an account's opt-in, and moves its holding to the issuer. */
   public void optOut(Signer account) throws IOException {
-    MsgpackMap fields =
+    new GroupPlanner(algod, issuer).execute(List.of(optingOut(account, id, issuer.address())));
+  }
+
+  public static Transaction optingOut(Signer account, long asset, Address heir) {
+    return Transaction.ofFields(
+        account,
         MsgpackMap.EMPTY
             .with("type", "axfer")
-            .with("xaid", id)
-            .withFixedBytes("arcv", issuer.address().bytes())
-            .withFixedBytes("aclose", issuer.address().bytes());
-    new GroupPlanner(algod, issuer).execute(List.of(Transaction.ofFields(account, fields)));
+            .with("xaid", asset)
+            .withFixedBytes("arcv", heir.bytes())
+            .withFixedBytes("aclose", heir.bytes()));
   }
 
   public void freeze(Address account, boolean isFrozen) throws IOException {

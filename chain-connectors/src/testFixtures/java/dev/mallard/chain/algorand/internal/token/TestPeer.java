@@ -107,12 +107,16 @@ public record TestPeer(TestBridge bridge, TestRemote remote, TokenReader tokens)
 
   /** Appends a message between the two token bridges, with the gas of an ordinary transfer. */
   public OutboxEntry message(Bytes payload) {
+    return message(170_000, payload);
+  }
+
+  public OutboxEntry message(long gasLimit, Bytes payload) {
     return remote.append(
         new OutboxEntry(
             0,
             Bytes.wrap(ADDRESS.toBytes()),
             Bytes.wrap(ShortAddresses.ofApplication(client().id()).toBytes()),
-            170_000,
+            gasLimit,
             OutboxEntry.RECEIPT,
             0,
             BigInteger.ONE,
