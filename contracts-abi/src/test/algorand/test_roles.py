@@ -73,7 +73,7 @@ def test_other_applications_cannot_write_for_the_bridge(chain, bridge):
     for app, role, reason, names in GUARDED:
         for name in names.split() if role in ("inbox", "registry", "tokens") else ():
             call = any_call(bridge, getattr(bridge, app), name, proxy.account)
-            proxy.contract.action = functools.partial(chain._run_group, [call])
+            proxy.contract.action = functools.partial(chain.submit_inner, call)
             with aborts(reason):
                 proxy.act()
 

@@ -213,6 +213,10 @@ class Chain:
                 data.global_state, data.boxes = global_state, boxes
             raise AbortError(str(error)) from error
 
+    def submit_inner(self, *transactions):
+        """Run an inner group of the application that is being called."""
+        self._run_group(transactions)
+
     def emitted(self, name):
         """Return the fields of all events with a name."""
         return [fields for event, fields in self.events if event == name]

@@ -104,7 +104,7 @@ final class AttackCommand extends DevCommand {
   }
 
   private boolean run(List<Attack> attacks, List<AttackResult> results) throws IOException {
-    LocalNetwork network = LocalNetwork.adopt(folder.folder()).requireTokens();
+    LocalNetwork network = LocalNetwork.adopt(folder.folder()).requireEvmContracts();
     Duration time = Duration.ofSeconds(seconds);
     try (AttackRun run = new AttackRun(network, out()::println, RECOVERY)) {
       run.measureBaseline();

@@ -85,7 +85,7 @@ final class BurstCommand extends DevCommand {
   private int sendMessages(LocalNetwork network) throws IOException {
     require(
         !isGiven("--transfers"),
-        "tokens do not cross to Algorand: use --messages, not --transfers");
+        "a burst with Algorand sends messages: use --messages, not --transfers");
     require(!kind.isPentUp, "--pent-up is for chains that transfer tokens: omit it with algorand");
     MessageBurst.Result result =
         MessageBurst.run(network, messages, kind.isBothWays, json::printText);

@@ -155,8 +155,8 @@ final class DemoCommand extends DevCommand {
   private ScenarioRunner.Scenario messages(NetworkPlan plan) {
     refuseTransferOptions("algorand", "--transfers", "--seed");
     requireInRange("--messages", messages, DemoTraffic.TRANSFERS_MIN, DemoTraffic.TRANSFERS_MAX);
-    return scripted(network ->
-        new MessageWorkload(network.state(), MessageOrder.ofDemo(messages, plan.chains())));
+    return scripted(
+        network -> new MessageWorkload(network, MessageOrder.ofDemo(messages, plan.chains())));
   }
 
   private ScenarioRunner.Scenario scripted(Parallel.Task<LocalNetwork, Workload> workloads) {

@@ -65,11 +65,7 @@ final class TestnetCommand extends DevCommand {
     if (network.state().ledgers().isEmpty()) {
       DappText.lines(network.state()).forEach(out()::println);
       println("");
-      String send =
-          network.state().hasAlgorand()
-              ? "Send messages:          ./mallard testnet burst --messages 1"
-              : "Send a transfer:        ./mallard transfer --wait";
-      println(send + folder.flag());
+      println("Send a transfer:        ./mallard transfer --wait" + folder.flag());
     } else if (network.state().ledgers().getFirst().isComet()) {
       NetworkState.Side comet = network.state().ledgers().getFirst();
       String to = "--chain=" + network.state().others(comet).getFirst().chainId();

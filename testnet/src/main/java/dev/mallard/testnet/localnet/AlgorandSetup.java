@@ -5,12 +5,19 @@ import dev.mallard.algorand.deploy.AppDeployment;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.process.Progress;
 import dev.mallard.testnet.localnet.state.ChainFamily;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;
 import java.io.IOException;
@@ -30,6 +37,8 @@ public final class AlgorandSetup {
   /** The window is short, because a message to a recipient that aborts fails only at its end. */
   private static final long WINDOW_ROUNDS = 20;
 
+  private static final long ASSET_TOTAL = 1_000_000_000_000L;
+  private static final long ASSET_DECIMALS = 6;
   private static final BigDecimal ALGO_PER_ETHER = BigDecimal.valueOf(10_000);
 
   private final LocalNetwork network;
@@ -66,10 +75,28 @@ public final class AlgorandSetup {
             ValidatorKeys.ofTestAccount(0).bridge(),
             settings,
             path);
-    file.with(ChainFamily.listing(side.chainId())).write(path);
+    file.with(ChainFamily.listing(side.chainId()))
+        .withTokens(List.of(createAsset(side)))
+        .write(path);
     BridgeApps apps = file.apps();
     return new NetworkState.Applications(
         apps.outbox().id(), apps.inbox().id(), apps.registry().id(), file.deploymentBlock());
+  }
+
+  /** Creates a test asset without any role, of which the test user holds all. */
+  private static BridgeAddress createAsset(Side side) throws IOException {
+    MsgpackMap params =
+        MsgpackMap.EMPTY
+            .with("t", ASSET_TOTAL)
+            .with("dc", ASSET_DECIMALS)
+            .with("un", "T" + side.chainId())
+            .with("an", "Token of " + side.chainId());
+    Signer user = AlgodChain.testAccount(NetworkPlan.USER);
+    Transaction creation =
+        Transaction.ofFields(user, MsgpackMap.EMPTY.with("type", "acfg").with("apar", params));
+    GroupPlanner planner = new GroupPlanner(AlgodChain.client(side.chainNodeOf(0)), user);
+    return ShortAddresses.ofApplication(
+        planner.execute(List.of(creation)).getFirst().createdAsset());
   }
 
   /** Returns rules that let validators change at once, like those of the network's EVM chains. */
@@ -106,6 +133,7 @@ public final class AlgorandSetup {
         "connect",
         folder.chainFile(other.chainId()),
         folder.chainFile(algorand.chainId()),
+        "--no-limit",
         "--coin-value=" + (other.isAlgorand() ? BigDecimal.ONE : ALGO_PER_ETHER));
   }
 

@@ -104,14 +104,14 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns this network, after checking that tokens can cross between its chains.
+   * Returns this network, after checking that all of its chains have the EVM contracts.
    *
-   * @throws IOException if a chain has no token bridge
+   * @throws IOException if a chain lacks them
    */
-  public LocalNetwork requireTokens() throws IOException {
+  public LocalNetwork requireEvmContracts() throws IOException {
     if (state().hasAlgorand()) {
       throw new IOException(
-          "this command transfers tokens, which do not cross to Algorand; start a network with"
+          "this command does not support Algorand; start a network with"
               + " `mallard testnet up --chains evm`");
     }
     return requireContracts();

@@ -3,7 +3,6 @@ package dev.mallard.testnet.demo.message;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
 import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
@@ -18,6 +17,9 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.message.ChainHistory.Result;
+import dev.mallard.testnet.demo.token.AlgorandHolder;
+import dev.mallard.testnet.demo.token.TokenHolder;
+import dev.mallard.testnet.demo.workload.AlgorandSender;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;
@@ -30,10 +32,6 @@ import org.apache.tuweni.bytes.Bytes;
  * Sends the demo's messages on Algorand, and receives them with the example application Greeter.
  */
 final class AlgorandUser implements MessageUser {
-  /** A message's payment to the Outbox, which returns the excess. */
-  private static final long FEE_MAX = 10_000 * AlgodChain.ALGO;
-
-  private static final int ATTEMPTS_MAX = 5;
   private static final AbiMethod CREATE = AbiMethod.of("create(uint64)void");
   private static final AbiMethod SET_PEER = AbiMethod.of("set_peer(uint64,byte[20])void");
   private static final AbiMethod ON_MESSAGE =
@@ -41,6 +39,8 @@ final class AlgorandUser implements MessageUser {
 
   private final Signer account = AlgodChain.testAccount(NetworkPlan.USER);
   private final ChainHistory history = ChainHistory.empty();
+  private final Side side;
+  private final AlgorandSender sender;
   private final Algod algod;
   private final BridgeApps apps;
   private final RsmId remote;
@@ -50,6 +50,8 @@ final class AlgorandUser implements MessageUser {
   /** Deploys a Greeter that accepts the messages of the remote sender {@code peer}. */
   AlgorandUser(Side side, RsmId remote, BridgeAddress peer) throws IOException {
     BridgeReader reader = AlgodChain.reader(side);
+    this.side = side;
+    this.sender = new AlgorandSender(reader, account);
     this.algod = reader.algod();
     this.apps = reader.apps();
     this.remote = remote;
@@ -75,23 +77,15 @@ final class AlgorandUser implements MessageUser {
         apps.outbox()
             .send(
                 account,
-                FEE_MAX,
+                AlgorandSender.FEE_MAX,
                 new OutboxClient.Message(
                     remote, recipient, GAS_LIMIT, OutboxEntry.ANSWER, 0, payload));
-    for (int attempt = 1; ; attempt++) {
-      try {
-        algod.send(apps.planner(algod, account).plan(calls).orThrow().signed());
-        return;
-      } catch (AlgodException.Rejected rejected) {
-        if (attempt == ATTEMPTS_MAX) {
-          throw new IOException(
-              "a message was refused: " + apps.explain(String.valueOf(rejected.getMessage())),
-              rejected);
-        }
-        // The plan ignores the pool, whose messages can change what this one needs.
-        algod.waitForBlockAfter(algod.status().lastRound());
-      }
-    }
+    sender.submit(calls);
+  }
+
+  @Override
+  public TokenHolder openHolder() throws IOException {
+    return new AlgorandHolder(side, remote);
   }
 
   @Override

@@ -7,6 +7,8 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.message.ChainHistory.Result;
+import dev.mallard.testnet.demo.token.EvmHolder;
+import dev.mallard.testnet.demo.token.TokenHolder;
 import dev.mallard.testnet.demo.workload.ChainUser;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;
@@ -45,6 +47,11 @@ final class EvmUser implements MessageUser {
   public void send(BridgeAddress recipient, Bytes payload) throws IOException {
     user.sendMessage(
         remote.value(), recipient.toHex(), GAS_LIMIT, OutboxEntry.ANSWER, payload.toArray());
+  }
+
+  @Override
+  public TokenHolder openHolder() throws IOException {
+    return new EvmHolder(user, remote);
   }
 
   /** Reads all logs again, because blocks that are not final may have been replaced. */

@@ -11,6 +11,7 @@ import dev.mallard.testnet.demo.message.ChainHistory.Result;
 import dev.mallard.testnet.demo.message.MessageStream.Trace;
 import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.demo.report.ReportText;
+import dev.mallard.testnet.demo.token.TokenBalance;
 import dev.mallard.testnet.epochs.EpochChange;
 import dev.mallard.text.TextTable;
 import java.util.ArrayList;
@@ -20,10 +21,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The report of a demo with messages. The field names of its JSON form are a stable interface. */
 record MessageReport(
-    List<Row> table, List<Latency> latencies, ScriptEvidence script, List<Check> checks)
+    List<Row> table,
+    List<Latency> latencies,
+    List<TokenBalance> tokens,
+    ScriptEvidence script,
+    List<Check> checks)
     implements Report {
   /** A message, with the rounds from its finality on the source to its outcome. */
   record Row(
@@ -38,6 +44,7 @@ record MessageReport(
 
   private record Document(
       Totals messages,
+      List<TokenBalance> tokens,
       BundleCounts bundles,
       List<String> killed,
       List<Latency> latencyRounds,
@@ -51,8 +58,18 @@ record MessageReport(
     return new MessageReport(
         MessageStream.traces(streams).stream().map(trace -> row(trace, clock)).toList(),
         streams.stream().flatMap(stream -> latency(stream, clock).stream()).toList(),
+        List.of(),
         script,
         MessageChecks.of(streams, script));
+  }
+
+  MessageReport withTokens(List<TokenBalance> balances, List<Check> tokenChecks) {
+    return new MessageReport(
+        table,
+        latencies,
+        balances,
+        script,
+        Stream.concat(checks.stream(), tokenChecks.stream()).toList());
   }
 
   private static Row row(Trace trace, RoundClock clock) {
@@ -125,6 +142,7 @@ record MessageReport(
             table.size(),
             count(Outcome.EXECUTED),
             count(Outcome.FAILED)));
+    tokens.forEach(token -> lines.add("  token       " + token.line()));
     for (Latency each : latencies) {
       lines.add(
           String.format(
@@ -146,6 +164,7 @@ record MessageReport(
     return Json.writePretty(
             new Document(
                 totals,
+                tokens,
                 script.all(),
                 script.killed(),
                 latencies,

@@ -3,6 +3,7 @@ package dev.mallard.testnet.demo.message;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.message.ChainHistory.Result;
+import dev.mallard.testnet.demo.token.TokenOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -72,6 +74,19 @@ record MessageStream(
 
   static Map<Long, List<Result>> byIndex(List<Result> results) {
     return results.stream().collect(Collectors.groupingBy(Result::index));
+  }
+
+  /** Returns whether a transfer was executed, or its failure has reached its source. */
+  boolean isSettled(TokenOrder transfer) {
+    Set<Long> settled =
+        Stream.concat(
+                destination.settled().stream()
+                    .filter(result -> result.outcome() == Outcome.EXECUTED),
+                source.answers().stream())
+            .map(Result::index)
+            .collect(Collectors.toSet());
+    return source.sent().stream()
+        .anyMatch(sent -> transfer.matches(sent.payload()) && settled.contains(sent.index()));
   }
 
   /** Returns whether every entry has an outcome. */

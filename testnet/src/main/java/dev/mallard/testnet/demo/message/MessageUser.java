@@ -2,6 +2,7 @@ package dev.mallard.testnet.demo.message;
 
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.demo.token.TokenHolder;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
@@ -38,6 +39,9 @@ interface MessageUser extends AutoCloseable {
 
   /** Submits a message that asks for an answer, without waiting for its block. */
   void send(BridgeAddress recipient, Bytes payload) throws IOException;
+
+  /** Prepares the same account for token transfers. */
+  TokenHolder openHolder() throws IOException;
 
   /** Reads what has happened since this user was created. */
   ChainHistory history() throws IOException;

@@ -69,16 +69,16 @@ public final class ChainUser implements AutoCloseable {
     return chain.load(Outbox::load, side.deployed().outbox());
   }
 
-  TokenBridge bridge() {
+  public TokenBridge bridge() {
     return chain.load(TokenBridge::load, side.deployed().bridge());
   }
 
-  TestToken token(String address) {
+  public TestToken token(String address) {
     return chain.load(TestToken::load, address);
   }
 
   /** Submits a transaction without waiting for its receipt, and returns its hash. */
-  String send(String to, BigInteger wei, String data, long gas) throws IOException {
+  public String send(String to, BigInteger wei, String data, long gas) throws IOException {
     String transaction = chain.send(wallet, to, wei, data, gas);
     sent.add(transaction);
     return transaction;

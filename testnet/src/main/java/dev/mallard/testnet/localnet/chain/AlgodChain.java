@@ -199,6 +199,8 @@ public final class AlgodChain extends LocalChain {
     config
         .put("EndpointAddress", restAddress)
         .put("NetAddress", gossipAddress)
+        // The web UI uses the first node, and has no token. Administration still needs one.
+        .put("DisableAPIAuth", node == 0)
         .put("DNSBootstrapID", "")
         .put("EnableP2P", false)
         .put("EnableProfiler", false)

@@ -348,7 +348,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
         .toList();
   }
 
-  /** Returns whether a chain is Algorand, so that the network carries messages but no tokens. */
+  /** Returns whether a chain is Algorand. */
   public boolean hasAlgorand() {
     return sides.stream().anyMatch(Side::isAlgorand);
   }
