@@ -10,6 +10,8 @@ import dev.mallard.algorand.deliver.AlgorandDelivery;
 import dev.mallard.algorand.deploy.AlgorandDeployments;
 import dev.mallard.algorand.message.AlgorandMessages;
 import dev.mallard.algorand.node.AlgorandNodeFeeds;
+import dev.mallard.algorand.pause.AlgorandPauses;
+import dev.mallard.algorand.price.AlgorandPriceView;
 import dev.mallard.algorand.replace.AlgorandReplacements;
 import dev.mallard.algorand.setup.AlgorandNodeSetup;
 import dev.mallard.algorand.token.AlgorandTokenView;
@@ -29,6 +31,8 @@ import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.pause.Pauses;
+import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
@@ -111,6 +115,16 @@ public final class AlgorandFamily implements Family {
   @Override
   public Claims claims() {
     return new AlgorandClaims();
+  }
+
+  @Override
+  public Pauses pauses() {
+    return new AlgorandPauses();
+  }
+
+  @Override
+  public Prices prices() {
+    return AlgorandPriceView::of;
   }
 
   @Override

@@ -4,6 +4,8 @@ import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.evm.account.EvmAccounts;
+import dev.mallard.evm.admin.EvmPauses;
+import dev.mallard.evm.admin.EvmPriceView;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.EvmChecks;
 import dev.mallard.evm.claim.EvmClaims;
@@ -27,6 +29,8 @@ import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.pause.Pauses;
+import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
@@ -110,6 +114,16 @@ public final class EvmFamily implements Family {
   @Override
   public Claims claims() {
     return new EvmClaims();
+  }
+
+  @Override
+  public Pauses pauses() {
+    return new EvmPauses();
+  }
+
+  @Override
+  public Prices prices() {
+    return EvmPriceView::read;
   }
 
   @Override

@@ -13,6 +13,8 @@ import dev.mallard.family.deliver.Deliveries;
 import dev.mallard.family.deploy.Deployments;
 import dev.mallard.family.message.Messages;
 import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.pause.Pauses;
+import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
@@ -71,6 +73,12 @@ public interface Family {
 
   /** Returns the operations for claims, waiting payouts and retries. */
   Claims claims();
+
+  /** Returns the operations for the guardian's pause. */
+  Pauses pauses();
+
+  /** Returns the operations for reading and changing the price of messages. */
+  Prices prices();
 
   /** Returns the operations for replacing a remote validator set after notice. */
   Replacements replacements();

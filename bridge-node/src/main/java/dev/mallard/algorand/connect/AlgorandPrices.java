@@ -2,10 +2,11 @@ package dev.mallard.algorand.connect;
 
 import dev.mallard.family.connect.GasCosts;
 import dev.mallard.family.connect.MessagePrice;
+import dev.mallard.family.price.PriceRules;
 import java.math.BigInteger;
 
 /** Converts between Algorand's fees and the gas in which messages are priced ([AVM-4]). */
-final class AlgorandPrices {
+public final class AlgorandPrices {
   /**
    * An Outbox's price is in microALGO for a million gas. One such unit is this many wei per gas.
    */
@@ -14,8 +15,12 @@ final class AlgorandPrices {
   /** The Outbox's {@code PRICE_MAX}, in wei per gas. */
   static final BigInteger WEI_PER_GAS_MAX = BigInteger.TEN.pow(12).multiply(WEI_PER_UNIT);
 
+  /** The rules of {@code prices.py}. */
+  public static final PriceRules RULES =
+      new PriceRules(WEI_PER_UNIT, weiPerGas(100_000), WEI_PER_GAS_MAX, true);
+
   /** Nodes pay for one transaction for each 10,000 gas. */
-  private static final long TRANSACTIONS_PER_MILLION_GAS = 100;
+  public static final long TRANSACTIONS_PER_MILLION_GAS = 100;
 
   /** The budget of one transaction's logic signature recovers nine signers. */
   private static final long SIGNER_GAS = 1_200;
@@ -27,13 +32,17 @@ final class AlgorandPrices {
    * exchange rate drifts, and the validator that delivers shares the fee with the others.
    */
   static GasCosts costs(long minFee) {
-    BigInteger least =
-        BigInteger.valueOf(minFee * TRANSACTIONS_PER_MILLION_GAS).multiply(WEI_PER_UNIT);
+    BigInteger least = weiPerGas(minFee * TRANSACTIONS_PER_MILLION_GAS);
     return new GasCosts(least.shiftLeft(1), least, SIGNER_GAS);
   }
 
+  /** Converts an Outbox's price. */
+  public static BigInteger weiPerGas(long price) {
+    return BigInteger.valueOf(price).multiply(WEI_PER_UNIT);
+  }
+
   /** Returns the Outbox's price, rounded up. The argument is at most {@link #WEI_PER_GAS_MAX}. */
-  static long price(BigInteger weiPerGas) {
+  public static long price(BigInteger weiPerGas) {
     return Math.ceilDiv(weiPerGas.longValueExact(), WEI_PER_UNIT.longValueExact());
   }
 

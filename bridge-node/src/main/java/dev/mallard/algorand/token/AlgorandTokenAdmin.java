@@ -4,6 +4,7 @@ import static dev.mallard.algorand.token.AlgorandTokenView.assetOf;
 import static dev.mallard.algorand.token.AlgorandTokenView.origin;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChange;
 import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.Asset;
@@ -208,7 +209,8 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
                 + " that are free",
             () -> view.freeSlots(from).orElse(0) >= free,
             client().addSlots(wallet.signer(), from, missing));
-    return Optional.of(new TokenCall(view, wallet, payment, /* needsAdmin= */ false));
+    return Optional.of(
+        new AlgorandChange(view.chain(), view.bridge(), wallet, payment, /* needsAdmin= */ false));
   }
 
   private static String describeSlots(long slots) {
@@ -233,7 +235,7 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
   }
 
   private Change byAdmin(AlgorandPlan.Step step) {
-    return new TokenCall(view, wallet, step, /* needsAdmin= */ true);
+    return new AlgorandChange(view.chain(), view.bridge(), wallet, step, /* needsAdmin= */ true);
   }
 
   private TokenClient client() {

@@ -4,11 +4,11 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.price.DeliveryTotals;
 import dev.mallard.evm.price.LossNote;
-import dev.mallard.evm.price.PriceBounds;
+import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.price.RecentDeliveries;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -101,7 +101,7 @@ public final class FeeSource implements AutoCloseable {
 
   private static LossNote.ChainInputs side(PinnedChain chain, RsmId other) throws IOException {
     BigInteger centre =
-        PriceBounds.read(chain, BigInteger.valueOf(other.value()))
+        OutboxTerms.bounds(chain, BigInteger.valueOf(other.value()))
             .map(bounds -> bounds.range().centre().weiPerGas())
             .orElse(BigInteger.ZERO);
     return new LossNote.ChainInputs(chain.version(), centre);

@@ -1,6 +1,7 @@
 package dev.mallard.evm.price;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.family.price.DeliveryTotals;
 import java.io.IOException;
 import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
@@ -9,12 +10,6 @@ import org.apache.tuweni.bytes.Bytes;
 final class DeliveryInput {
   private static final int SELECTOR_BYTES = 4;
   private static final int WORD = 32;
-
-  /**
-   * The Outbox's {@code ANSWER_BYTES_MAX}. A message that requests a response pays for this many
-   * extra bytes.
-   */
-  private static final int ANSWER_BYTES = 1_024;
 
   // These are byte offsets in the ABI encoding of the struct Entry.
   private static final int GAS_LIMIT = 3 * WORD;
@@ -56,11 +51,8 @@ final class DeliveryInput {
       int flags = number(entry + FLAGS);
       if ((flags & OutboxEntry.SYSTEM) == 0) {
         long bytes = number(entry + number(entry + PAYLOAD));
-        bytes += (flags & OutboxEntry.ANSWER) == 0 ? 0 : ANSWER_BYTES;
         long gasLimit = word(entry + GAS_LIMIT).longValueExact();
-        sum =
-            sum.plus(
-                new DeliveryTotals(0, 0, BigInteger.ZERO, 1, word(entry + FEE), gasLimit, bytes));
+        sum = sum.plus(DeliveryTotals.ofEntry(flags, word(entry + FEE), gasLimit, bytes));
       }
     }
     return sum;

@@ -2,6 +2,10 @@ package dev.mallard.evm.price;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.price.Coverage;
+import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.price.FeeShare;
+import dev.mallard.family.price.PriceRange;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.stake.StreamId;
 import java.math.BigDecimal;
@@ -38,7 +42,7 @@ public final class LossNote {
       return new FeeReport(false, "no recent delivery carried a message");
     }
     Optional<FeeShare> share =
-        source.map(side -> FeeShare.of(side.version(), destination.version()));
+        source.map(side -> OutboxTerms.share(side.version(), destination.version()));
     Coverage coverage =
         new Coverage(
             share.map(part -> part.apply(cost.feesWei())).orElse(cost.feesWei()), cost.costWei());

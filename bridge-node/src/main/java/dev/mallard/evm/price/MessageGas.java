@@ -46,7 +46,8 @@ public final class MessageGas {
    * certificates of both chains can need. Returns empty if the source has no validator set yet, or
    * if the source's Inbox has no validator set for the destination.
    */
-  static Optional<Long> usual(DeployedChain source, BigInteger destination) throws IOException {
+  public static Optional<Long> usual(DeployedChain source, BigInteger destination)
+      throws IOException {
     Optional<NamedTable> own = RemoteSet.of(source, callView(source.registry().epoch()));
     BigInteger epoch = callView(source.inbox().stream(destination)).component3();
     if (own.isEmpty() || epoch.signum() == 0) {

@@ -5,6 +5,8 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.RefusedException;
+import dev.mallard.family.price.Price;
+import dev.mallard.family.price.PriceBounds;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -28,7 +30,7 @@ public final class PriceHistory {
   private final Map<Long, Instant> times = new HashMap<>();
   private final Map<Instant, List<Price>> prices = new HashMap<>();
 
-  PriceHistory(PinnedChain source, BigInteger destination) {
+  public PriceHistory(PinnedChain source, BigInteger destination) {
     this.source = source;
     this.destination = destination;
   }
@@ -43,7 +45,7 @@ public final class PriceHistory {
    * Returns the stream's current price from its {@code PriceSet} log or, if the RPC lacks that log,
    * derives it from the Outbox's fee quotes. Returns empty if neither works.
    */
-  Optional<Price> currentPrice(PriceBounds bounds) throws IOException {
+  public Optional<Price> currentPrice(PriceBounds bounds) throws IOException {
     List<Price> set = setAt(bounds.setAt());
     return set.isEmpty() ? fromQuotes() : Optional.of(set.getLast());
   }

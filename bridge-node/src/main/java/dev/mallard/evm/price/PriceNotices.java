@@ -1,6 +1,9 @@
 package dev.mallard.evm.price;
 
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.family.price.Price;
+import dev.mallard.family.price.PriceBounds;
+import dev.mallard.family.price.PriceRange;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
 import dev.mallard.stake.RsmId;
@@ -54,7 +57,7 @@ public final class PriceNotices {
    * {@link PriceBounds} are unchanged and the range was set or moved in the last 30 days.
    */
   public List<Notice> read(PinnedChain source, RsmId remote, Instant now) throws IOException {
-    Optional<PriceBounds> bounds = PriceBounds.read(source, BigInteger.valueOf(remote.value()));
+    Optional<PriceBounds> bounds = OutboxTerms.bounds(source, BigInteger.valueOf(remote.value()));
     if (bounds.isEmpty()) {
       return List.of();
     }

@@ -1,11 +1,6 @@
 /**
- * Reads the price of messages, and compares it with the cost of deliveries. This package sends no
+ * Reads message prices and the cost of deliveries on EVM chains. This package sends no
  * transactions.
- *
- * <p>The Outbox limits price changes, so that an administrator cannot suddenly make it unaffordable
- * for holders to return wrapped tokens to their origin chain. Once a stream has sent an entry, its
- * price must stay in a range around a centre price, and can change only in limited steps, a day
- * apart. From contracts version 2 on, the range itself can move once in 30 days.
  */
 @NullMarked
 package dev.mallard.evm.price;

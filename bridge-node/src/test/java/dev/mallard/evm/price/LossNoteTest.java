@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.price.FeeShare;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
@@ -43,10 +45,10 @@ final class LossNoteTest {
 
   @Test
   void theShareFollowsTheSourceUnlessEitherChainHasVersion1() {
-    assertEquals(FeeShare.HALF, FeeShare.of(V20, V21));
-    assertEquals(FeeShare.MOST, FeeShare.of(V21, V20));
-    assertEquals(FeeShare.BY_STAKE, FeeShare.of(V21, V1));
-    assertEquals(FeeShare.BY_STAKE, FeeShare.of(V1, V21));
+    assertEquals(FeeShare.HALF, OutboxTerms.share(V20, V21));
+    assertEquals(FeeShare.MOST, OutboxTerms.share(V21, V20));
+    assertEquals(FeeShare.BY_STAKE, OutboxTerms.share(V21, V1));
+    assertEquals(FeeShare.BY_STAKE, OutboxTerms.share(V1, V21));
     assertTrue(note(cost(15, 16), side(V20, 1), side(V20, 1)).isLoss());
     assertFalse(note(cost(15, 16), side(V21, 1), side(V20, 1)).isLoss());
     assertTrue(note(cost(16, 16), side(V21, 1), side(V20, 1)).isLoss());

@@ -14,11 +14,11 @@ import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.node.FeeSource;
-import dev.mallard.evm.price.Coverage;
-import dev.mallard.evm.price.FeeShare;
-import dev.mallard.evm.price.Price;
+import dev.mallard.evm.price.OutboxTerms;
 import dev.mallard.evm.price.PriceHistory;
 import dev.mallard.evm.price.PriceNotices;
+import dev.mallard.family.price.Coverage;
+import dev.mallard.family.price.Price;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
@@ -95,7 +95,8 @@ final class PriceCommandTest {
         receipt.getGasUsed().multiply(Numeric.decodeQuantity(receipt.getEffectiveGasPrice()));
     BigInteger fees =
         bridge.sent(a).stream().map(entry -> entry.fee).reduce(BigInteger.ZERO, BigInteger::add);
-    BigInteger earned = FeeShare.of(a.deployed().version(), b.deployed().version()).apply(fees);
+    BigInteger earned =
+        OutboxTerms.share(a.deployed().version(), b.deployed().version()).apply(fees);
 
     JsonNode report = JsonReport.of(0, command(""));
     assertHas(

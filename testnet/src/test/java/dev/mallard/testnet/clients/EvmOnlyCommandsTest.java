@@ -47,10 +47,8 @@ final class EvmOnlyCommandsTest {
   @ValueSource(
       strings = {
         "transfer",
-        "price",
         "gateway status",
         "recover status",
-        "pause --chain ./9.toml"
       })
   void refusesABridgeWithoutEnoughEvmChains(String command) {
     new FolderCli(temp).expect(1, command, REFUSAL);
@@ -61,10 +59,6 @@ final class EvmOnlyCommandsTest {
       strings = {
         "transfer --to 9",
         "transfer --from 9",
-        "price --from 9",
-        "price ./1.toml ./9.toml",
-        "pause --at 9",
-        "resume --at 9",
         "migrate --successor ./1.toml --successor ./9.toml --dir ./",
         "gateway retry 1-9-1",
         "gateway link ./1.toml ./9.toml",
@@ -98,6 +92,13 @@ final class EvmOnlyCommandsTest {
   @Test
   void auditSaysThatNothingWasAudited() {
     new FolderCli(temp).expect(69, "audit", "nothing was audited", REFUSAL);
+  }
+
+  @Test
+  void pauseRefusesToChooseAContractOnAlgorandAndGoesOnAfterAFailure() throws IOException {
+    FolderCli cli = new FolderCli(temp);
+    cli.expect(2, "pause --at 9 --contract Inbox", "one switch for all its contracts");
+    cli.expect(1, "pause" + cli.keyOptions(0), "chain 1: ", "chain 9: algod at ");
   }
 
   @Test

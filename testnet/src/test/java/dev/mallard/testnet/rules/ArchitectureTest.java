@@ -279,6 +279,7 @@ final class ArchitectureTest {
             "dev.mallard.setup..",
             "dev.mallard.app.cli.check",
             "dev.mallard.app.cli.node",
+            "dev.mallard.app.cli.price",
             "dev.mallard.app.cli.validator")
         .or()
         .haveNameMatching(
@@ -287,6 +288,8 @@ final class ArchitectureTest {
         .haveNameMatching(".*[.](Claim|Release|Deliver|Retry)Command([$].*)?")
         .or()
         .resideInAPackage("dev.mallard.algorand..")
+        .or()
+        .haveNameMatching(".*[.](PauseOptions|PauseCommand|ResumeCommand)([$].*)?")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(EVM)

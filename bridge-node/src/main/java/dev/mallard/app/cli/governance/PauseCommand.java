@@ -13,6 +13,7 @@ import picocli.CommandLine.Mixin;
       "",
       "TokenBridge: transfers are refused, and arriving payouts wait for `mallard release`.",
       "Inbox: no message is delivered. Outbox: no message is accepted.",
+      "On Algorand a pause stops all three.",
       "If one chain fails, the command continues with the others and exits with 1."
     })
 public final class PauseCommand extends BaseCommand {

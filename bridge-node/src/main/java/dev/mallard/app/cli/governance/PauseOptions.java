@@ -4,15 +4,15 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
 import dev.mallard.config.input.PastedText;
-import dev.mallard.evm.admin.PauseSwitch;
-import dev.mallard.evm.admin.PauseSwitch.Part;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.pause.Part;
+import dev.mallard.family.pause.PauseSession;
+import dev.mallard.family.pause.PauseSwitch;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,8 @@ final class PauseOptions extends CommandSupport {
       split = ",",
       converter = PartConverter.class,
       description =
-          "TokenBridge, Inbox or Outbox (default: pause the TokenBridge, resume all three).")
+          "TokenBridge, Inbox or Outbox (default: pause the TokenBridge, resume all three)."
+              + " Algorand has one switch for all three.")
   private List<Part> parts = List.of();
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -78,17 +79,20 @@ final class PauseOptions extends CommandSupport {
    */
   int apply(boolean pauses) throws IOException {
     require(at == null || !at.equals(with), "--at and --with name the same chain");
-    List<ChainFile> files =
-        bridge.at(at).stream().filter(file -> with == null || file.id().value() != with).toList();
+    List<ChainDescriptor> files =
+        bridge.descriptorsAt(at).stream()
+            .filter(file -> with == null || file.id().value() != with)
+            .toList();
     if (files.isEmpty()) {
       throw new IOException(
           "only the file of the remote chain (--with) was found: give the local chain's file with"
               + " --chain");
     }
-    BridgeKey key = options.open();
-    for (ChainFile file : files) {
-      try (WritableChains chains = new WritableChains(key)) {
-        apply(pauses, chains.open(file));
+    List<ChainDescriptor> selected = withChosenSwitches(files);
+    AccountKey key = options.openAccount();
+    for (ChainDescriptor file : selected) {
+      try (PauseSession session = Families.of(file).pauses().open(file, key)) {
+        apply(pauses, file.id(), session);
       } catch (IOException failure) {
         fail("chain " + file.id() + ": " + failure.getMessage());
       }
@@ -97,11 +101,27 @@ final class PauseOptions extends CommandSupport {
     return hasFailed || lacksRole ? ExitCode.FAILED : ExitCode.OK;
   }
 
-  private void apply(boolean pauses, WritableChain end) throws IOException {
+  /** Leaves out the chains on which a change would affect more contracts than the user named. */
+  private List<ChainDescriptor> withChosenSwitches(List<ChainDescriptor> files) {
+    if (parts.isEmpty() || parts.containsAll(List.of(Part.values()))) {
+      return files;
+    }
+    List<ChainDescriptor> able =
+        files.stream().filter(file -> Families.of(file).pauses().hasSeparateSwitches()).toList();
+    for (ChainDescriptor file : files) {
+      if (!able.contains(file)) {
+        String reason = "chain " + file.id() + " has one switch for all its contracts";
+        require(!able.isEmpty(), reason + ": omit --contract");
+        warn(reason + ", so --contract skips it");
+      }
+    }
+    return able;
+  }
+
+  private void apply(boolean pauses, RsmId chain, PauseSession session) throws IOException {
     List<PauseSwitch> changed = new ArrayList<>();
-    List<Step> steps = new ArrayList<>();
     boolean isAnySelected = false;
-    for (PauseSwitch pauseSwitch : switches(pauses, end)) {
+    for (PauseSwitch pauseSwitch : switches(pauses, session)) {
       if (!pauses && !pauseSwitch.isPaused()) {
         continue;
       }
@@ -120,21 +140,25 @@ final class PauseOptions extends CommandSupport {
       }
       isAnyGuarded = true;
       try {
-        steps.addAll(pauses ? pauseSwitch.planPause() : pauseSwitch.planResume());
+        if (pauses) {
+          pauseSwitch.addPause();
+        } else {
+          pauseSwitch.addResume();
+        }
         changed.add(pauseSwitch);
       } catch (IOException refused) {
         fail(String.valueOf(refused.getMessage()));
       }
     }
     if (!isAnySelected) {
-      println("There is no pause to end on chain " + end.file().id() + ".");
+      println("There is no pause to end on chain " + chain + ".");
     }
-    if (pauses && !steps.isEmpty()) {
+    Plan plan = session.plan();
+    if (pauses && !plan.descriptions().isEmpty()) {
       println(
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9"
               + " hours.");
     }
-    TransactionPlan plan = end.plan(steps);
     TransactionOptions.Result result = options.execute(plan);
     hasFailed |= result == TransactionOptions.Result.REFUSED;
     if (result.isDone()) {
@@ -144,11 +168,10 @@ final class PauseOptions extends CommandSupport {
     }
   }
 
-  private List<PauseSwitch> switches(boolean pauses, WritableChain end) throws IOException {
+  private List<PauseSwitch> switches(boolean pauses, PauseSession session) throws IOException {
     List<Part> defaults = pauses ? List.of(Part.TOKEN_BRIDGE) : List.of(Part.values());
     List<PauseSwitch> switches =
-        PauseSwitch.of(end, parts.isEmpty() ? defaults : parts.stream().distinct().toList())
-            .stream()
+        session.switches(parts.isEmpty() ? defaults : parts.stream().distinct().toList()).stream()
             .filter(pauseSwitch -> with == null || pauseSwitch.remote() == with)
             .toList();
     if (switches.isEmpty()) {

@@ -3,14 +3,22 @@ package dev.mallard.app.cli.holder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.app.Mallard;
 import dev.mallard.app.cli.CommandRun;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.SignatureSchemes;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,15 +29,29 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.web3j.crypto.exception.CipherException;
 
 final class KeyCommandTest {
   /** The private key of the first default account of development chains such as Anvil, in hex. */
   private static final String KEY = HexFormat.of().formatHex(Wallet.testKey(0));
 
   private static final String ADDRESS = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
+
+  /** A mnemonic and its address, both from algosdk 3.8.0. */
+  private static final String WORDS =
+      "question vicious half afford object treat virus plug filter sample leave shrimp senior nut"
+          + " trick ready track sunny where insect lake wire breeze able vacuum";
+
+  private static final String ACCOUNT =
+      "6OOEJKF63FETWLRWZMGQXNFUE4UDFGHIS665H6L4RFTCCCBHEHZALXDB6A";
 
   @TempDir private Path folder = Path.of("");
 
@@ -55,6 +77,8 @@ final class KeyCommandTest {
         CommandRun.of(
             new KeyCommand(terminal, 1 << 4), line.replace("./", folder + "/").split(" ", -1));
     assertFalse((run.out() + run.err()).contains(KEY.substring(8, 24)), "the key is shown");
+    assertFalse(
+        (run.out() + run.err()).matches("(?s).*(question|viciou|vacuum).*"), "a word is shown");
     return run;
   }
 
@@ -146,5 +170,124 @@ final class KeyCommandTest {
     assertRefused(key("new ./a.json --password-file ./absent"), "cannot be read");
     assertRefused(key("show ./a.json"), "does not exist");
     assertEquals(List.of(), files());
+  }
+
+  private static String algorandAccount(CommandRun run) {
+    assertNull(address(run), "an Ed25519 key has no EVM address");
+    JsonObject accounts = new JsonObject(run.out()).getJsonObject("accounts");
+    assertEquals(Set.of("algorand"), accounts.fieldNames());
+    return accounts.getString("algorand");
+  }
+
+  static Stream<String> savedMnemonics() {
+    AtomicInteger number = new AtomicInteger();
+    return Stream.of(
+        WORDS,
+        "\ufeff" + WORDS.toUpperCase(Locale.ROOT).replace(" ", "\r\n"),
+        WORDS.replace(" ", ",\u00a0").replace("fi", "\ufb01"),
+        Pattern.compile("\\w+ ?")
+            .matcher(WORDS)
+            .replaceAll(_ -> number.incrementAndGet() + ":\t$0\n"),
+        "[\"" + WORDS.replace(" ", "\", \"") + "\"]",
+        "# my account\nexport DEPLOYER_MNEMONIC='" + WORDS + "'\n",
+        "Exported key for account " + ACCOUNT + ": \"" + WORDS + "\"\n",
+        "Private key mnemonic: " + WORDS + "\nPublic key: " + ACCOUNT + "\n");
+  }
+
+  @ParameterizedTest
+  @MethodSource("savedMnemonics")
+  void importsAMnemonicAsPeopleSaveIt(String text) throws IOException {
+    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
+      Files.writeString(folder.resolve("words"), text, charset);
+      assertEquals(
+          ACCOUNT, algorandAccount(key("import ./" + charset + " --mnemonic-file ./words --json")));
+    }
+  }
+
+  /** Neither seed is a valid secp256k1 key. */
+  @Test
+  void importsTheLowestAndTheHighestSeed() {
+    assertEquals(
+        "HNVCPPGOW2SC2YVDVDICU3YNONSTEFLXDXREHJR2YBEKDC2Z3IUZSC6YGI",
+        algorandAccount(key("import ./a --mnemonic --json", "abandon ".repeat(24) + "invest")));
+    key("import ./b --mnemonic", "zoo ".repeat(23) + "abstract adapt");
+    assertEquals(
+        "O2QVSICEU3SPKEJGLPFHHJQE3EFQKKOR35QCXYYKDGUSK5TA2H2Q3YZHOY",
+        algorandAccount(key("show ./b --json")));
+  }
+
+  @Test
+  void readsAMnemonicPastedOnManyLinesAndChangesItsPassword() {
+    key("import ./a.json --mnemonic", (WORDS + " sesame sesame").split(" ", -1));
+    key("import ./b.json --keystore ./a.json", "sesame");
+    assertEquals(ACCOUNT, algorandAccount(key("show ./b.json --json")));
+  }
+
+  @Test
+  void anInvalidMnemonicIsExplainedAndWritesNothing() throws IOException {
+    Map.of(
+            "",
+            "0 words, not 25",
+            WORDS.replace(" vacuum", ""),
+            "BIP-39 phrase",
+            WORDS + " zoo",
+            "26 words",
+            WORDS.replace("vicious", "viciouz"),
+            "word 2 is not in the word list",
+            WORDS.replace("half afford", "afford half"),
+            "checksum",
+            "zoo ".repeat(24) + "adapt",
+            "checksum")
+        .forEach((text, cause) -> assertRefused(key("import ./a.json --mnemonic", text), cause));
+    assertRefused(key("import ./a.json", WORDS), "needs --mnemonic");
+    assertRefused(key("import ./a.json --mnemonic"), "give --mnemonic-file");
+    assertRefused(key("import ./a.json --mnemonic --keystore ./b"), "not both");
+    assertEquals(List.of(), files());
+    Files.writeString(folder.resolve("words"), WORDS);
+    assertRefused(key("show ./words", "sesame"), "not a Web3 keystore");
+  }
+
+  @Test
+  void aMnemonicInTheArgumentsIsNotRepeated() throws IOException {
+    String out = folder.resolve("a.json").toString();
+    for (List<String> rest :
+        List.of(
+            List.of(WORDS),
+            List.of(WORDS.split(" ", -1)),
+            List.of(out, "--mnemonic", WORDS),
+            List.of(out, "--mnemonic=" + WORDS),
+            List.of(out, "--mnemonic-file", WORDS))) {
+      String[] arguments =
+          Stream.concat(Stream.of("key", "import"), rest.stream()).toArray(String[]::new);
+      StringWriter err = new StringWriter();
+      assertEquals(
+          2, Mallard.commandLineFor(arguments).setErr(new PrintWriter(err)).execute(arguments));
+      assertTrue(err.toString().contains("clear your shell's history"), err::toString);
+      assertFalse(err.toString().contains("vicious"), err::toString);
+    }
+    assertEquals(List.of(), files());
+  }
+
+  @Test
+  void anEd25519KeystoreNeverOpensAsSecp256k1() throws IOException {
+    Path password = Files.writeString(folder.resolve("a.password"), "sesame");
+    key("import ./a.json --mnemonic", WORDS);
+    Path file = folder.resolve("a.json");
+    IOException refused =
+        assertThrows(
+            IOException.class,
+            () -> BridgeKeystore.load(file, password, SignatureSchemes.fastest()));
+    assertTrue(refused.toString().contains("or be a bridge key"), refused::toString);
+
+    String json = Files.readString(file);
+    // The second form is what a program sees that ignores the cipher's name.
+    for (String text : List.of(json, json.replace("/ed25519", ""))) {
+      Files.writeString(file, text);
+      assertThrows(
+          CipherException.class,
+          () -> org.web3j.crypto.WalletUtils.loadCredentials("sesame", file.toFile()));
+    }
+    Files.writeString(file, json.replaceFirst("\"iv\": \"\\w+", "\"iv\": \"" + "0".repeat(32)));
+    assertRefused(key("show ./a.json"), "is damaged");
   }
 }

@@ -37,7 +37,8 @@ public record EntryHeader(
         KeccakAccumulator.keccak(entry.payload().toArrayUnsafe()));
   }
 
-  static EntryHeader of(AbiValues v) {
+  /** Decodes a tuple of {@link #TYPE}. */
+  public static EntryHeader of(AbiValues v) {
     return new EntryHeader(
         v.bridgeAddress(0),
         v.bridgeAddress(1),

@@ -1,5 +1,8 @@
-package dev.mallard.evm.price;
+package dev.mallard.family.price;
 
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
 import java.math.BigInteger;
 import java.util.Collection;
 
@@ -27,11 +30,17 @@ public record DeliveryTotals(
   public static final DeliveryTotals NONE =
       new DeliveryTotals(0, 0, BigInteger.ZERO, 0, BigInteger.ZERO, 0, 0);
 
-  static DeliveryTotals sum(Collection<DeliveryTotals> costs) {
+  /**
+   * The Outbox's {@code ANSWER_BYTES_MAX}. A message that requests a response pays for this many
+   * extra bytes.
+   */
+  private static final int ANSWER_BYTES = 1_024;
+
+  public static DeliveryTotals sum(Collection<DeliveryTotals> costs) {
     return costs.stream().reduce(NONE, DeliveryTotals::plus);
   }
 
-  DeliveryTotals plus(DeliveryTotals other) {
+  public DeliveryTotals plus(DeliveryTotals other) {
     return new DeliveryTotals(
         deliveries + other.deliveries,
         gas + other.gas,
@@ -48,5 +57,21 @@ public record DeliveryTotals(
    */
   BigInteger chargedGas(long messageGas, long byteGas) {
     return BigInteger.valueOf(messages * messageGas + gasLimits + chargedBytes * byteGas);
+  }
+
+  /** Converts fees that were read from entries, which state them in the source's smallest unit. */
+  DeliveryTotals withFeesFrom(Currency source) {
+    BigInteger wei =
+        feesWei.multiply(BigInteger.TEN.pow(Amounts.NATIVE_DECIMALS - source.decimals()));
+    return new DeliveryTotals(deliveries, gas, costWei, messages, wei, gasLimits, chargedBytes);
+  }
+
+  /** Returns the totals of one entry, without the cost of its delivery; none for a system entry. */
+  public static DeliveryTotals ofEntry(
+      int flags, BigInteger fee, long gasLimit, long payloadBytes) {
+    long bytes = payloadBytes + ((flags & OutboxEntry.ANSWER) == 0 ? 0 : ANSWER_BYTES);
+    return (flags & OutboxEntry.SYSTEM) == 0
+        ? new DeliveryTotals(0, 0, BigInteger.ZERO, 1, fee, gasLimit, bytes)
+        : NONE;
   }
 }

@@ -7,19 +7,20 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.pause.Part;
+import dev.mallard.family.pause.PauseSwitch;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** The guardian's pause switch in one contract, for the traffic with one remote chain. */
-public final class PauseSwitch {
+final class EvmPauseSwitch implements PauseSwitch {
   /**
    * The gas estimate for a pause, which on version 2 contracts also sends an entry to the remote
    * chain.
@@ -38,6 +39,7 @@ public final class PauseSwitch {
   private final WritableChain deployment;
   private final Part part;
   private final BigInteger remote;
+  private final Consumer<Step> plan;
 
   /**
    * The contract to pause. The TokenBridge wrapper serves all three contracts, because they inherit
@@ -45,58 +47,28 @@ public final class PauseSwitch {
    */
   private final TokenBridge guarded;
 
-  /** The contracts that can be paused. */
-  public enum Part {
-    TOKEN_BRIDGE("TokenBridge", "transfers to it are refused, and payouts from it wait"),
-    INBOX("Inbox", "no message from it is delivered or retried"),
-    OUTBOX("Outbox", "no message to it is accepted");
-
-    private final String contract;
-    private final String effect;
-
-    Part(String contract, String effect) {
-      this.contract = contract;
-      this.effect = effect;
-    }
-
-    /** Returns the contract's name. */
-    @Override
-    public String toString() {
-      return contract;
-    }
-  }
-
-  private PauseSwitch(WritableChain deployment, Part part, BigInteger remote) {
+  EvmPauseSwitch(WritableChain deployment, Part part, BigInteger remote, Consumer<Step> plan) {
+    this.plan = plan;
     this.deployment = deployment;
     this.part = part;
     this.remote = remote;
     this.guarded =
         deployment
             .chain()
-            .load(TokenBridge::load, CouncilCall.address(deployment.file(), part.contract));
+            .load(TokenBridge::load, CouncilCall.address(deployment.file(), part.toString()));
   }
 
-  /** Returns the switches of the given contracts for each connected chain. */
-  public static List<PauseSwitch> of(WritableChain deployment, List<Part> parts)
-      throws IOException {
-    List<PauseSwitch> switches = new ArrayList<>();
-    for (BigInteger remote : ContractViews.destinations(deployment.outbox())) {
-      parts.forEach(part -> switches.add(new PauseSwitch(deployment, part, remote)));
-    }
-    return switches;
-  }
-
-  /** Returns the id of the remote chain. */
+  @Override
   public long remote() {
     return remote.longValueExact();
   }
 
-  /** Returns whether the contract is paused as of the newest block. */
+  @Override
   public boolean isPaused() throws IOException {
     return callView(guarded.isPaused(remote));
   }
 
-  /** Describes the switch's current state in a sentence. */
+  @Override
   public String state() throws IOException {
     String subject = "The " + part + " of chain " + deployment.id();
     if (!isPaused()) {
@@ -121,11 +93,7 @@ public final class PauseSwitch {
         : Optional.empty();
   }
 
-  /**
-   * Returns empty if the user's account is the guardian. Otherwise returns a message that names the
-   * guardian and tells the user how to send the call from that account. The call is a pause if
-   * {@code pauses} is true, and a resume otherwise.
-   */
+  @Override
   public Optional<String> describeOtherGuardian(boolean pauses) throws IOException {
     String guardian = callView(guarded.guardian());
     if (isSame(guardian, deployment.wallet().address())) {
@@ -146,16 +114,21 @@ public final class PauseSwitch {
                 : ": give its keystore with --key"));
   }
 
+  @Override
+  public void addPause() throws IOException {
+    planPause().forEach(plan);
+  }
+
   /**
    * Returns the steps that start a pause; none if the contract is already paused.
    *
    * @throws IOException if the contract rejects the pause
    */
-  public List<Step> planPause() throws IOException {
+  private List<Step> planPause() throws IOException {
     ChainClient chain = deployment.chain();
     Step pause =
         new Step(
-            "pause the " + part + " for chain " + remote + ": " + part.effect,
+            "pause the " + part + " for chain " + remote + ": " + part.effect(),
             PAUSE_GAS,
             () -> {
               if (!isPaused()) {
@@ -201,9 +174,10 @@ public final class PauseSwitch {
     return start.add(callView(guarded.PAUSE_SECONDS_MAX())).compareTo(time) > 0;
   }
 
-  /** Returns the step that ends a pause, including one that the administrator has prolonged. */
-  public List<Step> planResume() {
-    return List.of(
+  /** Also ends a pause that the administrator has prolonged. */
+  @Override
+  public void addResume() {
+    plan.accept(
         new Step(
             "resume the " + part + " for chain " + remote,
             RESUME_GAS,

@@ -1,24 +1,23 @@
-package dev.mallard.evm.price;
+package dev.mallard.family.price;
 
 import java.math.BigInteger;
 
 /**
  * The range of prices that the Outbox allows around a centre price. This class mirrors the
  * arithmetic of {@code Prices.sol}, which bounds both the wei per gas and the fee of an empty
- * message.
+ * message, and of {@code prices.py}, which counts in a larger unit.
  */
-public record PriceRange(Price centre) {
+public record PriceRange(Price centre, PriceRules rules) {
   /**
    * The largest factor by which a price may differ from the centre, the Outbox's {@code
    * PRICE_TIMES_MAX}.
    */
   private static final BigInteger TIMES_MAX = BigInteger.TEN;
 
-  /**
-   * The Outbox's {@code PRICE_SMALL}, 1 gwei per gas. A price may rise to this value in one step,
-   * however low it was.
-   */
-  private static final BigInteger SMALL = BigInteger.TEN.pow(9);
+  /** Creates the range of an EVM Outbox. */
+  public PriceRange(Price centre) {
+    this(centre, PriceRules.EVM);
+  }
 
   /** An interval of wei that includes both ends. */
   public record Interval(BigInteger min, BigInteger max) {
@@ -40,7 +39,7 @@ public record PriceRange(Price centre) {
 
   /** Returns the allowed interval of the wei per gas. */
   public Interval weiPerGas() {
-    return range(centre.weiPerGas(), SMALL);
+    return range(centre.weiPerGas(), rules.small());
   }
 
   private Interval messageWei() {
@@ -48,27 +47,29 @@ public record PriceRange(Price centre) {
   }
 
   private BigInteger smallMessageWei() {
-    return SMALL.multiply(BigInteger.valueOf(centre.messageGas()));
+    return rules.small().multiply(BigInteger.valueOf(centre.messageGas()));
   }
 
-  private static Interval range(BigInteger centre, BigInteger small) {
-    return new Interval(centre.divide(TIMES_MAX), centre.multiply(TIMES_MAX).max(small));
+  private Interval range(BigInteger centre, BigInteger small) {
+    return new Interval(
+        rules.roundDown(centre.divide(TIMES_MAX)), centre.multiply(TIMES_MAX).max(small));
   }
 
   boolean contains(Price price) {
-    return weiPerGas().contains(price.weiPerGas()) && messageWei().contains(price.messageWei());
+    return weiPerGas().contains(price.weiPerGas())
+        && (rules.isMessageGasFixed() || messageWei().contains(price.messageWei()));
   }
 
   /**
    * Returns the range that results when the Outbox moves the centre towards the current price. One
    * move at most halves or doubles the centre's wei per gas, except that a very low centre may rise
-   * to 0.2 gwei.
+   * to a fifth of {@link PriceRules#small}.
    */
   PriceRange movedTowards(Price present) {
     BigInteger old = centre.weiPerGas();
-    BigInteger highest = old.max(SMALL.divide(TIMES_MAX)).shiftLeft(1);
-    BigInteger moved = present.weiPerGas().max(old.shiftRight(1)).min(highest);
-    return new PriceRange(new Price(moved, centre.messageGas()));
+    BigInteger highest = old.max(rules.small().divide(TIMES_MAX)).shiftLeft(1);
+    BigInteger moved = present.weiPerGas().max(rules.roundDown(old.shiftRight(1))).min(highest);
+    return new PriceRange(new Price(moved, centre.messageGas()), rules);
   }
 
   /**
@@ -77,7 +78,11 @@ public record PriceRange(Price centre) {
    * wanted value.
    */
   Price step(Price present, Price wanted) {
-    Interval perGas = weiPerGas().around(present.weiPerGas(), SMALL);
+    Interval perGas = weiPerGas().around(present.weiPerGas(), rules.small());
+    if (rules.isMessageGasFixed()) {
+      BigInteger lowest = rules.roundDown(perGas.min());
+      return new Price(wanted.weiPerGas().max(lowest).min(perGas.max()), present.messageGas());
+    }
     Interval perMessage = messageWei().around(present.messageWei(), smallMessageWei());
     BigInteger gasMin = BigInteger.valueOf(Math.min(present.messageGas(), wanted.messageGas()));
     BigInteger gasMax = BigInteger.valueOf(Math.max(present.messageGas(), wanted.messageGas()));

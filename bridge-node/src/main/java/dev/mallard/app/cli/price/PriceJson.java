@@ -1,19 +1,23 @@
-package dev.mallard.app.cli.admin;
+package dev.mallard.app.cli.price;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.api.json.GovernanceJson;
-import dev.mallard.evm.admin.PriceChange;
-import dev.mallard.evm.price.Coverage;
-import dev.mallard.evm.price.DeliveryTotals;
-import dev.mallard.evm.price.Price;
-import dev.mallard.evm.price.PriceRange;
-import dev.mallard.evm.price.PriceSchedule;
-import dev.mallard.evm.price.StreamPrice;
+import dev.mallard.family.chain.Change;
+import dev.mallard.family.price.Coverage;
+import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.price.Price;
+import dev.mallard.family.price.PriceChange;
+import dev.mallard.family.price.PriceRange;
+import dev.mallard.family.price.PriceSchedule;
+import dev.mallard.family.price.StreamPrice;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The report of {@code mallard price --json}.
@@ -23,7 +27,7 @@ import java.util.Optional;
  * @param calls the {@code setPrice} calls that were due when the command ran, each with its state
  *     after {@code --set} ran; empty without {@code --set}
  */
-record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
+record PriceJson(List<Direction> directions, List<Call> calls) {
   /**
    * One stream's message price and delivery cost, with the planned price change if the user asked
    * for a new price.
@@ -32,6 +36,15 @@ record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
    *     the user gave it
    */
   record Findings(StreamPrice stream, Optional<BigDecimal> rate, Optional<PriceChange> change) {}
+
+  record Call(
+      RsmId chain,
+      String description,
+      BridgeAddress to,
+      String data,
+      Change.State state,
+      OptionalLong proposal,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String next) {}
 
   record Direction(
       RsmId source,
@@ -64,7 +77,7 @@ record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
       boolean isRangeHeld,
       List<PriceSchedule.Step> steps) {}
 
-  static PriceJson of(List<Findings> findings, List<TokenChanges.Step> calls) {
+  static PriceJson of(List<Findings> findings, List<Call> calls) {
     return new PriceJson(findings.stream().map(PriceJson::direction).toList(), calls);
   }
 

@@ -1,8 +1,5 @@
-package dev.mallard.evm.price;
+package dev.mallard.family.price;
 
-import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
-
-import dev.mallard.chain.evm.ContractsVersion;
 import java.math.BigInteger;
 
 /**
@@ -19,7 +16,7 @@ public enum FeeShare {
   /** Half of the fee, if the source has contracts of version 2.0. */
   HALF(1, 2, "the delivering validators (1/2 of the fees)"),
 
-  /** 15/16 of the fee, if the source has contracts of version 2.1 or later. */
+  /** 15/16 of the fee, if the source has contracts of version 2.1 or later, or is on Algorand. */
   MOST(15, 16, "the delivering validators (15/16 of the fees)");
 
   private final int numerator;
@@ -33,19 +30,11 @@ public enum FeeShare {
   }
 
   /**
-   * Returns the share of the fees that pays for a stream's deliveries. The source's Outbox can
-   * reward a delivery's submitter only if the destination's receipts name that submitter, so the
-   * result is {@link #BY_STAKE} unless both chains support delivery fees.
+   * Returns the share of a stream whose source has this share. An Outbox can reward a delivery's
+   * submitter only if the destination's receipts name that submitter.
    */
-  public static FeeShare of(ContractsVersion source, ContractsVersion destination) {
-    if (!source.has(DELIVERY_FEES) || !destination.has(DELIVERY_FEES)) {
-      return BY_STAKE;
-    }
-    return isAfterVersion20(source) ? MOST : HALF;
-  }
-
-  static boolean isAfterVersion20(ContractsVersion version) {
-    return version.major() > 2 || (version.major() == 2 && version.minor() > 0);
+  public FeeShare towards(FeeShare destination) {
+    return destination == BY_STAKE ? BY_STAKE : this;
   }
 
   /** Returns this share of the given fees, rounded down. */

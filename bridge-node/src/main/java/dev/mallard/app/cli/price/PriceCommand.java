@@ -1,4 +1,4 @@
-package dev.mallard.app.cli.admin;
+package dev.mallard.app.cli.price;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
@@ -8,16 +8,15 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
-import dev.mallard.evm.admin.PriceChange;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.deploy.ConnectionComparison;
-import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.evm.price.Price;
-import dev.mallard.evm.price.StreamPrice;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.MessagePrice;
+import dev.mallard.family.price.Price;
+import dev.mallard.family.price.PriceChange;
+import dev.mallard.family.price.PriceView;
+import dev.mallard.family.price.StreamPrice;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -73,7 +72,7 @@ public final class PriceCommand extends BaseCommand {
       description =
           "The target price, in wei of the chain of --from, or else of the first chain (default"
               + " with --coin-value: the higher of the two chains' current gas prices, or more if"
-              + " the recent deliveries need it).")
+              + " the recent deliveries need it). On Algorand a wei is 10^-18 ALGO.")
   private @Nullable BigInteger weiPerGas;
 
   @Option(
@@ -81,13 +80,14 @@ public final class PriceCommand extends BaseCommand {
       paramLabel = "N",
       description =
           "The target gas overhead charged per message, on top of its own gas limit (default: what"
-              + " the two validator sets need).")
+              + " the two validator sets need). It is fixed for messages from Algorand.")
   private @Nullable Long messageGas;
 
   @Option(
       names = "--blocks",
       paramLabel = "N",
-      description = "Search the last N blocks for the last 64 deliveries (default: 50000).")
+      description =
+          "Search the last N blocks for the last 64 deliveries (default: 50000; on Algorand at most 1000).")
   private long blocks = 50_000;
 
   @Option(names = "--set", description = "Set or propose the next step towards the target price.")
@@ -100,26 +100,25 @@ public final class PriceCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     checkOptions();
-    List<ChainFile> chains = chains();
-    try (DeployedChain first = DeployedChain.connect(chains.getFirst());
-        DeployedChain second = DeployedChain.connect(chains.getLast())) {
-      ConnectionComparison.requireNoError(DeploymentCheck.run(first));
-      ConnectionComparison.requireNoError(DeploymentCheck.run(second));
-      ConnectionComparison.requireNoError(ConnectionComparison.compareBindings(first, second));
-      List<PriceJson.Findings> directions = read(pin(first), pin(second));
+    List<ChainDescriptor> chains = files.descriptors(bridge);
+    if (from != null) {
+      ChainDescriptor _ = new TokenChoice(this).chain("--from", from, chains);
+    }
+    try (ChainView first = view(chains.getFirst());
+        ChainView second = view(chains.getLast())) {
+      Comparison.requireNoError(Comparison.compareBindings(first, second));
+      List<PriceJson.Findings> directions = read(prices(first), prices(second));
       PrintWriter text = isSet ? options.progressWriter() : json.text();
       PriceText.lines(directions, isSet).forEach(text::println);
       if (!isSet) {
         json.print(PriceJson.of(directions, List.of()));
         return ExitCode.OK;
       }
-      try (WritableChains ends = new WritableChains(options.open())) {
-        PriceUpdater updater = new PriceUpdater(options, ends, isDerived());
-        int exitCode =
-            updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
-        json.print(PriceJson.of(directions, updater.calls()));
-        return exitCode;
-      }
+      PriceUpdater updater = new PriceUpdater(options, options.openAccount(), isDerived());
+      int exitCode =
+          updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
+      json.print(PriceJson.of(directions, updater.calls()));
+      return exitCode;
     }
   }
 
@@ -160,24 +159,17 @@ public final class PriceCommand extends BaseCommand {
     return coinValue != null && weiPerGas == null;
   }
 
-  private List<ChainFile> chains() throws IOException {
-    if (files.isEmpty()) {
-      bridge.requireEvm(from);
-    }
-    List<ChainFile> chains = files.chains(bridge);
-    if (from != null) {
-      ChainFile _ = new TokenChoice(this).chain("--from", from, chains);
-    }
-    return chains;
+  private static ChainView view(ChainDescriptor file) throws IOException {
+    return Families.of(file).connections().view(file);
   }
 
-  private static PinnedChain pin(DeployedChain chain) throws IOException {
-    return PinnedChain.newest(chain.file(), chain.chain(), chain.version());
+  private static PriceView prices(ChainView chain) throws IOException {
+    return Families.of(chain.descriptor()).prices().read(chain);
   }
 
-  private List<PriceJson.Findings> read(PinnedChain first, PinnedChain second) throws IOException {
+  private List<PriceJson.Findings> read(PriceView first, PriceView second) throws IOException {
     List<PriceJson.Findings> directions = new ArrayList<>();
-    for (PinnedChain source : List.of(first, second)) {
+    for (PriceView source : List.of(first, second)) {
       if (from != null && source.id().value() != from) {
         continue;
       }
@@ -198,6 +190,13 @@ public final class PriceCommand extends BaseCommand {
   private Price targetPrice(StreamPrice stream, Optional<BigDecimal> rate, boolean isFirst)
       throws IOException {
     long gas = messageGas == null ? stream.usualMessageGas() : messageGas;
+    require(
+        !stream.rules().isMessageGasFixed() || gas == stream.price().messageGas(),
+        ("--message-gas: chain "
+                + stream.source().id()
+                + " has fixed it at "
+                + stream.price().messageGas())
+            + ": omit it, or name the other chain with --from");
     BigInteger wei = stream.price().weiPerGas();
     if (weiPerGas != null) {
       wei =
@@ -205,17 +204,23 @@ public final class PriceCommand extends BaseCommand {
               ? new MessagePrice(new BigDecimal(weiPerGas), coinValue).onSecond()
               : weiPerGas;
     } else if (rate.isPresent()) {
-      var destination = stream.destination().chain();
+      BigInteger destinationWei = stream.destination().chain().gasCosts().weiPerGas();
       wei =
           MessagePrice.covering(
-                  stream.source().chain().feePerGas(), destination.feePerGas(), rate.get())
+                  stream.source().chain().gasCosts().weiPerGas(), destinationWei, rate.get())
               .onFirst()
-              .max(stream.breakEvenWei(gas, rate.get(), destination.feePerGas()));
+              .max(stream.breakEvenWei(gas, rate.get(), destinationWei));
     }
     require(
-        wei.compareTo(Price.WEI_PER_GAS_MAX) <= 0,
+        wei.compareTo(stream.rules().max()) <= 0,
         (wei + " wei per gas is more than the Outbox of chain " + stream.source().id())
             + " can charge: check --coin-value and --wei-per-gas");
-    return new Price(wei, gas);
+    BigInteger least = stream.weiPerGasMin(rate);
+    require(
+        wei.compareTo(least.min(stream.price().weiPerGas())) >= 0,
+        (wei + " wei per gas on chain " + stream.source().id() + " does not cover the minimum")
+            + " transaction fees, so senders could drain the validators' accounts and block the stream:"
+            + (" give at least " + least + ", or only --coin-value"));
+    return new Price(stream.rules().roundUp(wei), gas);
   }
 }

@@ -1,13 +1,13 @@
-package dev.mallard.app.cli.admin;
+package dev.mallard.app.cli.price;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.admin.PriceChange;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.price.Coverage;
-import dev.mallard.evm.price.DeliveryTotals;
-import dev.mallard.evm.price.PriceRange;
-import dev.mallard.evm.price.PriceSchedule;
-import dev.mallard.evm.price.StreamPrice;
+import dev.mallard.family.connect.MessagePrice;
+import dev.mallard.family.price.Coverage;
+import dev.mallard.family.price.DeliveryTotals;
+import dev.mallard.family.price.PriceChange;
+import dev.mallard.family.price.PriceRange;
+import dev.mallard.family.price.PriceSchedule;
+import dev.mallard.family.price.StreamPrice;
 import dev.mallard.text.TextTable;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -64,13 +64,25 @@ final class PriceText {
 
   private void price() {
     PriceRange.Interval range = stream.bounds().range().weiPerGas();
-    lines.add(
-        ("From " + ChainText.label(stream.source().file()))
-            + (" to " + ChainText.label(stream.destination().file())));
+    lines.add(("From " + stream.source().label()) + (" to " + stream.destination().label()));
     lines.add("  price: " + stream.price().text() + ", set at " + stream.bounds().setAt());
     lines.add(
         ("  range: " + range.min() + " to " + range.max() + " wei per gas")
-            + ("; the validator sets need a messageGas of " + stream.usualMessageGas()));
+            + (stream.rules().isMessageGasFixed()
+                ? "; the messageGas is fixed"
+                : "; the validator sets need a messageGas of " + stream.usualMessageGas()));
+    if (stream.source().chain().currency().decimals() != Amounts.NATIVE_DECIMALS) {
+      String unit = stream.source().nativeUnit();
+      lines.add(
+          ("  a wei is 10^-18 "
+                  + unit
+                  + ": a message with "
+                  + MessagePrice.EXAMPLE_GAS
+                  + " gas pays about ")
+              + (MessagePrice.exampleFee(stream.price().weiPerGas(), stream.price().messageGas())
+                  + " "
+                  + unit));
+    }
     lines.add("  gas on " + destination + " now costs " + stream.gasPrice() + " wei");
     stream.notices().forEach(notice -> lines.add("  Warning: " + notice.text() + "."));
     if (stream.hasLowestPrice()) {
@@ -89,7 +101,7 @@ final class PriceText {
           ("  recent deliveries: " + measured.deliveries() + ", with " + measured.gas() + " gas")
               + ("; their messages: " + measured.messages() + ", with fees of ")
               + (Amounts.rounded(measured.feesWei()) + " ")
-              + ChainText.nativeUnit(stream.source().file()));
+              + stream.source().nativeUnit());
       TextTable table =
           new TextTable(
               List.of("", "cost on " + destination, "earned on " + source, "break-even rate", ""));
@@ -103,7 +115,7 @@ final class PriceText {
       lines.add(
           "  not counted: deliveries of only receipts or validator sets, which pay no fee: "
               + (receipts.deliveries() + ", for " + Amounts.rounded(receipts.costWei()) + " ")
-              + ChainText.nativeUnit(stream.destination().file()));
+              + stream.destination().nativeUnit());
     }
   }
 

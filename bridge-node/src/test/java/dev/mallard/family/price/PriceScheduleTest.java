@@ -1,10 +1,13 @@
-package dev.mallard.evm.price;
+package dev.mallard.family.price;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.evm.price.PriceSchedule.Stage;
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.price.PriceSchedule.Stage;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,5 +116,37 @@ final class PriceScheduleTest {
         plan(gwei(10), wanted, Stage.STARTED, true).steps().stream()
             .map(PriceSchedule.Step::price)
             .toList());
+  }
+
+  /**
+   * Returns the steps between two of Algorand's prices, which are in microALGO for a million gas.
+   */
+  private static List<Long> onAlgorand(long first, long wanted) {
+    Price present = new Price(AlgorandPrices.weiPerGas(first), GAS);
+    PriceBounds bounds =
+        new PriceBounds(new PriceRange(present, AlgorandPrices.RULES), START, Optional.of(START));
+    return PriceSchedule.plan(
+            present, bounds, Stage.STARTED, new Price(AlgorandPrices.weiPerGas(wanted), GAS), START)
+        .steps()
+        .stream()
+        .map(step -> AlgorandPrices.price(step.price().weiPerGas()))
+        .toList();
+  }
+
+  @Test
+  void algorandRoundsItsBoundsDownToWholeUnits() {
+    assertEquals(
+        List.of(1_000_009L, 500_004L, 250_002L, 200_001L, 100_000L),
+        onAlgorand(2_000_019, 100_000));
+    assertEquals(List.of(100_000L, 200_000L, 300_000L), onAlgorand(0, 300_000));
+  }
+
+  @Test
+  void microAlgosBecomeWei() {
+    assertEquals(
+        BigInteger.valueOf(2_000_000), AlgorandPrices.RULES.roundUp(BigInteger.valueOf(1_000_001)));
+    DeliveryTotals entry = DeliveryTotals.ofEntry(0, BigInteger.TEN.pow(6), 0, 0);
+    assertEquals(BigInteger.TEN.pow(18), entry.withFeesFrom(AlgorandChain.ALGO).feesWei());
+    assertEquals(entry, entry.withFeesFrom(Currency.EVM));
   }
 }

@@ -1,23 +1,24 @@
-package dev.mallard.app.cli.admin;
+package dev.mallard.app.cli.price;
 
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.app.cli.WritableChains;
-import dev.mallard.evm.admin.AdminChange;
-import dev.mallard.evm.admin.CouncilClient;
-import dev.mallard.evm.admin.PriceChange;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.price.Price;
-import dev.mallard.evm.price.PriceSchedule;
+import dev.mallard.family.Families;
 import dev.mallard.family.chain.Change;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.price.Price;
+import dev.mallard.family.price.PriceCall;
+import dev.mallard.family.price.PriceChange;
+import dev.mallard.family.price.PriceSchedule;
+import dev.mallard.family.price.StreamPrice;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,27 +28,34 @@ import java.util.Optional;
  */
 final class PriceUpdater {
   private final TransactionOptions options;
-  private final WritableChains ends;
+  private final AccountKey key;
   private final boolean isDerived;
   private final PrintWriter out;
-  private final List<TokenChanges.Step> calls = new ArrayList<>();
+  private final List<PriceJson.Call> calls = new ArrayList<>();
 
   /**
    * A change of the message price that the Outbox allows now, with the administrator's contract
    * call that makes it. It may be one of several steps, because the Outbox limits how fast the
    * price changes.
    */
-  private record DueStep(
-      PriceChange change, PriceSchedule.Step step, WritableChain end, AdminChange call) {}
+  private record DueStep(PriceChange change, PriceSchedule.Step step, PriceCall priceCall) {
+    Change call() {
+      return priceCall.change();
+    }
+
+    ChainView source() {
+      return change.stream().source().chain();
+    }
+  }
 
   /**
    * Creates an updater for one run of the command.
    *
    * @param isDerived whether the target prices are derived from the current gas prices
    */
-  PriceUpdater(TransactionOptions options, WritableChains ends, boolean isDerived) {
+  PriceUpdater(TransactionOptions options, AccountKey key, boolean isDerived) {
     this.options = options;
-    this.ends = ends;
+    this.key = key;
     this.isDerived = isDerived;
     this.out = options.progressWriter();
   }
@@ -56,7 +64,7 @@ final class PriceUpdater {
    * Returns the {@code setPrice} calls that {@link #execute} worked on, each with its resulting
    * state, for the JSON report.
    */
-  List<TokenChanges.Step> calls() {
+  List<PriceJson.Call> calls() {
     return List.copyOf(calls);
   }
 
@@ -69,8 +77,12 @@ final class PriceUpdater {
     for (PriceChange change : changes) {
       Optional<PriceSchedule.Step> step = change.dueStep();
       if (step.isPresent()) {
-        WritableChain end = ends.open(change.stream().source().file());
-        due.add(new DueStep(change, step.get(), end, change.call(end, step.get())));
+        StreamPrice stream = change.stream();
+        due.add(
+            new DueStep(
+                change,
+                step.get(),
+                stream.source().call(key, stream.destination().chain().descriptor(), step.get())));
       }
     }
     if (due.isEmpty()) {
@@ -87,15 +99,15 @@ final class PriceUpdater {
       out.println("After that block, the price can be changed.");
       return end.exitCode();
     }
-    List<TransactionPlan> plans = new ArrayList<>();
+    Map<RsmId, Plan> plans = new LinkedHashMap<>();
     boolean canParticipate = false;
     for (DueStep one : due) {
-      plans.add(isSimulable(one) ? one.call().plan() : one.end().plan(List.of()));
-      canParticipate |= !plans.getLast().steps().isEmpty() || one.call().hasRole();
+      plan(one).ifPresent(plan -> plans.put(one.source().id(), plan));
+      canParticipate |= plans.containsKey(one.source().id()) || one.call().hasRole();
     }
-    end = options.execute(plans);
-    for (int i = 0; i < due.size(); i++) {
-      report(due.get(i), !end.isDone() && !plans.get(i).steps().isEmpty());
+    end = options.execute(List.copyOf(plans.values()));
+    for (DueStep one : due) {
+      report(one, !end.isDone() && plans.containsKey(one.source().id()));
     }
     if (!canParticipate) {
       out.println("This account is neither an administrator nor a validator on a council there.");
@@ -112,12 +124,13 @@ final class PriceUpdater {
     if (!isDerived || !due.call().hasRole() || due.call().status().proposal().isPresent()) {
       return;
     }
-    List<CouncilClient.Proposal> open = due.change().openProposals();
+    List<PriceCall.Proposal> open = due.priceCall().proposals().open();
     if (!open.isEmpty()) {
       throw new IOException(
-          ("proposal " + open.getFirst().id() + " on chain " + due.end().id() + " is open: ")
+          ("proposal " + open.getFirst().id() + " on chain " + due.source().id() + " is open: ")
               + (open.getFirst().text() + ". To approve it, give its last two values with --from ")
-              + (due.end().id() + " --wei-per-gas N --message-gas N; other values make a new one"));
+              + (due.source().id()
+                  + " --wei-per-gas N --message-gas N; other values make a new one"));
     }
   }
 
@@ -127,30 +140,31 @@ final class PriceUpdater {
    * Outbox allows the change. Skips a chain on which the account is neither the administrator nor a
    * validator on the council.
    */
-  private static List<TransactionPlan> blocksOnIdleChains(List<DueStep> due) throws IOException {
-    List<TransactionPlan> plans = new ArrayList<>();
+  private static List<Plan> blocksOnIdleChains(List<DueStep> due) throws IOException {
+    List<Plan> plans = new ArrayList<>();
     for (DueStep one : due) {
       if (one.call().hasRole()) {
-        plans.add(
-            one.end()
-                .plan(List.of(ChainTime.planBlockAt(one.end().wallet(), notBeforeSeconds(one)))));
+        plans.addAll(one.priceCall().preparation());
       }
     }
     return plans;
   }
 
-  private static boolean isSimulable(DueStep due) throws IOException {
-    return ChainTime.newest(due.end().chain()).compareTo(notBeforeSeconds(due)) >= 0;
-  }
-
-  private static BigInteger notBeforeSeconds(DueStep due) {
-    return BigInteger.valueOf(due.step().notBefore().getEpochSecond());
+  /** Returns what the account can send for a step at the newest block, if anything. */
+  private Optional<Plan> plan(DueStep due) throws IOException {
+    boolean hasAccount =
+        Families.of(due.source().descriptor()).accounts().accountOf(key).isPresent();
+    if (!hasAccount
+        || due.source().now().longValueExact() < due.step().notBefore().getEpochSecond()) {
+      return Optional.empty();
+    }
+    return Optional.of(due.call().plan()).filter(plan -> !plan.descriptions().isEmpty());
   }
 
   private void report(DueStep due, boolean isOnlyPlanned) throws IOException {
-    AdminChange call = due.call();
+    Change call = due.call();
     Change.Status status = call.status();
-    String chain = ChainText.label(call.chain());
+    String chain = call.chain().label();
     String next = "";
     if (status.state() != Change.State.DONE) {
       next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
@@ -160,7 +174,7 @@ final class PriceUpdater {
               + optionsFor(due, due.change().schedule().wanted());
     }
     calls.add(
-        new TokenChanges.Step(
+        new PriceJson.Call(
             call.chain().id(),
             call.description(),
             call.chain().outbox(),
@@ -181,7 +195,10 @@ final class PriceUpdater {
   }
 
   private static String optionsFor(DueStep due, Price price) {
-    return ("--set --from " + due.end().id())
-        + (" --wei-per-gas " + price.weiPerGas() + " --message-gas " + price.messageGas());
+    return ("--set --from " + due.source().id())
+        + (" --wei-per-gas " + price.weiPerGas())
+        + (due.change().stream().rules().isMessageGasFixed()
+            ? ""
+            : " --message-gas " + price.messageGas());
   }
 }

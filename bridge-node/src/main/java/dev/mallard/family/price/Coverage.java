@@ -1,4 +1,4 @@
-package dev.mallard.evm.price;
+package dev.mallard.family.price;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,37 +1,31 @@
-package dev.mallard.evm.price;
+package dev.mallard.family.price;
 
-import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ContractViews.callView;
-import static dev.mallard.evm.client.ContractViews.isNonZero;
-
-import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.guide.Governance.Notice;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
-import org.web3j.protocol.core.methods.response.EthGasPrice;
+import java.util.Optional;
 
 /**
  * The message price of one stream, together with the cost of its recent deliveries.
  *
  * @param now the time by the source chain's clock
  * @param usualMessageGas the {@code messageGas} that the Outbox recommends for the validator sets
- *     of the two chains; the current {@code messageGas} if either set is unknown
+ *     of the two chains; the current {@code messageGas} if either set is unknown, or if it is fixed
  * @param gasPrice the destination's current gas price, in its wei
  * @param measured the totals of the recent deliveries with messages
  * @param receipts the totals of the recent deliveries without messages
  * @param hasLowestPrice whether tokens that return to their origin chain may pay the stream's
  *     lowest past price. That is so while either chain has announced a validator set replacement,
- *     if the source has contracts of version 2.1 or later
+ *     if the source has contracts of version 2.1 or later, or is on Algorand
  */
 public record StreamPrice(
-    PinnedChain source,
-    PinnedChain destination,
+    PriceView source,
+    PriceView destination,
     Instant now,
     Price price,
     PriceBounds bounds,
@@ -56,66 +50,47 @@ public record StreamPrice(
    * @param blocks how many of the destination's newest blocks are searched for deliveries
    * @throws IOException if a chain cannot be read, or the stream has no price
    */
-  public static StreamPrice read(PinnedChain source, PinnedChain destination, long blocks)
+  public static StreamPrice read(PriceView source, PriceView destination, long blocks)
       throws IOException {
-    BigInteger to = destination.number();
-    String stream = "messages from chain " + source.id() + " to chain " + destination.id();
-    PriceBounds bounds =
-        PriceBounds.read(source, to)
-            .orElseThrow(
-                () -> new IOException(stream + " have no price yet: `mallard connect` sets it"));
-    Price price =
-        new PriceHistory(source, to)
-            .currentPrice(bounds)
+    PriceView.Terms terms =
+        source
+            .terms(destination.id())
             .orElseThrow(() ->
                 new IOException(
-                    ("the price of " + stream + " was set at " + bounds.setAt())
-                        + ", and the RPC did not return that log: use one that keeps logs"));
-    RecentDeliveries recent = new RecentDeliveries(source.id(), DELIVERIES_MAX, blocks);
-    recent.update(destination);
-    Instant now = ChainTime.instant(ChainTime.now(source.chain()));
+                    ("messages from chain " + source.id() + " to chain " + destination.id())
+                        + " have no price yet: `mallard connect` sets it"));
+    PriceView.Deliveries recent = destination.deliveries(source.id(), DELIVERIES_MAX, blocks);
     return new StreamPrice(
         source,
         destination,
-        now,
-        price,
-        bounds,
-        stage(source, destination),
-        MessageGas.usual(source, to).orElse(price.messageGas()),
-        callView(source.outbox().BYTE_GAS()).longValueExact(),
-        gasPrice(destination),
-        FeeShare.of(source.version(), destination.version()),
-        recent.withMessages(),
+        terms.now(),
+        terms.price(),
+        terms.bounds(),
+        terms.stage(),
+        terms.usualMessageGas(),
+        terms.byteGas(),
+        destination.gasPrice(),
+        source.share().towards(destination.share()),
+        recent.withMessages().withFeesFrom(source.chain().currency()),
         recent.withoutMessages(),
-        FeeShare.isAfterVersion20(source.version())
-            && (isAnnounced(source, destination) || isAnnounced(destination, source)),
-        new PriceNotices().read(source, destination.id(), now));
+        source.hasExitPrice()
+            && (source.isAnnounced(destination.id()) || destination.isAnnounced(source.id())),
+        terms.notices());
   }
 
-  private static PriceSchedule.Stage stage(PinnedChain source, PinnedChain destination)
-      throws IOException {
-    if (source.sentTo(destination) > 0) {
-      return PriceSchedule.Stage.STARTED;
-    }
-    boolean isBound =
-        source.version().has(NOTICE)
-            && isNonZero(callView(source.outbox().bridge()))
-            && !source.peer(destination.number()).equals(BridgeAddress.ZERO);
-    return isBound ? PriceSchedule.Stage.BOUND : PriceSchedule.Stage.UNBOUND;
+  public PriceRules rules() {
+    return bounds.range().rules();
   }
 
-  private static boolean isAnnounced(PinnedChain deployment, PinnedChain remote)
-      throws IOException {
-    return deployment.version().has(NOTICE)
-        && callView(deployment.outbox().replacementOf(remote.number())).component1().signum() != 0;
-  }
-
-  private static BigInteger gasPrice(PinnedChain deployment) throws IOException {
-    EthGasPrice response = deployment.chain().web3j().ethGasPrice().send();
-    if (response.hasError() || response.getResult() == null) {
-      throw new IOException("chain " + deployment.id() + " did not return its gas price");
-    }
-    return response.getGasPrice();
+  /**
+   * Returns the lowest price that covers both chains' minimum transaction fees. Without an exchange
+   * rate, the destination's minimum only rules out a price of zero.
+   */
+  public BigInteger weiPerGasMin(Optional<BigDecimal> rate) throws IOException {
+    BigInteger here = source.chain().gasCosts().weiPerGasMin();
+    BigInteger there = destination.chain().gasCosts().weiPerGasMin();
+    return rate.map(known -> MessagePrice.covering(here, there, known).onFirst())
+        .orElse(here.max(there.min(BigInteger.ONE)));
   }
 
   /** Compares the fees that the recent deliveries earned with their actual cost. */

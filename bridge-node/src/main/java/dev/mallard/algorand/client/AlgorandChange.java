@@ -1,7 +1,5 @@
-package dev.mallard.algorand.token;
+package dev.mallard.algorand.client;
 
-import dev.mallard.algorand.client.AlgorandPlan;
-import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Change;
@@ -12,21 +10,20 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A call to Algorand's TokenBridge. There is no council, so it is either open or done.
+ * A call to one of the bridge's applications. There is no council, so it is either open or done.
  *
  * @param needsAdmin whether only the administrator may make it
  */
-record TokenCall(
-    AlgorandTokenView view, AlgorandWallet wallet, AlgorandPlan.Step step, boolean needsAdmin)
+public record AlgorandChange(
+    AlgorandChain deployment,
+    BridgeAddress target,
+    AlgorandWallet wallet,
+    AlgorandPlan.Step step,
+    boolean needsAdmin)
     implements Change {
   @Override
   public ChainDescriptor chain() {
-    return view.file();
-  }
-
-  @Override
-  public BridgeAddress target() {
-    return view.bridge();
+    return deployment.file();
   }
 
   @Override
@@ -73,10 +70,10 @@ record TokenCall(
   }
 
   private Address admin() throws IOException {
-    return view.chain().reader().globals().admin();
+    return deployment.reader().globals().admin();
   }
 
   private Plan planOf(List<AlgorandPlan.Step> steps) {
-    return new AlgorandPlan(view.id().toString(), wallet, steps);
+    return new AlgorandPlan(deployment.id().toString(), wallet, steps);
   }
 }

@@ -1,0 +1,169 @@
+package dev.mallard.algorand.price;
+
+import dev.mallard.algorand.account.AlgorandAccounts;
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChange;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.connect.AlgorandPrices;
+import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.price.FeeShare;
+import dev.mallard.family.price.Price;
+import dev.mallard.family.price.PriceBounds;
+import dev.mallard.family.price.PriceCall;
+import dev.mallard.family.price.PriceRange;
+import dev.mallard.family.price.PriceSchedule;
+import dev.mallard.family.price.PriceView;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** An Algorand deployment's prices in wei per gas, and the call that changes them. */
+public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) implements PriceView {
+  /** The Outbox's {@code BYTE_GAS}. */
+  private static final long BYTE_GAS = 100;
+
+  /** The call, and two calls that add budget for a move of the range. */
+  private static final int TRANSACTIONS = 3;
+
+  /** Algod has no index of logs, and keeps this many blocks unless it is archival. */
+  private static final long BLOCKS_MAX = 1_000;
+
+  public static PriceView of(ChainView view) {
+    return new AlgorandPriceView(view, ((AlgorandView) view).chain());
+  }
+
+  @Override
+  public String nativeUnit() {
+    return AlgorandChain.ALGO.label();
+  }
+
+  @Override
+  public Optional<PriceView.Terms> terms(RsmId destination) throws IOException {
+    Optional<StreamBox> stream = stream(destination);
+    Instant now = Instant.ofEpochSecond(chain.now().longValueExact());
+    return stream.map(box -> termsOf(box, now));
+  }
+
+  private static PriceView.Terms termsOf(StreamBox box, Instant now) {
+    long quietSince =
+        Math.max(box.priceCentreMovedAt(), Math.max(box.disturbedUntil(), box.pausedUntil()));
+    Price centre = new Price(AlgorandPrices.weiPerGas(box.priceCentre()), box.messageGas());
+    PriceSchedule.Stage whileEmpty =
+        box.hasTokens() ? PriceSchedule.Stage.BOUND : PriceSchedule.Stage.UNBOUND;
+    return new PriceView.Terms(
+        now,
+        new Price(AlgorandPrices.weiPerGas(box.price()), box.messageGas()),
+        new PriceBounds(
+            new PriceRange(centre, AlgorandPrices.RULES),
+            Instant.ofEpochSecond(box.priceSetAt()),
+            Optional.of(Instant.ofEpochSecond(quietSince))),
+        box.count() == 0 ? whileEmpty : PriceSchedule.Stage.STARTED,
+        box.messageGas(),
+        BYTE_GAS,
+        List.of());
+  }
+
+  @Override
+  public FeeShare share() {
+    return FeeShare.MOST;
+  }
+
+  @Override
+  public boolean hasExitPrice() {
+    return true;
+  }
+
+  @Override
+  public boolean isAnnounced(RsmId remote) throws IOException {
+    return stream(remote).filter(StreamBox::isAnnounced).isPresent();
+  }
+
+  @Override
+  public BigInteger gasPrice() throws IOException {
+    return chain.gasCosts().weiPerGasMin();
+  }
+
+  @Override
+  public PriceView.Deliveries deliveries(RsmId source, int deliveriesMax, long blocks)
+      throws IOException {
+    DeliveryMeter meter = new DeliveryMeter(source, gasPrice(), deliveriesMax);
+    Set<Address> validators = validatorAccounts();
+    long last = deployment.algod().status().lastRound();
+    long first =
+        Math.max(deployment.file().deploymentBlock(), last - Math.min(blocks, BLOCKS_MAX) + 1);
+    for (long round = last; round >= first && !meter.isFull(); round--) {
+      try {
+        meter.addOlderBlock(
+            InboxCall.in(deployment.algod().block(round), deployment.apps(), validators));
+      } catch (AlgodException.NotFound pruned) {
+        break;
+      } catch (IllegalArgumentException malformed) {
+        throw new IOException(
+            "round " + round + " of chain " + id() + " has a malformed call", malformed);
+      }
+    }
+    return meter.totals();
+  }
+
+  /** The bounds already include every disturbance. */
+  @Override
+  public boolean isMoveRefused(RsmId destination, PriceSchedule.Step step) {
+    return false;
+  }
+
+  @Override
+  public PriceCall call(AccountKey key, ChainDescriptor destination, PriceSchedule.Step step)
+      throws IOException {
+    AlgorandWallet wallet = deployment.wallet(key);
+    long price = AlgorandPrices.price(step.price().weiPerGas());
+    String description =
+        ("set the price of messages to "
+                + destination.label()
+                + " to "
+                + AlgorandAccounts.algo(price)
+                + " for a million gas")
+            + (step.movesRange() ? ", which moves the price range: notices restart" : "");
+    Transaction call =
+        deployment.apps().outbox().setPrice(wallet.signer(), destination.id(), price);
+    AlgorandPlan.Check isDone =
+        () -> stream(destination.id()).filter(box -> box.price() == price).isPresent();
+    long cost = TRANSACTIONS * deployment.algod().transactionParams().minFee();
+    AlgorandPlan.Step send =
+        new AlgorandPlan.Step(
+            description, cost, isDone, () -> wallet.execute(deployment.apps(), List.of(call)));
+    return new PriceCall(
+        new AlgorandChange(
+            deployment, deployment.file().outbox(), wallet, send, /* needsAdmin= */ true),
+        List.of(),
+        List::of);
+  }
+
+  /** Other accounts could distort the result with needlessly expensive deliveries. */
+  private Set<Address> validatorAccounts() throws IOException {
+    return chain.validatorSet(chain.epoch()).map(NamedTable::table).stream()
+        .flatMap(table -> IntStream.range(0, table.size()).mapToObj(table::keyOf))
+        .map(BridgeKeyAccount::address)
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<StreamBox> stream(RsmId destination) throws IOException {
+    return deployment.reader().stream(destination).map(BridgeReader.At::value);
+  }
+}

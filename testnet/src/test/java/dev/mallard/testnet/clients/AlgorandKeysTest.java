@@ -1,0 +1,102 @@
+package dev.mallard.testnet.clients;
+
+import static dev.mallard.testnet.clients.ManualBridge.EVM;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.family.Families;
+import dev.mallard.keys.AlgorandMnemonic;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.Ed25519Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes32;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs commands with imported mnemonics and rekeyed accounts, on a dev-mode algod and anvil. */
+@Tag("clients")
+final class AlgorandKeysTest extends ManualBridgeTestBase {
+  private static final long ALGO = 1_000_000;
+  private static final Ed25519Key KEY =
+      AlgorandMnemonic.parse(
+          "question vicious half afford object treat virus plug filter sample leave shrimp senior nut"
+              + " trick ready track sunny where insect lake wire breeze able vacuum");
+  private static final Address OWN =
+      Address.parse("6OOEJKF63FETWLRWZMGQXNFUE4UDFGHIS665H6L4RFTCCCBHEHZALXDB6A");
+  private static final String AS_OWN = " --key ./own.json --yes";
+  private static final Address RECIPIENT = new Address(Bytes32.repeat((byte) 7));
+  private static final String SEND =
+      "key send " + RECIPIENT + " --amount 1 --chain ./algorand.toml";
+
+  @BeforeEach
+  void writeKeystore() throws IOException {
+    Path password = Files.writeString(temp.resolve("own.password"), "open sesame");
+    Files.writeString(
+        temp.resolve("own.json"),
+        BridgeKeystore.encrypt(KEY, password, 1 << 4, new SecureRandom()));
+    algod.fund(OWN, 100 * ALGO);
+  }
+
+  private void rekey(Signer account, Address authorizer) throws IOException {
+    new GroupPlanner(algod.client(), account)
+        .execute(List.of(Transaction.pay(account, account.address(), 0).withRekeyTo(authorizer)));
+  }
+
+  @Test
+  void aMnemonicPaysOnlyOnAlgorandAndUntilItIsRekeyed() throws IOException {
+    String show = "key show ./own.json --chain ./algorand.toml";
+    cli.expect(0, show + " --chain ./evm.toml", "100 ALGO", "does not exist on chain " + EVM);
+    cli.expect(0, SEND + AS_OWN, OWN.toString());
+    Address escrow = bridge.algorand.tokens().client().address();
+    cli.expect(1, SEND + " " + escrow + AS_OWN, "would be lost");
+
+    String hex = FolderCli.key(1).address().toHex();
+    String onEvm = "key send " + hex + " --amount 1 --chain ./evm.toml";
+    String asRekeyed = bridge.asAdmin + " --account " + OWN;
+    cli.expect(1, onEvm + AS_OWN, "Ed25519");
+    cli.expect(1, onEvm + asRekeyed, "--account names an Algorand account");
+    cli.expect(2, onEvm + bridge.asAdmin + " --account " + hex, "the family evm has none");
+    cli.expect(1, SEND + asRekeyed + " --dry-run", "is not rekeyed");
+
+    rekey(AlgorandWallet.signerOf(KEY), bridge.admin.address());
+    cli.expect(1, SEND + AS_OWN, "was rekeyed to " + bridge.admin.address());
+    cli.expect(0, show, "was rekeyed to " + bridge.admin.address());
+    cli.expect(0, SEND + asRekeyed);
+    assertEquals(2 * ALGO, algod.client().account(RECIPIENT).amount());
+    assertEquals(98 * ALGO - 3_000, algod.client().account(OWN).amount());
+
+    String deploy = "deploy --chain-id 7 --out ./7.toml --rpc " + bridge.algorand.file().rpc();
+    cli.expect(0, deploy + asRekeyed, OWN.toString());
+    AlgorandChainFile deployed = (AlgorandChainFile) Families.read(temp.resolve("7.toml"));
+    assertEquals(OWN, AlgorandChain.connect(deployed).reader().globals().admin());
+  }
+
+  @Test
+  void anAdministratorRekeyedToAMnemonicActsOnItsSide() throws IOException {
+    rekey(bridge.admin, OWN);
+    String asRekeyed = AS_OWN + " --account " + bridge.admin.address();
+    cli.expect(1, "pause --at 4160" + bridge.asAdmin, "was rekeyed to " + OWN);
+    cli.expect(1, "pause" + AS_OWN, "the guardian of chain 4160 is " + bridge.admin.address());
+
+    cli.expect(
+        0,
+        "price --set --coin-value 0.01 --wei-per-gas 300000000000" + asRekeyed,
+        "Still to do on chain " + EVM);
+    assertEquals(300_000, bridge.algorand.reader().stream(EVM).orElseThrow().value().price());
+    cli.expect(0, "pause" + asRekeyed, "is paused until", "Not paused for chain 4160");
+    cli.expect(0, "resume" + asRekeyed, "is not paused");
+    cli.expect(0, "council call Outbox.announceReplacement " + EVM + " --at 4160" + asRekeyed);
+    cli.expect(0, "price --from 4160", "transfers pay the lowest price");
+  }
+}

@@ -1,0 +1,149 @@
+package dev.mallard.testnet.clients;
+
+import static dev.mallard.testnet.clients.ManualBridge.EVM;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.algorand.connect.AlgorandView;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.stake.BridgeAddress;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs pause, resume, price and validator fees on both sides of a dev-mode algod and anvil. */
+@Tag("clients")
+final class AlgorandOperationsTest extends ManualBridgeTestBase {
+  private static final BigInteger WEI_PER_MICRO_ALGO = BigInteger.TEN.pow(12);
+  private static final BridgeAddress VALIDATOR = FolderCli.key(0).address();
+
+  private StreamBox stream() throws IOException {
+    return bridge.algorand.reader().stream(EVM).orElseThrow().value();
+  }
+
+  private long balance() throws IOException {
+    return algod.client().account(bridge.admin.address()).amount();
+  }
+
+  private String set(long price) {
+    return "price --set --from 4160 --wei-per-gas " + price + "000000" + bridge.asAdmin;
+  }
+
+  private JsonObject direction(String options) {
+    return new JsonObject(cli.expect(0, "price --json --from " + options))
+        .getJsonArray("directions")
+        .getJsonObject(0);
+  }
+
+  @Test
+  void aPauseStopsTransfersAndTheNextMustWait() throws IOException {
+    ManualTokens tokens = new ManualTokens(bridge);
+    AlgorandWallet user = tokens.fund(1);
+    cli.expect(0, "pause --dry-run" + bridge.asAdmin, "pause all traffic");
+    cli.expect(0, "pause --contract Inbox" + bridge.asAdmin, "--contract skips it");
+    assertEquals(0, stream().pausedUntil());
+
+    for (int run = 0; run < 2; run++) {
+      cli.expect(0, "pause" + bridge.asAdmin, "is paused until", "is paused for chain 4160");
+    }
+    IOException refused =
+        assertThrows(IOException.class, () -> tokens.sendToEvm(user, 0, 1, VALIDATOR));
+    assertTrue(refused.toString().contains("paused"), refused::toString);
+    cli.expect(1, "resume" + cli.keyOptions(1), "Not resumed for chain " + EVM);
+    cli.expect(0, "resume" + bridge.asAdmin, "is not paused.", "is not paused for chain 4160");
+    tokens.sendToEvm(user, 0, 1, VALIDATOR);
+
+    String pause = "pause --at 4160" + bridge.asAdmin;
+    cli.expect(1, pause + " --with 5", "not connected to chain 5");
+    Instant allowed = Instant.ofEpochSecond(stream().pausedUntil()).plus(Duration.ofHours(9));
+    cli.expect(1, pause, "before " + allowed);
+    bridge.advanceTime(Duration.ofHours(9));
+    cli.expect(0, pause, "is paused until");
+    bridge.advanceTime(Duration.ofDays(7));
+    cli.expect(0, "resume" + bridge.asAdmin, "There is no pause to end on chain 4160");
+  }
+
+  @Test
+  void theOutboxAcceptsEachStepOfASchedule() throws IOException {
+    cli.expect(2, set(99_999), "give at least 100000000000");
+    cli.expect(2, set(1_000_000_000_001L), "more than the Outbox");
+    cli.expect(2, set(300_000) + " --message-gas 700000", "has fixed it at 600000");
+    cli.expect(2, "price --wei-per-gas 0 --from " + EVM, "minimum transaction fees");
+    cli.expect(0, set(2_000_019), "1 step", "2.000019 ALGO for a million gas");
+
+    var _ = new ManualTokens(bridge);
+    for (long expected : List.of(1_000_009L, 500_004L)) {
+      cli.expect(0, set(100_000), "when step 2 is due");
+      assertEquals(expected, stream().price());
+    }
+    // The pause sends the first entry, and postpones a move of the range.
+    cli.expect(0, "pause --at 4160" + bridge.asAdmin);
+    for (long expected : List.of(250_002L, 200_001L, 100_000L)) {
+      JsonObject step =
+          direction("4160 --wei-per-gas 100000000000")
+              .getJsonObject("schedule")
+              .getJsonArray("steps")
+              .getJsonObject(0);
+      long due = Instant.parse(step.getString("notBefore")).getEpochSecond();
+      algod.advanceTime(
+          Duration.ofSeconds(due - new AlgorandView(bridge.algorand).now().longValueExact() - 1));
+      cli.expect(1, set(100_000), "no step is possible now");
+      assertThrows(
+          IOException.class,
+          () -> bridge.run(List.of(bridge.apps.outbox().setPrice(bridge.admin, EVM, expected))));
+      algod.advanceTime(Duration.ofSeconds(1));
+      cli.expect(0, set(100_000));
+      assertEquals(expected, stream().price());
+    }
+    assertEquals(1_000_009, stream().priceCentre());
+    cli.expect(0, set(100_000), "Nothing to change");
+  }
+
+  @Test
+  void measuresDeliveriesAndClaimsTheirFeesOnBothSides() throws IOException {
+    cli.expect(0, "price ./evm.toml ./algorand.toml --coin-value 10 --set" + bridge.asAdmin);
+    assertEquals(
+        "20000000000", direction(EVM.toString()).getJsonObject("price").getString("weiPerGas"));
+    ManualTokens tokens = new ManualTokens(bridge);
+    AlgorandWallet user = tokens.fund(1);
+    tokens.sendToEvm(user, 0, 1_000_000, VALIDATOR);
+    BigInteger fee = BigInteger.valueOf(stream().held());
+    tokens.sendToAlgorand(1, BridgeAddress.ZERO, BigInteger.TEN.pow(18), user.address());
+    long before = balance();
+    bridge.deliverToAlgorand();
+    BigInteger cost = BigInteger.valueOf(before - balance());
+    bridge.deliverToEvm();
+    bridge.deliverToAlgorand();
+
+    JsonObject toEvm = direction("4160");
+    assertEquals(
+        fee.multiply(WEI_PER_MICRO_ALGO).toString(),
+        toEvm.getJsonObject("measured").getString("feesWei"));
+    JsonObject toAlgorand = direction(EVM.toString());
+    assertEquals(
+        cost.multiply(WEI_PER_MICRO_ALGO).toString(),
+        toAlgorand.getJsonObject("measured").getString("costWei"));
+    for (JsonObject each : List.of(toEvm, toAlgorand)) {
+      assertEquals(
+          each.getJsonObject("past").getString("earnedWei"),
+          each.getJsonObject("current").getString("earnedWei"));
+    }
+
+    String fees = "validator fees --bridge-key " + VALIDATOR.toHex();
+    before = balance();
+    System.out.println(cli.expect(0, "price --coin-value 0.1"));
+    cli.expect(
+        0,
+        fees + " --claim" + cli.keyOptions(1),
+        "account on chain 4160.",
+        "account on chain " + EVM + ".");
+    assertEquals(fee.longValueExact(), balance() - before);
+  }
+}
