@@ -93,7 +93,7 @@ public final class BridgeKeystore {
     }
     try {
       String json = TextFile.decode(TextFile.bytes(keystore, FILE_BYTES_MAX)).orElseThrow();
-      WalletFile file = ObjectMapperFactory.getObjectMapper().readValue(json, WalletFile.class);
+      WalletFile file = parse(json);
       WalletFile.Crypto crypto = file.getCrypto();
       KeyType type = KeyType.ofCipher(crypto.getCipher());
       if (file.getVersion() != 3) {
@@ -115,6 +115,15 @@ public final class BridgeKeystore {
     } catch (RuntimeException | GeneralSecurityException e) {
       throw new IOException(
           "keystore " + keystore + " is not a Web3 keystore file (version 3 JSON)", e);
+    }
+  }
+
+  /** Drops the parser's error, which quotes the file: it may hold a mnemonic or a plain key. */
+  private static WalletFile parse(String json) {
+    try {
+      return ObjectMapperFactory.getObjectMapper().readValue(json, WalletFile.class);
+    } catch (RuntimeException quoting) {
+      throw new IllegalArgumentException("not the JSON of a keystore");
     }
   }
 

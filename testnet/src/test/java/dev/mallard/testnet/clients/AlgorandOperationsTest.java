@@ -136,9 +136,10 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
           each.getJsonObject("current").getString("earnedWei"));
     }
 
+    cli.expect(0, "price --coin-value 0.1", "pays about 0.14 ALGO", "the price covers deliveries");
+
     String fees = "validator fees --bridge-key " + VALIDATOR.toHex();
     before = balance();
-    System.out.println(cli.expect(0, "price --coin-value 0.1"));
     cli.expect(
         0,
         fees + " --claim" + cli.keyOptions(1),
