@@ -1,6 +1,7 @@
 package dev.mallard.algorand;
 
 import dev.mallard.algorand.account.AlgorandAccounts;
+import dev.mallard.algorand.audit.AlgorandAuditedChain;
 import dev.mallard.algorand.check.AlgorandChecks;
 import dev.mallard.algorand.claim.AlgorandClaims;
 import dev.mallard.algorand.client.AlgorandChain;
@@ -23,6 +24,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.family.Family;
 import dev.mallard.family.account.Accounts;
+import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
 import dev.mallard.family.claim.Claims;
@@ -125,6 +127,11 @@ public final class AlgorandFamily implements Family {
   @Override
   public Prices prices() {
     return AlgorandPriceView::of;
+  }
+
+  @Override
+  public Audits audits() {
+    return AlgorandAuditedChain::open;
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.mallard.config.TomlFields;
 import dev.mallard.evm.account.EvmAccounts;
 import dev.mallard.evm.admin.EvmPauses;
 import dev.mallard.evm.admin.EvmPriceView;
+import dev.mallard.evm.audit.EvmAuditedChain;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.EvmChecks;
 import dev.mallard.evm.claim.EvmClaims;
@@ -20,6 +21,7 @@ import dev.mallard.evm.token.EvmTokenView;
 import dev.mallard.evm.validator.EvmValidators;
 import dev.mallard.family.Family;
 import dev.mallard.family.account.Accounts;
+import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
@@ -124,6 +126,11 @@ public final class EvmFamily implements Family {
   @Override
   public Prices prices() {
     return EvmPriceView::read;
+  }
+
+  @Override
+  public Audits audits() {
+    return EvmAuditedChain::open;
   }
 
   @Override

@@ -2,11 +2,13 @@ package dev.mallard.family;
 
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
+import dev.mallard.family.audit.AuditedChain;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.claim.ClaimChains;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +62,11 @@ public final class Families {
             .map(file -> new ClaimChains.Member(file, of(file).claims(), of(file).messages()))
             .toList(),
         payer);
+  }
+
+  /** Opens a chain of any family for an audit of its connection with another. */
+  public static AuditedChain audited(ChainDescriptor chain, RsmId remote) throws IOException {
+    return of(chain).audits().open(chain, remote);
   }
 
   /** Reads a chain file of any family. */

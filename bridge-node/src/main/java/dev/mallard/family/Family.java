@@ -4,6 +4,7 @@ import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.family.account.Accounts;
+import dev.mallard.family.audit.Audits;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.check.Checks;
@@ -79,6 +80,9 @@ public interface Family {
 
   /** Returns the operations for reading and changing the price of messages. */
   Prices prices();
+
+  /** Returns the operations for auditing a connection. */
+  Audits audits();
 
   /** Returns the operations for replacing a remote validator set after notice. */
   Replacements replacements();

@@ -157,7 +157,7 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
   }
 
   /** Returns a route's limit at a block's time in seconds. */
-  static RateLimit limitAt(RouteBox route, long time) {
+  public static RateLimit limitAt(RouteBox route, long time) {
     BigInteger refilled =
         route.perSecond().multiply(BigInteger.valueOf(Math.max(0, time - route.since())));
     BigInteger used = route.used().subtract(refilled).max(BigInteger.ZERO);
@@ -179,7 +179,8 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
             .orElse(List.of("it does not exist, or its manager has destroyed it"));
   }
 
-  static List<String> issuerWarnings(Asset asset, Address escrow) {
+  /** Describes the powers that an asset's issuer has over the escrow account. */
+  public static List<String> issuerWarnings(Asset asset, Address escrow) {
     List<String> warnings = new ArrayList<>();
     asset
         .clawback()

@@ -1,6 +1,5 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import java.io.IOException;
@@ -26,29 +25,13 @@ public final class ChainPairParameters extends CommandSupport {
    * or {@code --dir}.
    */
   public List<ChainDescriptor> descriptors(BridgeOptions bridge) throws IOException {
-    requireOneSource(bridge);
-    return requirePair(
-        files.isEmpty()
-            ? bridge.descriptors()
-            : List.of(Families.read(files.getFirst()), Families.read(files.getLast())));
-  }
-
-  private void requireOneSource(BridgeOptions bridge) {
     require(
         files.isEmpty() || (files.size() == 2 && !bridge.isChosen()),
         "name two files, or use only --chain or --dir");
-  }
-
-  /** Returns {@link #descriptors} for a command that supports only EVM chains. */
-  public List<ChainFile> chains(BridgeOptions bridge) throws IOException {
-    requireOneSource(bridge);
-    return requirePair(
+    List<ChainDescriptor> chains =
         files.isEmpty()
-            ? bridge.chains()
-            : List.of(ChainFile.read(files.getFirst()), ChainFile.read(files.getLast())));
-  }
-
-  private <T extends ChainDescriptor> List<T> requirePair(List<T> chains) {
+            ? bridge.descriptors()
+            : List.of(Families.read(files.getFirst()), Families.read(files.getLast()));
     require(chains.size() == 2, "there are " + chains.size() + " chains: name two files");
     require(
         !chains.getFirst().id().equals(chains.getLast().id()),

@@ -9,14 +9,17 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.tx.Contract;
@@ -38,15 +41,16 @@ final class BridgeHistory {
 
   /**
    * The entry indexes of the incoming receipts that the application on this chain failed to handle,
-   * and that have not been retried successfully.
+   * and that have not been retried successfully. Each maps to the index of the message that it
+   * answers.
    */
-  final Set<Long> refusedAnswers = new TreeSet<>();
+  final Map<Long, Long> refusedAnswers = new TreeMap<>();
 
   /**
    * The claims that were opened on this chain for the audited connection. Each is identified by the
-   * hash, in hex, of the incoming entry that caused it.
+   * hash of the incoming entry that caused it, and maps to its latest subject.
    */
-  final Set<String> claims = new LinkedHashSet<>();
+  final Map<Hash32, Hash32> claims = new LinkedHashMap<>();
 
   /**
    * The payout cancellations that the Outbox deferred instead of reporting them to the other chain
@@ -87,12 +91,12 @@ final class BridgeHistory {
       if (answer.handled) {
         refusedAnswers.remove(answer.entry.longValue());
       } else {
-        refusedAnswers.add(answer.entry.longValue());
+        refusedAnswers.put(answer.entry.longValue(), answer.index.longValue());
       }
     }
     if (pinned.version().has(CLAIMS)) {
       for (Log log : logs(pinned, pinned.outbox(), Outbox.CLAIMOPENED_EVENT, other)) {
-        claims.add(log.getTopics().get(2));
+        claims.put(Hash32.fromHex(log.getTopics().get(2)), Hash32.fromHex(log.getData()));
       }
     }
     if (pinned.version().has(DEFERRED_CANCELLATIONS)) {

@@ -1,26 +1,20 @@
 package dev.mallard.evm.audit;
 
-import static dev.mallard.evm.client.ContractViews.callView;
-
 import dev.mallard.bundle.BundleHeaderHash;
 import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.recovery.DeliveryCalldata;
 import dev.mallard.family.audit.StreamFault;
+import dev.mallard.family.audit.StreamState.Certified;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.protocol.core.methods.response.Transaction;
-import org.web3j.utils.Numeric;
 
 /**
  * Checks that the source chain still has the block from which a stream's last delivery came.
@@ -30,7 +24,7 @@ import org.web3j.utils.Numeric;
  * the hashes. That detects a reorg that kept the entries and their accumulator, at this block or
  * any earlier one.
  */
-record CertifiedBlock(PinnedChain source, PinnedChain destination) {
+record CertifiedBlock(PinnedChain source, BigInteger destination) {
   /** The maximum number of entries in a bundle ([OUT-3]). */
   private static final int BUNDLE_ENTRIES_MAX = 64;
 
@@ -41,27 +35,14 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
    */
   private static final int EPOCHS_MAX = 1_024;
 
-  /** The fields of a certificate that identify a bundle. */
-  private record Certified(long epoch, long sequence, Hash32 header) {}
-
   /**
    * Returns a fault if the source block that the stream's last delivery was certified for has been
    * replaced. Returns empty if the block is unchanged, or if no delivered certificate identifies a
    * block. The caller must have checked that the Inbox's entries match the Outbox's.
    *
-   * @throws IOException if a chain cannot be read, or an RPC lacks the logs or the transaction
+   * @throws IOException if a chain cannot be read, or an RPC lacks the logs
    */
-  Optional<StreamFault> fault() throws IOException {
-    var inbox = callView(destination.inbox().stream(source.number()));
-    long count = inbox.component1().longValueExact();
-    if (count == 0) {
-      return Optional.empty();
-    }
-    Log delivery = lastDelivery();
-    if (!Arrays.equals(Inbox.getDeliveredEventFromLog(delivery).acc, inbox.component4())) {
-      return Optional.empty(); // A rewind has undone the last delivery ([EPOCH-9]).
-    }
-    Certified certified = certificateOf(delivery);
+  Optional<StreamFault> fault(long count, Certified certified) throws IOException {
     if (certified.header().equals(Hash32.ZERO)) {
       return Optional.empty(); // The Inbox allows a zero hash, which identifies no block.
     }
@@ -72,34 +53,6 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
         : Optional.of(StreamFault.ofBlock(last.stream(), count, last.block()));
   }
 
-  private Log lastDelivery() throws IOException {
-    return destination
-        .events(destination.inbox(), Inbox.DELIVERED_EVENT, source.number())
-        .newest(log -> log.getBlockNumber().longValueExact() <= destination.block())
-        .orElseThrow(() -> missing(destination, "the log of the last delivery"));
-  }
-
-  /**
-   * Reads a delivery's certificate from its transaction's call data, because the Inbox neither
-   * stores nor logs the header hash.
-   */
-  private Certified certificateOf(Log delivery) throws IOException {
-    String hash = delivery.getTransactionHash();
-    Transaction transaction =
-        destination.chain().web3j().ethGetTransactionByHash(hash).send().getResult();
-    if (transaction == null
-        || transaction.getInput() == null
-        || !destination.file().inbox().toHex().equalsIgnoreCase(transaction.getTo())) {
-      throw missing(destination, "a direct call of the Inbox for delivery " + hash);
-    }
-    DeliveryCalldata call =
-        new DeliveryCalldata(Numeric.hexStringToByteArray(transaction.getInput()));
-    return new Certified(
-        call.epoch().longValue(),
-        Inbox.getDeliveredEventFromLog(delivery).sequence.longValue(),
-        Hash32.of(call.header()));
-  }
-
   /**
    * Returns entry {@code index} and the entries before it that could be in the same bundle (same
    * block, within the bundle size limit), newest first. The list ends with one more entry, if there
@@ -108,7 +61,7 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
   private List<Sent> entriesBackFrom(long index) throws IOException {
     List<Sent> entries = new ArrayList<>();
     Optional<Sent> oldest =
-        new SentSearch(source, destination.number())
+        new SentSearch(source, destination)
             .newest(sent -> {
               if (sent.entry().index() != index - entries.size()) {
                 return false;
@@ -157,7 +110,7 @@ record CertifiedBlock(PinnedChain source, PinnedChain destination) {
     return false;
   }
 
-  private static IOException missing(PinnedChain chain, String description) {
+  static IOException missing(PinnedChain chain, String description) {
     return new IOException("the RPC of chain " + chain.id() + " did not return " + description);
   }
 }

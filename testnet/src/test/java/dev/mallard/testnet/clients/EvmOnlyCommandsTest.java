@@ -91,7 +91,8 @@ final class EvmOnlyCommandsTest {
 
   @Test
   void auditSaysThatNothingWasAudited() {
-    new FolderCli(temp).expect(69, "audit", "nothing was audited", REFUSAL);
+    new FolderCli(temp)
+        .expect(69, "audit ./9.toml ./1.toml", "nothing was audited", unusedPort.getAuthority());
   }
 
   @Test

@@ -180,30 +180,35 @@ final class ManualBridge {
    * Delivers Algorand's new entries, each with a certificate of the epoch that the Inbox trusts.
    */
   void deliverToEvm() throws IOException {
-    WritableChain chain = evmChain();
     long count = algorand.reader().stream(EVM).orElseThrow().value().count();
     for (long index = evm.executed().size() + 1L; index <= count; index++) {
-      var state = callView(chain.inbox().stream(BigInteger.valueOf(ALGORAND.value())));
       OutboxEntry entry =
           new EventSearch(algorand)
               .sent(new MessageId(TO_EVM, index), Optional.empty(), (_, sent) -> sent.entry())
               .found()
               .orElseThrow();
-      Delivery delivery =
-          certify(
-              algorand.file(),
-              chain.file(),
-              entry,
-              Hash32.of(state.component4()),
-              state.component3().longValueExact());
-      chain
-          .chain()
-          .transact(
-              chain.wallet(),
-              chain.file().inbox().toHex(),
-              BigInteger.ZERO,
-              InboxCalls.deliver(delivery));
+      deliverToEvm(entry);
     }
+  }
+
+  /** Certifies and delivers an entry, whether or not Algorand has sent it. */
+  void deliverToEvm(OutboxEntry entry) throws IOException {
+    WritableChain chain = evmChain();
+    var state = callView(chain.inbox().stream(BigInteger.valueOf(ALGORAND.value())));
+    Delivery delivery =
+        certify(
+            algorand.file(),
+            chain.file(),
+            entry,
+            Hash32.of(state.component4()),
+            state.component3().longValueExact());
+    chain
+        .chain()
+        .transact(
+            chain.wallet(),
+            chain.file().inbox().toHex(),
+            BigInteger.ZERO,
+            InboxCalls.deliver(delivery));
   }
 
   /** Has Algorand accept and execute the EVM chain's new entries. */

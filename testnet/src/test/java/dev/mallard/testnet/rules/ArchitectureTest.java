@@ -277,6 +277,7 @@ final class ArchitectureTest {
         .resideInAnyPackage(
             "dev.mallard.family..",
             "dev.mallard.setup..",
+            "dev.mallard.app.cli.audit",
             "dev.mallard.app.cli.check",
             "dev.mallard.app.cli.node",
             "dev.mallard.app.cli.price",

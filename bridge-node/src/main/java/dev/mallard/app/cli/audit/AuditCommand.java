@@ -8,9 +8,10 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
-import dev.mallard.evm.audit.Audit;
-import dev.mallard.evm.audit.AuditReport;
-import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.Families;
+import dev.mallard.family.audit.Audit;
+import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
       "Needs no key and no bridge node; it trusts the RPC in each file.",
       "A stream that a node of --node or --config reports as halted for a reorg is a mismatch.",
       "A missing rate limit, and escrow above the slashable stake, are warnings.",
-      "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read."
+      "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read, or a check needs pruned blocks."
     })
 public final class AuditCommand extends BaseCommand {
   @Mixin private ChainPairParameters files = new ChainPairParameters();
@@ -62,14 +63,14 @@ public final class AuditCommand extends BaseCommand {
     AuditReport report;
     List<RsmId> chainsWithoutStatus;
     try {
-      List<ChainFile> chains = files.chains(bridge);
-      ChainFile first = chains.getFirst();
-      ChainFile second = chains.getLast();
+      List<ChainDescriptor> chains = files.descriptors(bridge);
+      ChainDescriptor first = chains.getFirst();
+      ChainDescriptor second = chains.getLast();
       StreamId stream = new StreamId(first.id(), second.id());
       Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
       HaltReports halts = HaltReports.read(nodes, folder, first, second);
       report =
-          Audit.run(first, second, Optional.ofNullable(coinValue))
+          Audit.run(Families::audited, first, second, Optional.ofNullable(coinValue))
               .with(halts.reorgs(), halts.warnings());
       chainsWithoutStatus =
           Stream.of(stream, stream.reverse())
@@ -82,6 +83,9 @@ public final class AuditCommand extends BaseCommand {
     }
     AuditText.lines(report, chainsWithoutStatus).forEach(json::printText);
     json.print(AuditJson.of(report, chainsWithoutStatus));
-    return report.mismatches().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    if (!report.mismatches().isEmpty()) {
+      return ExitCode.FAILED;
+    }
+    return report.isOk() ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }
 }

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli.audit;
 
 import dev.mallard.api.json.GovernanceJson;
-import dev.mallard.evm.audit.AuditReport;
-import dev.mallard.evm.audit.Exposure;
+import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.audit.Exposure;
 import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.RsmId;
@@ -18,6 +18,7 @@ import java.util.Optional;
 public record AuditJson(
     boolean ok,
     List<String> mismatches,
+    List<String> unverified,
     List<String> warnings,
     List<Chain> chains,
     List<StreamProgress> streams,
@@ -38,7 +39,8 @@ public record AuditJson(
       Optional<Instant> remoteSetExpiresAt,
       List<AuditReport.Roles> roles,
       List<GovernanceJson.Notice> notices,
-      ValidatorSource validatorSource) {}
+      ValidatorSource validatorSource,
+      Optional<Long> freeSlots) {}
 
   /**
    * Where the validators get their weight.
@@ -53,12 +55,14 @@ public record AuditJson(
       AuditReport.Origin origin,
       AuditReport.Wrapped wrapped,
       Map<AuditReport.InFlight, BigInteger> inFlight,
-      BigInteger difference) {}
+      BigInteger difference,
+      BigInteger shortfall) {}
 
   public static AuditJson of(AuditReport report, List<RsmId> chainsWithoutStatus) {
     return new AuditJson(
-        report.mismatches().isEmpty(),
+        report.isOk(),
         report.mismatches(),
+        report.unverified(),
         report.warnings(),
         report.chains().stream().map(AuditJson::chain).toList(),
         report.streams(),
@@ -84,7 +88,8 @@ public record AuditJson(
         new ValidatorSource(
             chain.validatorSource().coverage().source().label(),
             chain.validatorSource().coverage().share(),
-            chain.validatorSource().trust()));
+            chain.validatorSource().trust()),
+        chain.freeSlots());
   }
 
   private static Token token(AuditReport.Token token) {
@@ -98,6 +103,7 @@ public record AuditJson(
         token.origin(),
         token.wrapped(),
         inFlight,
-        token.difference());
+        token.difference(),
+        token.origin().shortfall());
   }
 }

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli.audit;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.audit.AuditReport;
-import dev.mallard.evm.audit.AuditReport.InFlight;
-import dev.mallard.evm.audit.AuditReport.Token;
+import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.audit.AuditReport.InFlight;
+import dev.mallard.family.audit.AuditReport.Token;
 import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.guide.Governance;
@@ -63,10 +63,16 @@ final class AuditText {
             .remoteSetExpiry()
             .map(end -> "  trusts the other chain's validator set until " + end)
             .orElse("  has no validator set of the other chain"));
+    chain.freeSlots().ifPresent(slots -> lines.add("  free slots for delayed payouts: " + slots));
     TextTable table = new TextTable(List.of("contract", "administrator", "guardian"));
     for (AuditReport.Roles roles : chain.roles()) {
-      String admin = account(roles.admin()) + (roles.isCouncil() ? " (council)" : "");
-      table.row(roles.contract(), admin, account(roles.guardian()));
+      String admin =
+          account(roles.admin(), roles.display().map(AuditReport.Roles.Display::admin))
+              + (roles.isCouncil() ? " (council)" : "");
+      table.row(
+          roles.contract(),
+          admin,
+          account(roles.guardian(), roles.display().map(AuditReport.Roles.Display::guardian)));
     }
     table.lines().forEach(line -> lines.add("  " + line));
     List<String> pending =
@@ -80,18 +86,21 @@ final class AuditText {
     lines.add("");
   }
 
-  private static String account(BridgeAddress address) {
-    return address.equals(BridgeAddress.ZERO) ? "none" : address.toHex();
+  private static String account(BridgeAddress address, Optional<String> display) {
+    return address.equals(BridgeAddress.ZERO) ? "none" : display.orElseGet(address::toHex);
   }
 
   private void streams(List<StreamProgress> streams) {
     TextTable table = new TextTable(List.of("stream", "sent", "executed", "accumulator"));
     for (StreamProgress stream : streams) {
+      String otherwise = stream.isCompared() ? "DIFFERS" : "not compared";
       table.row(
           stream.source() + " to " + stream.destination(),
           stream.sent(),
-          stream.executed(),
-          stream.isGenuine() ? "matches" : "DIFFERS");
+          stream.pending() == 0
+              ? stream.executed()
+              : stream.executed() + " (" + stream.pending() + " pending)",
+          stream.isGenuine() ? "matches" : otherwise);
     }
     lines.addAll(table.lines());
     lines.add("");
@@ -100,14 +109,18 @@ final class AuditText {
   private void token(Token token) {
     AuditReport.Origin origin = token.origin();
     String address =
-        origin.address().equals(BridgeAddress.ZERO) ? "native token" : origin.address().toHex();
+        origin.address().equals(BridgeAddress.ZERO)
+            ? "native token"
+            : origin.asset().map(id -> "asset " + id).orElseGet(origin.address()::toHex);
     TextTable table =
         new TextTable(
             List.of(token.symbol() + " of chain " + origin.chain() + " (" + address + ")", ""));
     table.row("  escrow", token.format(origin.escrow()));
     rowUnlessZero(table, token, "void payouts, which return to escrow", origin.voidPayouts());
     table.row(
-        "  wrapped supply on chain " + token.wrapped().chain(),
+        "  wrapped supply on chain "
+            + token.wrapped().chain()
+            + token.wrapped().asset().map(id -> " (asset " + id + ")").orElse(""),
         token.format(token.wrapped().supply()));
     for (InFlight kind : InFlight.values()) {
       rowUnlessZero(table, token, name(kind), token.inFlight(kind));
@@ -116,6 +129,7 @@ final class AuditText {
     table.row("  held by the TokenBridge", token.format(origin.balance()));
     rowUnlessZero(table, token, "of which for delayed payouts", origin.delayed());
     rowUnlessZero(table, token, "of which in escrow for other chains", origin.otherEscrow());
+    rowUnlessZero(table, token, "shortfall", origin.shortfall());
     lines.addAll(table.lines());
     limit(token, origin.chain(), origin.limit());
     limit(token, token.wrapped().chain(), token.wrapped().limit());
@@ -162,10 +176,29 @@ final class AuditText {
 
   private void verdict(AuditReport report) {
     report.warnings().forEach(warning -> lines.add("Warning: " + warning + "."));
+    report.unverified().forEach(open -> lines.add("UNVERIFIED: " + open + "."));
     report.mismatches().forEach(mismatch -> lines.add("MISMATCH: " + mismatch + "."));
-    lines.add(
-        report.mismatches().isEmpty()
-            ? "Verdict: every token is fully backed, and both streams are genuine."
-            : "Verdict: the audit failed. Send nothing over this bridge until that is explained.");
+    lines.add("Verdict: " + conclusion(report) + ".");
+  }
+
+  private static String conclusion(AuditReport report) {
+    if (report.isOk()) {
+      return "every token is fully backed, and both streams are genuine";
+    }
+    if (report.mismatches().isEmpty()) {
+      return "none. No mismatch was found, but the audit is incomplete";
+    }
+    List<String> seized =
+        report.tokens().stream()
+            .filter(token ->
+                token.origin().issuerAction().isPresent()
+                    && token.origin().shortfall().signum() > 0)
+            .map(Token::symbol)
+            .toList();
+    return seized.size() == report.mismatches().size() && report.unverified().isEmpty()
+        ? "the audit failed for "
+            + String.join(", ", seized)
+            + ". Every other token is fully backed, and both streams are genuine"
+        : "the audit failed. Send nothing over this bridge until that is explained";
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli.audit;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.audit.Exposure;
+import dev.mallard.family.audit.Exposure;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.BridgeAddress;
 import java.util.ArrayList;

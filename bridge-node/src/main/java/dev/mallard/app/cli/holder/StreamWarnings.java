@@ -2,9 +2,10 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.HaltReports;
 import dev.mallard.chain.Printable;
-import dev.mallard.evm.audit.StreamCheck;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.transfer.OverdueCheck;
+import dev.mallard.family.Families;
+import dev.mallard.family.audit.StreamCheck;
 import dev.mallard.family.audit.StreamFault;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
@@ -76,8 +77,8 @@ final class StreamWarnings {
     Checks checks =
         new Checks(
             () -> OverdueCheck.run(source, destination),
-            () -> StreamCheck.run(source, destination),
-            () -> StreamCheck.run(destination, source));
+            () -> StreamCheck.run(Families::audited, source, destination),
+            () -> StreamCheck.run(Families::audited, destination, source));
     StreamId outgoing = new StreamId(source.id(), destination.id());
     return new StreamWarnings(outgoing, isDeposit, CHAINS_TIMEOUT).collect(checks, halts);
   }

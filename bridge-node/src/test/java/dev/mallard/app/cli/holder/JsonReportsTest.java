@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.api.json.Json;
 import dev.mallard.app.cli.audit.AuditJson;
 import dev.mallard.client.MessageLifecycle;
-import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.guide.EscrowCover;
@@ -52,19 +52,30 @@ final class JsonReportsTest {
             TEN,
             Optional.of(TWO),
             Optional.empty(),
-            List.of(new AuditReport.Roles("Inbox", ACCOUNT, true, ACCOUNT)),
+            List.of(new AuditReport.Roles("Inbox", ACCOUNT, true, ACCOUNT, Optional.empty())),
             new Governance("2.0", List.of()),
             new AuditReport.ValidatorSource(
                 new StakeCoverage(
                     StakeSource.SONIC_SFC, Optional.of(new StakeCoverage.Amounts(TWO, TEN))),
-                Optional.of("owner")));
+                Optional.of("owner")),
+            Optional.empty());
     AuditReport.Token token =
         new AuditReport.Token(
             "T",
             6,
             new AuditReport.Origin(
-                A, ACCOUNT, TEN, ZERO, ONE, TWO, TEN, Optional.of(new RateLimit(TEN, ONE, TWO))),
-            new AuditReport.Wrapped(B, Optional.of(ACCOUNT), TWO, Optional.empty()),
+                A,
+                ACCOUNT,
+                Optional.empty(),
+                TEN,
+                ZERO,
+                ONE,
+                TWO,
+                TEN,
+                Optional.of(new RateLimit(TEN, ONE, TWO)),
+                Optional.empty()),
+            new AuditReport.Wrapped(
+                B, Optional.of(ACCOUNT), Optional.empty(), TWO, Optional.empty()),
             Map.of(AuditReport.InFlight.REFUNDS, ONE));
     EscrowCover cover =
         new EscrowCover(
@@ -74,23 +85,24 @@ final class JsonReportsTest {
             EscrowCover.Basis.STAKING_MODULE,
             Optional.of(ZERO),
             Optional.empty());
-    List<StreamProgress> streams = List.of(new StreamProgress(A, B, 5, 4, true));
+    List<StreamProgress> streams = List.of(new StreamProgress(A, B, 5, 4, 0, true, true));
     assertJson(
         """
-        {'ok': false, 'mismatches': ['m'], 'warnings': [],
+        {'ok': false, 'mismatches': ['m'], 'unverified': [], 'warnings': [],
          'chains': [{'chain': 1, 'block': 7, 'blockAt': '1970-01-01T00:00:00Z',
            'contractsVersion': '2.0', 'epoch': 3, 'validators': 4, 'stake': '10', 'stakeFloor': '2',
            'roles': [{'contract': 'Inbox', 'admin': '@', 'isCouncil': true, 'guardian': '@'}],
            'notices': [],
            'validatorSource': {'source': 'sonic_sfc', 'coverage': 0.2000, 'trust': 'owner'}}],
-         'streams': [{'source': 1, 'destination': 2, 'sent': 5, 'executed': 4, 'isGenuine': true}],
+         'streams': [{'source': 1, 'destination': 2, 'sent': 5, 'executed': 4, 'pending': 0,
+           'isGenuine': true, 'isCompared': true}],
          'tokens': [{'symbol': 'T', 'decimals': 6,
            'origin': {'chain': 1, 'address': '@', 'escrow': '10', 'voidPayouts': '0', 'delayed': '1',
              'otherEscrow': '2', 'balance': '10',
              'limit': {'capacity': '10', 'perSecond': '1', 'room': '2'}},
            'wrapped': {'chain': 2, 'address': '@', 'supply': '2'},
            'inFlight': {'transfers': '0', 'refunds': '1', 'retries': '0', 'delayed': '0', 'claims': '0'},
-           'difference': '7'}],
+           'difference': '7', 'shortfall': '3'}],
          'chainsWithoutNodeStatus': [2],
          'missingLimits': [{'symbol': 'T', 'origin': 1, 'address': '@', 'from': 1, 'to': 2}],
          'connections': [{'chain': 1, 'remote': 2,
@@ -99,7 +111,13 @@ final class JsonReportsTest {
         """,
         AuditJson.of(
             new AuditReport(
-                List.of(chain), streams, List.of(token), List.of(cover), List.of("m"), List.of()),
+                List.of(chain),
+                streams,
+                List.of(token),
+                List.of(cover),
+                List.of("m"),
+                List.of(),
+                List.of()),
             List.of(B)));
   }
 

@@ -307,7 +307,7 @@ public final class Algod {
     return fee;
   }
 
-  private static String parameter(Bytes bytes) {
+  static String parameter(Bytes bytes) {
     return URLEncoder.encode("b64:" + bytes.toBase64String(), StandardCharsets.UTF_8);
   }
 

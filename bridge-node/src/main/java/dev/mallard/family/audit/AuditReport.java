@@ -1,8 +1,6 @@
-package dev.mallard.evm.audit;
+package dev.mallard.family.audit;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.family.audit.StreamFault;
-import dev.mallard.family.audit.StreamProgress;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;
@@ -17,11 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The solvency and governance of one connection. Amounts are in each token's smallest unit.
+ * The solvency and governance of one connection. Amounts are in each token's smallest unit on its
+ * origin chain.
  *
  * @param covers the escrow on each chain, compared with the stake that can be slashed for it
  * @param mismatches one sentence for each inconsistency; empty if the bridge is solvent and its
  *     streams are genuine
+ * @param unverified one sentence for each check that could not be decided, or for what it needs
  * @param warnings weaknesses of the deployment that are not inconsistencies
  */
 public record AuditReport(
@@ -30,6 +30,7 @@ public record AuditReport(
     List<Token> tokens,
     List<EscrowCover> covers,
     List<String> mismatches,
+    List<String> unverified,
     List<String> warnings) {
   public AuditReport {
     chains = List.copyOf(chains);
@@ -37,7 +38,13 @@ public record AuditReport(
     tokens = List.copyOf(tokens);
     covers = List.copyOf(covers);
     mismatches = List.copyOf(mismatches);
+    unverified = List.copyOf(unverified);
     warnings = List.copyOf(warnings);
+  }
+
+  /** Returns whether every check was decided, and none found a mismatch. */
+  public boolean isOk() {
+    return mismatches.isEmpty() && unverified.isEmpty();
   }
 
   /**
@@ -51,16 +58,19 @@ public record AuditReport(
         tokens,
         covers,
         Stream.concat(mismatches.stream(), faults.stream().map(StreamFault::text)).toList(),
+        unverified,
         Stream.concat(warnings.stream(), moreWarnings.stream()).toList());
   }
 
   /**
    * The state of one chain of the connection at the audited block.
    *
-   * @param stake the current validator set's stake, in wei; from version 2 on without slashed stake
+   * @param stake the current validator set's stake, in 10^-18 native tokens; from version 2 on
+   *     without slashed stake
    * @param stakeFloor the stake below which no epoch starts; empty in version 1
    * @param remoteSetExpiry when the Inbox stops trusting the remote validator set; empty if it has
    *     none
+   * @param freeSlots how many more arrivals can be delayed, on a chain that bounds them ([AVM-8])
    */
   public record Chain(
       RsmId id,
@@ -73,7 +83,8 @@ public record AuditReport(
       Optional<Instant> remoteSetExpiry,
       List<Roles> roles,
       Governance governance,
-      ValidatorSource validatorSource) {
+      ValidatorSource validatorSource,
+      Optional<Long> freeSlots) {
     public Chain {
       roles = List.copyOf(roles);
     }
@@ -90,7 +101,14 @@ public record AuditReport(
    * The administrator and the guardian of a contract. An address is zero if that role has ended.
    */
   public record Roles(
-      String contract, BridgeAddress admin, boolean isCouncil, BridgeAddress guardian) {}
+      String contract,
+      BridgeAddress admin,
+      boolean isCouncil,
+      BridgeAddress guardian,
+      Optional<Display> display) {
+    /** The two accounts in the notation of a chain that does not write them in hex. */
+    public record Display(String admin, String guardian) {}
+  }
 
   /**
    * The kinds of amounts in flight: amounts that are locked in escrow on the origin chain, but do
@@ -102,7 +120,8 @@ public record AuditReport(
     /** Refunds of failed transfers that have not yet reached the sender's chain. */
     REFUNDS,
     /**
-     * Refunds whose execution failed on the sender's chain, and which its Inbox keeps for a retry.
+     * Refunds whose execution failed on the sender's chain, or found too little escrow, and which
+     * are kept for a retry.
      */
     RETRIES,
     /** Delayed payouts of the wrapped token, which are not minted yet. */
@@ -115,6 +134,7 @@ public record AuditReport(
    * The balances of a token on its origin chain.
    *
    * @param address the token's address; zero for the native token
+   * @param asset its id, on a chain that numbers its tokens
    * @param escrow the amount held for the other chain of this connection
    * @param voidPayouts the amount of delayed payouts that will never be paid because of a rewind;
    *     it returns to the escrow when they are cancelled
@@ -122,19 +142,28 @@ public record AuditReport(
    *     the escrow but not yet paid
    * @param otherEscrow the amount held for third chains
    * @param balance the TokenBridge's balance; zero if the token does not report it
+   * @param issuerAction what the issuer has done to that balance, if the chain shows it
    */
   public record Origin(
       RsmId chain,
       BridgeAddress address,
+      Optional<String> asset,
       BigInteger escrow,
       BigInteger voidPayouts,
       BigInteger delayed,
       BigInteger otherEscrow,
       BigInteger balance,
-      Optional<RateLimit> limit) {
+      Optional<RateLimit> limit,
+      Optional<TokenAccounts.IssuerAction> issuerAction) {
     /** Returns the minimum balance that the TokenBridge must hold. */
     public BigInteger owed() {
       return escrow.add(voidPayouts).add(delayed).add(otherEscrow);
+    }
+
+    /** Returns how much of what it owes the TokenBridge cannot pay. */
+    public BigInteger shortfall() {
+      boolean isFrozen = issuerAction.equals(Optional.of(TokenAccounts.IssuerAction.FROZEN));
+      return isFrozen ? owed() : owed().subtract(balance).max(BigInteger.ZERO);
     }
   }
 
@@ -144,14 +173,18 @@ public record AuditReport(
    * @param address the wrapped token's address; empty if none is registered
    */
   public record Wrapped(
-      RsmId chain, Optional<BridgeAddress> address, BigInteger supply, Optional<RateLimit> limit) {}
+      RsmId chain,
+      Optional<BridgeAddress> address,
+      Optional<String> asset,
+      BigInteger supply,
+      Optional<RateLimit> limit) {}
 
   /**
    * The balance sheet of one token on a connection: its escrow on the origin chain, its wrapped
    * supply on the other chain, and the amounts in flight between them.
    *
    * @param symbol the wrapped token's symbol, or the origin address if there is no wrapped token
-   * @param decimals the wrapped token's decimals, or 0 if there is no wrapped token
+   * @param decimals the decimals of all amounts, or 0 if there is no wrapped token
    * @param inFlight the amounts in flight by kind; an absent kind is zero
    */
   public record Token(

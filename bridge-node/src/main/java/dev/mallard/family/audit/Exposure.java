@@ -1,9 +1,9 @@
-package dev.mallard.evm.audit;
+package dev.mallard.family.audit;
 
 import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.audit.AuditReport.Token;
-import dev.mallard.evm.client.EscrowCoverReader;
-import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.family.audit.AuditReport.Token;
+import dev.mallard.family.escrow.EscrowCovers;
+import dev.mallard.family.escrow.StakeView;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.EscrowCover.Holding;
 import dev.mallard.stake.BridgeAddress;
@@ -64,7 +64,7 @@ public final class Exposure {
    * remote validators would lose by forging a payout from that escrow.
    */
   static EscrowCover cover(
-      PinnedChain local, PinnedChain remote, List<Token> tokens, Optional<BigDecimal> rate)
+      StakeView local, StakeView remote, List<Token> tokens, Optional<BigDecimal> rate)
       throws IOException {
     List<Holding> escrow =
         tokens.stream()
@@ -74,9 +74,10 @@ public final class Exposure {
                     token.origin().address(),
                     token.symbol(),
                     token.decimals(),
-                    token.origin().escrow()))
+                    token.origin().escrow(),
+                    token.origin().asset()))
             .toList();
-    return new EscrowCoverReader(local, remote).read(escrow, rate);
+    return new EscrowCovers(local, remote).read(escrow, rate);
   }
 
   /**

@@ -1,0 +1,249 @@
+package dev.mallard.algorand.audit;
+
+import dev.mallard.algorand.audit.Reserves.Reserve;
+import dev.mallard.algorand.token.AlgorandTokenView;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.token.TransferBox.State;
+import dev.mallard.family.audit.OpenItem;
+import dev.mallard.family.audit.TokenAccounts;
+import dev.mallard.family.audit.TokenAccounts.Escrow;
+import dev.mallard.family.audit.TokenAccounts.IssuerAction;
+import dev.mallard.family.audit.TokenAccounts.Payout;
+import dev.mallard.family.audit.TokenAccounts.Supply;
+import dev.mallard.family.audit.TokenEntry;
+import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/** The accounts of Algorand's TokenBridge after one round ([AVM-6], [AVM-7], [AVM-8]). */
+final class AlgorandTokenAccounts implements TokenAccounts {
+  private final TokenBoxes boxes;
+  private final Reserves reserves;
+  private final AlgorandStreams streams;
+  private final Instant time;
+  private final RsmId local;
+  private final RsmId remote;
+  private final List<TokenEntry.Transfer> transfers = new ArrayList<>();
+  private final Set<Hash32> refundable = new HashSet<>();
+  private final Map<Hash32, Hash32> refundsByCause = new HashMap<>();
+
+  AlgorandTokenAccounts(TokenBoxes boxes, Reserves reserves, AlgorandStreams streams, Instant time)
+      throws IOException {
+    this.boxes = boxes;
+    this.reserves = reserves;
+    this.streams = streams;
+    this.time = time;
+    this.local = streams.outgoing().source();
+    this.remote = streams.outgoing().destination();
+    for (TransferBox sent :
+        Stream.concat(boxes.transfers().stream(), boxes.payouts().stream()).toList()) {
+      if (sent.chain().equals(remote) && sent.state() != State.DELAYED_ARRIVAL) {
+        Hash32 refund = idOf(sent.index(), sent.payloadHash());
+        transfers.add(
+            new TokenEntry.Transfer(sent.index(), sent.entryHash(), refund, boxes.amountOf(sent)));
+        if (sent.state() == State.SENT) {
+          refundable.add(refund);
+          refundsByCause.put(sent.cause(), refund);
+        }
+      }
+    }
+  }
+
+  @Override
+  public BridgeAddress bridge() {
+    return ShortAddresses.ofApplication(reserves.bridge().id());
+  }
+
+  @Override
+  public Set<BridgeAddress> originTokens() {
+    return boxes.registered(local, remote);
+  }
+
+  @Override
+  public Set<BridgeAddress> wrappedTokens() {
+    return boxes.registered(remote, remote);
+  }
+
+  @Override
+  public Escrow escrow(BridgeAddress token) throws IOException {
+    Origin origin = new Origin(local, token);
+    Optional<String> id =
+        AlgorandTokenView.assetOf(token).stream().mapToObj(Long::toString).findFirst();
+    TokenBox box = boxes.token(origin).orElse(null);
+    if (box == null) {
+      BigInteger none = BigInteger.ZERO;
+      return new Escrow(id, none, none, none, Optional.empty(), Optional.empty(), List.of());
+    }
+    Reserve reserve = reserves.of(origin, box);
+    BigInteger amount =
+        boxes.route(origin, remote).map(RouteBox::available).orElse(BigInteger.ZERO);
+    return new Escrow(
+        id,
+        amount,
+        boxes.totalEscrow(origin).subtract(amount),
+        reserve.balance(),
+        limit(origin, box),
+        box.asset() == 0 ? Optional.empty() : issuerAction(box, reserve),
+        reserve
+            .asset()
+            .map(asset -> AlgorandTokenView.issuerWarnings(asset, reserves.bridge().address()))
+            .orElse(List.of()));
+  }
+
+  private static Optional<IssuerAction> issuerAction(TokenBox box, Reserve reserve) {
+    if (reserve.asset().isEmpty()) {
+      return Optional.of(IssuerAction.DESTROYED);
+    }
+    if (reserve.isFrozen()) {
+      return Optional.of(IssuerAction.FROZEN);
+    }
+    return reserve.balance().compareTo(box.required()) < 0
+        ? Optional.of(IssuerAction.CLAWED_BACK)
+        : Optional.empty();
+  }
+
+  /** Units that a holder has sent to the application without a call still count as issued. */
+  @Override
+  public Optional<Supply> supply(BridgeAddress token) throws IOException {
+    Origin origin = new Origin(remote, token);
+    TokenBox box = boxes.token(origin).orElse(null);
+    if (box == null) {
+      return Optional.empty();
+    }
+    Reserve reserve = reserves.of(origin, box);
+    Asset asset =
+        reserve
+            .asset()
+            .orElseThrow(
+                () -> new IOException("algod did not return the wrapped asset " + box.asset()));
+    List<String> controllers = new ArrayList<>();
+    asset.manager().ifPresent(role -> controllers.add("the manager " + role));
+    asset.freeze().ifPresent(role -> controllers.add("the freeze address " + role));
+    asset.clawback().ifPresent(role -> controllers.add("the clawback address " + role));
+    BigInteger issued = asset.total().subtract(reserve.balance().min(box.required()));
+    return Optional.of(
+        new Supply(
+            ShortAddresses.ofApplication(box.asset()),
+            Optional.of(Long.toString(box.asset())),
+            TokenMetadata.sanitize(asset.symbol()),
+            asset.decimals() + box.droppedDecimals(),
+            issued.multiply(box.scale()),
+            limit(origin, box),
+            controllers));
+  }
+
+  private Optional<RateLimit> limit(Origin origin, TokenBox box) {
+    BigInteger scale = box.scale();
+    return boxes
+        .route(origin, remote)
+        .filter(route -> route.capacity().signum() != 0)
+        .map(route -> AlgorandTokenView.limitAt(route, time.getEpochSecond()))
+        .map(limit ->
+            new RateLimit(
+                limit.capacity().multiply(scale),
+                limit.perSecond().multiply(scale),
+                limit.room().multiply(scale)));
+  }
+
+  @Override
+  public List<Payout> delayedPayouts() throws IOException {
+    List<Payout> payouts = new ArrayList<>();
+    for (TransferBox payout : boxes.payouts()) {
+      if (payout.state() != State.UNFUNDED_REFUND) {
+        payouts.add(
+            new Payout(
+                ShortAddresses.ofApplication(payout.asset()),
+                boxes.amountOf(payout).units(),
+                payout.chain().equals(remote),
+                Optional.empty()));
+      }
+    }
+    return payouts;
+  }
+
+  @Override
+  public List<OpenItem> openItems() throws IOException {
+    List<OpenItem> items = new ArrayList<>(streams.overflowed());
+    boxes.kept().forEach(hash -> items.add(new OpenItem.KeptEntry(hash)));
+    for (TransferBox payout : boxes.payouts()) {
+      if (payout.state() == State.UNFUNDED_REFUND && payout.chain().equals(remote)) {
+        items.add(new OpenItem.UnfundedRefund(boxes.amountOf(payout)));
+      }
+    }
+    return items;
+  }
+
+  @Override
+  public List<TokenEntry.Transfer> recordedTransfers() {
+    return List.copyOf(transfers);
+  }
+
+  @Override
+  public Hash32 refundId(long index, Bytes payload) {
+    return idOf(index, PayloadHash.SHA_256.digest(payload));
+  }
+
+  @Override
+  public Optional<Hash32> refundCausedBy(Hash32 entry) {
+    return Optional.ofNullable(refundsByCause.get(entry));
+  }
+
+  @Override
+  public boolean checksRefunds() {
+    return true;
+  }
+
+  @Override
+  public boolean isRefundable(Hash32 refund) {
+    return refundable.contains(refund);
+  }
+
+  @Override
+  public boolean isKept(OutboxEntry answer) {
+    return boxes
+        .kept()
+        .contains(new KeccakAccumulator().entryHash(streams.outgoing().reverse(), answer));
+  }
+
+  /** Algorand's Inbox cannot be rewound. */
+  @Override
+  public long voidUntil() {
+    return 0;
+  }
+
+  @Override
+  public boolean isVoid(Hash32 entry) {
+    return false;
+  }
+
+  /** Joins the two values by which the application matches an answer with a record. */
+  private static Hash32 idOf(long index, Hash32 payloadHash) {
+    return PayloadHash.SHA_256.digest(
+        Bytes.concatenate(
+            Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(index).array()),
+            Bytes.wrap(payloadHash.toBytes())));
+  }
+}

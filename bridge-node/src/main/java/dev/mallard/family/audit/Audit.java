@@ -1,0 +1,113 @@
+package dev.mallard.family.audit;
+
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.Comparison;
+import dev.mallard.family.connect.Finding;
+import dev.mallard.guide.EscrowCover;
+import dev.mallard.guide.StakeCoverage;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Audits the connection between two chains. It sends no transaction, and trusts both RPC endpoints.
+ */
+public final class Audit {
+  private static final int ATTEMPTS_MAX = 3;
+
+  private final Findings findings = new Findings();
+  private final Optional<BigDecimal> coinValue;
+
+  private Audit(Optional<BigDecimal> coinValue) {
+    this.coinValue = coinValue;
+  }
+
+  /**
+   * Runs the audit, and repeats it if a reorg interrupts it, for at most {@link #ATTEMPTS_MAX}
+   * attempts.
+   *
+   * @param coinValue the value of one native token of the first chain in native tokens of the
+   *     second, if the user gave it
+   * @throws IOException if a chain cannot be read, a chain file does not match its chain, or every
+   *     attempt is interrupted
+   */
+  public static AuditReport run(
+      Audits audits, ChainDescriptor first, ChainDescriptor second, Optional<BigDecimal> coinValue)
+      throws IOException {
+    try (AuditedChain a = audits.open(first, second.id());
+        AuditedChain b = audits.open(second, first.id())) {
+      Comparison.requireNoError(a.view().checkDeployment());
+      Comparison.requireNoError(b.view().checkDeployment());
+      for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        Optional<AuditReport> report = new Audit(coinValue).attempt(a, b);
+        if (report.isPresent()) {
+          return report.get();
+        }
+      }
+      throw new IOException("a reorg interrupted each of " + ATTEMPTS_MAX + " attempts");
+    }
+  }
+
+  /** Runs the audit once; returns empty if a reorg has replaced a block that was read. */
+  private Optional<AuditReport> attempt(AuditedChain a, AuditedChain b) throws IOException {
+    a.prepare();
+    b.prepare();
+    ConsistentCut cut = ConsistentCut.of(a, b);
+    List<AuditReport.Chain> chains = List.of(cut.first().summary(), cut.second().summary());
+    for (AuditReport.Chain chain : chains) {
+      StakeCoverage coverage = chain.validatorSource().coverage();
+      if (coverage.isBelowTwoThirds()) {
+        findings
+            .warnings()
+            .add("chain " + chain.id() + ": " + coverage.describe() + ", less than two thirds");
+      }
+      if (chain.freeSlots().equals(Optional.of(0L))) {
+        findings
+            .warnings()
+            .add(
+                "chain "
+                    + chain.id()
+                    + " has no free slot for a delayed payout, so transfers above a rate limit are refunded: see `mallard token slots`");
+      }
+    }
+    Solvency solvency = Solvency.check(cut, findings);
+    List<EscrowCover> covers = addExposure(cut, solvency.tokens());
+    Comparison.compareBindings(a.view(), b.view()).forEach(this::addFinding);
+    if (!a.isCanonical() || !b.isCanonical()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new AuditReport(
+            chains,
+            solvency.streams(),
+            solvency.tokens(),
+            covers,
+            findings.mismatches(),
+            findings.unverified(),
+            findings.warnings()));
+  }
+
+  private List<EscrowCover> addExposure(ConsistentCut cut, List<AuditReport.Token> tokens)
+      throws IOException {
+    Optional<BigDecimal> inverse =
+        coinValue.map(rate -> BigDecimal.ONE.divide(rate, MathContext.DECIMAL128));
+    List<EscrowCover> covers =
+        List.of(
+            Exposure.cover(cut.first().stakes(), cut.second().stakes(), tokens, coinValue),
+            Exposure.cover(cut.second().stakes(), cut.first().stakes(), tokens, inverse));
+    Exposure.missingLimits(tokens).forEach(missing -> findings.warnings().add(missing.warning()));
+    covers.forEach(cover -> Exposure.warning(cover).ifPresent(findings.warnings()::add));
+    return covers;
+  }
+
+  private void addFinding(Finding finding) {
+    String text = finding.part() + ": " + finding.detail();
+    switch (finding.severity()) {
+      case OK -> {}
+      case WARNING, INCOMPLETE -> findings.warnings().add(text);
+      case ERROR -> findings.mismatches().add(text + "; " + finding.remedy());
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.mallard.family.audit;
+
+import dev.mallard.family.audit.AuditedChain.Snapshot;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.math.BigInteger;
+import java.time.Duration;
+
+/**
+ * One block of each chain, such that neither chain has executed an entry that the other has not yet
+ * sent. Such a pair may not exist after a forgery, after a reorg of finalized blocks, or if an RPC
+ * has stopped following its chain. In those cases the record holds the newest block of the chain
+ * that lacks the sent entries, and the condition does not hold.
+ */
+record ConsistentCut(Snapshot first, Snapshot second) {
+  private static final int ROUNDS_MAX = 8;
+
+  /**
+   * How many times the source's RPC is polled for an entry that the destination has already
+   * executed, before concluding that the source never sent it.
+   */
+  private static final int POLLS_MAX = 20;
+
+  private static final Duration POLL = Duration.ofMillis(250);
+
+  /**
+   * Finds a consistent pair of blocks, starting from the newest ones. A chain is moved to a newer
+   * block only if the other chain has executed more of its entries than it shows as sent.
+   */
+  static ConsistentCut of(AuditedChain first, AuditedChain second) throws IOException {
+    AuditedChain[] chains = {first, second};
+    Snapshot[] sides = {first.snapshot(), second.snapshot()};
+    boolean[] isStuck = {false, false};
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+      boolean hasMoved = false;
+      for (int side = 0; side < 2; side++) {
+        BigInteger needed = sides[1 - side].streams().accepted().count();
+        if (!isStuck[side] && isBehind(sides[side].streams(), needed)) {
+          var _ = catchUp(chains[side], needed);
+          sides[side] = chains[side].snapshot();
+          isStuck[side] = isBehind(sides[side].streams(), needed);
+          hasMoved = true;
+        }
+      }
+      if (!hasMoved) {
+        return new ConsistentCut(sides[0], sides[1]);
+      }
+    }
+    throw new IOException(
+        "could not get a consistent snapshot of the two chains, because both kept advancing: try"
+            + " again");
+  }
+
+  /**
+   * Returns the source's streams at its newest block, after waiting up to five seconds for its
+   * Outbox to show at least {@code needed} entries sent to the destination. After that time the
+   * result may show fewer.
+   */
+  static StreamState catchUp(AuditedChain source, BigInteger needed) throws IOException {
+    StreamState newest = source.streams();
+    for (int poll = 0; poll < POLLS_MAX && isBehind(newest, needed); poll++) {
+      try {
+        Thread.sleep(POLL);
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted");
+      }
+      newest = source.streams();
+    }
+    if (isBehind(newest, needed) && source.isCatchingUp()) {
+      throw new IOException(
+          "the node of chain "
+              + newest.outgoing().source()
+              + " is still catching up: try again later");
+    }
+    return newest;
+  }
+
+  private static boolean isBehind(StreamState source, BigInteger needed) {
+    return source.sent().count().compareTo(needed) < 0;
+  }
+}

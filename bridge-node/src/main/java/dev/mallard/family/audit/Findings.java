@@ -1,0 +1,11 @@
+package dev.mallard.family.audit;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the sentences of an {@link AuditReport}. */
+record Findings(List<String> mismatches, List<String> unverified, List<String> warnings) {
+  Findings() {
+    this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+  }
+}

@@ -1,0 +1,59 @@
+package dev.mallard.family.audit;
+
+import dev.mallard.family.message.Lookup;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The streams and the tokens of a connection at a {@link ConsistentCut}, and what is wrong with
+ * them.
+ */
+record Solvency(List<StreamProgress> streams, List<AuditReport.Token> tokens) {
+  /** Runs the checks, and adds to the findings. */
+  static Solvency check(ConsistentCut cut, Findings findings) throws IOException {
+    Obligations obligations = Obligations.read(cut);
+    List<StreamProgress> streams = obligations.streams();
+    checkStream(streams.getFirst(), cut.first().streams(), cut.second().streams(), findings);
+    checkStream(streams.getLast(), cut.second().streams(), cut.first().streams(), findings);
+    List<AuditReport.Token> tokens = new ArrayList<>();
+    tokens.addAll(new TokenAudit(cut.first(), cut.second(), obligations, findings).run());
+    tokens.addAll(new TokenAudit(cut.second(), cut.first(), obligations, findings).run());
+    // Without a forgery, no deficit can hide an unread amount: it would show as an excess.
+    if (obligations.isHistoryGenuine()
+        && tokens.stream().allMatch(token -> token.difference().signum() == 0)) {
+      obligations
+          .gaps()
+          .forEach(gap -> findings.warnings().add("no amount is unaccounted for, but " + gap));
+    } else {
+      findings.unverified().addAll(obligations.gaps());
+    }
+    return new Solvency(streams, tokens);
+  }
+
+  private static void checkStream(
+      StreamProgress stream, StreamState source, StreamState destination, Findings findings) {
+    if (!stream.isCompared()) {
+      findings
+          .unverified()
+          .add(
+              "the entries that chain "
+                  + stream.destination()
+                  + " executed could not be compared with those that chain "
+                  + stream.source()
+                  + " sent");
+    } else if (!stream.isGenuine()) {
+      findings.mismatches().add(StreamFault.ofEntries(stream).text());
+    } else {
+      String unchecked =
+          "the block hashes of chain " + stream.source() + " were not checked for a reorg: ";
+      try {
+        Lookup<StreamFault> reorg = source.findReorg(destination);
+        reorg.found().ifPresent(fault -> findings.mismatches().add(fault.text()));
+        reorg.obstacle().ifPresent(why -> findings.warnings().add(unchecked + why));
+      } catch (IOException unread) {
+        findings.warnings().add(unchecked + unread.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package dev.mallard.family.audit;
+
+import dev.mallard.family.chain.ChainDescriptor;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Runs the part of an {@link Audit} that checks one stream, without scanning the tokens' history.
+ */
+public final class StreamCheck {
+  private StreamCheck() {}
+
+  /**
+   * Checks that the source chain still has the entries that the destination has executed, in the
+   * blocks that validators certified. Returns the fault, or empty if there is none. The block is
+   * not checked if the destination cannot find its last certificate quickly.
+   *
+   * @throws IOException if a chain cannot be read
+   */
+  public static Optional<StreamFault> run(
+      Audits audits, ChainDescriptor source, ChainDescriptor destination) throws IOException {
+    try (AuditedChain from = audits.open(source, destination.id());
+        AuditedChain to = audits.open(destination, source.id())) {
+      StreamState executing = to.streams();
+      StreamState sending = ConsistentCut.catchUp(from, executing.accepted().count());
+      SentLog log = new SentLog(sending, executing, (_, _) -> {});
+      StreamProgress progress = log.compare();
+      if (!progress.isCompared()) {
+        throw new IOException(log.gap().orElseThrow());
+      }
+      return progress.isGenuine()
+          ? sending.findReorg(executing).found()
+          : Optional.of(StreamFault.ofEntries(progress));
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package dev.mallard.family.audit;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.family.audit.AuditedChain.Snapshot;
+import dev.mallard.family.audit.TokenEntry.Amount;
+import dev.mallard.family.audit.TokenEntry.Answer;
+import dev.mallard.family.audit.TokenEntry.Cancellation;
+import dev.mallard.family.audit.TokenEntry.Transfer;
+import dev.mallard.guide.AnswerPayload;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * An index of the entries of one stream that move tokens. A look-up is empty if there is no such
+ * entry, or if the {@linkplain SentLog#gap log has a gap}.
+ */
+final class TokenEntries {
+  /** The first payload byte of a cancellation, as defined in SystemPayload.sol. */
+  private static final int CANCELLATION = 6;
+
+  private final Snapshot source;
+  private final Snapshot destination;
+  private final SentLog log;
+  private final NavigableMap<Long, TokenEntry> byIndex = new TreeMap<>();
+  private final Map<Hash32, TokenEntry> byHash = new HashMap<>();
+  private final Map<Hash32, Transfer> byRefund = new HashMap<>();
+  private final Set<Hash32> answered = new HashSet<>();
+
+  /** The hashes of answers to other applications, at which a search for a kept entry can stop. */
+  private final Set<Hash32> otherAnswers = new HashSet<>();
+
+  TokenEntries(Snapshot source, Snapshot destination) {
+    this.source = source;
+    this.destination = destination;
+    this.log = new SentLog(source.streams(), destination.streams(), this::decode);
+    for (Transfer transfer : source.tokens().recordedTransfers()) {
+      log.addHash(transfer.index(), transfer.hash());
+      add(transfer);
+    }
+  }
+
+  SentLog log() {
+    return log;
+  }
+
+  /** Returns the entries that are pending on the destination, or have not reached it. */
+  List<TokenEntry> unexecuted() throws IOException {
+    List<TokenEntry> entries = new ArrayList<>();
+    for (long index : destination.streams().pending()) {
+      at(index).ifPresent(entries::add);
+    }
+    log.readUndelivered();
+    entries.addAll(
+        byIndex.tailMap(destination.streams().accepted().count().longValueExact(), false).values());
+    return entries;
+  }
+
+  Optional<TokenEntry> at(long index) throws IOException {
+    if (!byIndex.containsKey(index)) {
+      log.readDownTo(index);
+    }
+    return Optional.ofNullable(byIndex.get(index));
+  }
+
+  Optional<TokenEntry> withHash(Hash32 hash) throws IOException {
+    log.readUntil(() -> byHash.containsKey(hash) || otherAnswers.contains(hash));
+    return Optional.ofNullable(byHash.get(hash));
+  }
+
+  Optional<Transfer> withRefund(Hash32 refund) throws IOException {
+    log.readUntil(() -> byRefund.containsKey(refund));
+    return Optional.ofNullable(byRefund.get(refund));
+  }
+
+  boolean hasAnswer(Hash32 refund) throws IOException {
+    log.readUntil(() -> answered.contains(refund));
+    return answered.contains(refund);
+  }
+
+  private void add(TokenEntry entry) {
+    byIndex.put(entry.index(), entry);
+    byHash.put(entry.hash(), entry);
+    if (entry instanceof Transfer transfer) {
+      byRefund.put(transfer.refund(), transfer);
+    } else if (entry instanceof Answer answer) {
+      answered.add(answer.refund());
+    }
+  }
+
+  private void decode(OutboxEntry entry, Hash32 hash) {
+    long index = entry.index();
+    Bytes payload = entry.payload();
+    if (!entry.has(OutboxEntry.SYSTEM)) {
+      TokenAccounts sender = source.tokens();
+      if (entry.sender().equals(Bytes.wrap(sender.bridge().toBytes()))) {
+        Amount.of(payload)
+            .ifPresent(
+                amount -> add(new Transfer(index, hash, sender.refundId(index, payload), amount)));
+      }
+    } else if (payload.get(0) == CANCELLATION) {
+      add(new Cancellation(index, hash, Hash32.of(payload.toArrayUnsafe(), 1)));
+    } else {
+      AnswerPayload.of(entry).ifPresent(answer -> addAnswer(entry, hash, answer));
+    }
+  }
+
+  private void addAnswer(OutboxEntry entry, Hash32 hash, AnswerPayload answer) {
+    TokenAccounts payer = destination.tokens();
+    // An answer that reports success to the token bridge can only answer a forged message.
+    if (!answer.sender().equals(payer.bridge()) || (answer.isExecuted() && payer.checksRefunds())) {
+      otherAnswers.add(hash);
+      return;
+    }
+    Hash32 refund = payer.refundId(answer.index(), answer.echo());
+    Amount.of(answer.echo())
+        .ifPresent(amount -> add(new Answer(entry.index(), hash, refund, amount, entry)));
+  }
+}

@@ -1,0 +1,251 @@
+package dev.mallard.family.audit;
+
+import static org.junit.jupiter.api.Assertions.fail;
+
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.family.audit.StreamState.Certified;
+import dev.mallard.family.audit.TokenAccounts.Escrow;
+import dev.mallard.family.audit.TokenAccounts.IssuerAction;
+import dev.mallard.family.audit.TokenAccounts.Payout;
+import dev.mallard.family.audit.TokenAccounts.Supply;
+import dev.mallard.family.connect.ChainView.Position;
+import dev.mallard.family.escrow.StakeView;
+import dev.mallard.family.message.Lookup;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.tuweni.bytes.Bytes;
+
+/** One chain of a connection, whose only token is the native token of chain 1. */
+final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAccounts {
+  private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
+  private static final Bytes BRIDGE = Bytes.repeat((byte) 7, 20);
+
+  final List<Long> pending = new ArrayList<>();
+  final List<OpenItem> open = new ArrayList<>();
+  final Map<Hash32, Hash32> refundsByCause = new HashMap<>();
+  final List<String> controllers = new ArrayList<>();
+  Position accepted = Position.START;
+  Optional<IssuerAction> issuerAction = Optional.empty();
+  boolean isPruned;
+  long voidUntil;
+
+  /** The escrow on chain 1, and the wrapped supply on the other chain. */
+  long amount = 100;
+
+  private final StreamId outgoing;
+  private final List<OutboxEntry> entries = new ArrayList<>();
+  private final List<TokenEntry.Transfer> records = new ArrayList<>();
+  private Position sent = Position.START;
+
+  FakeSnapshot(long id, long remote) {
+    this.outgoing = new StreamId(new RsmId(id), new RsmId(remote));
+  }
+
+  TokenEntry.Transfer transfer(long units) {
+    amount += isOrigin() ? units : -units;
+    Bytes payload = payload(units);
+    Hash32 hash = append(OutboxEntry.RECEIPT, payload);
+    records.add(
+        new TokenEntry.Transfer(
+            entries.size(),
+            hash,
+            refundId(entries.size(), payload),
+            TokenEntry.Amount.of(payload).orElseThrow()));
+    return records.getLast();
+  }
+
+  Hash32 reject(TokenEntry.Transfer transfer) {
+    return append(
+        OutboxEntry.SYSTEM,
+        Bytes.concatenate(
+            Bytes.of(2),
+            Bytes.ofUnsignedLong(transfer.index()),
+            Bytes.of(2),
+            BRIDGE,
+            Bytes.of(0, 0),
+            payload(transfer.amount().units().longValueExact())));
+  }
+
+  Hash32 cancel(Hash32 cause) {
+    return append(OutboxEntry.SYSTEM, Bytes.concatenate(Bytes.of(6), Bytes.wrap(cause.toBytes())));
+  }
+
+  private static Bytes payload(long units) {
+    return Bytes.wrap(ByteBuffer.allocate(100).putLong(0, 1).putLong(52, units).array());
+  }
+
+  private Hash32 append(int flags, Bytes payload) {
+    entries.add(
+        new OutboxEntry(
+            entries.size() + 1L, BRIDGE, BRIDGE, 0, flags, 0, BigInteger.ZERO, payload));
+    Hash32 hash = ACCUMULATOR.entryHash(outgoing, entries.getLast());
+    sent =
+        new Position(
+            BigInteger.valueOf(entries.size()), KeccakAccumulator.extend(sent.acc(), hash));
+    return hash;
+  }
+
+  private boolean isOrigin() {
+    return outgoing.source().value() == 1;
+  }
+
+  @Override
+  public StreamState streams() {
+    return this;
+  }
+
+  @Override
+  public TokenAccounts tokens() {
+    return this;
+  }
+
+  @Override
+  public AuditReport.Chain summary() {
+    return fail("solvency does not depend on governance");
+  }
+
+  @Override
+  public StakeView stakes() {
+    return fail("solvency does not depend on stakes");
+  }
+
+  @Override
+  public StreamId outgoing() {
+    return outgoing;
+  }
+
+  @Override
+  public Position sent() {
+    return sent;
+  }
+
+  @Override
+  public Position accepted() {
+    return accepted;
+  }
+
+  @Override
+  public List<Long> pending() {
+    return pending;
+  }
+
+  @Override
+  public Optional<String> readSent(Predicate<OutboxEntry> reader) {
+    return !isPruned && entries.reversed().stream().anyMatch(reader)
+        ? Optional.empty()
+        : Optional.of("pruned");
+  }
+
+  @Override
+  public Lookup<Certified> lastCertificate() {
+    return new Lookup.NotYet<>();
+  }
+
+  @Override
+  public Lookup<StreamFault> findReorg(StreamState destination) {
+    return new Lookup.NotYet<>();
+  }
+
+  @Override
+  public BridgeAddress bridge() {
+    return BridgeAddress.of(BRIDGE.toArray());
+  }
+
+  @Override
+  public Set<BridgeAddress> originTokens() {
+    return isOrigin() ? Set.of(BridgeAddress.ZERO) : Set.of();
+  }
+
+  @Override
+  public Set<BridgeAddress> wrappedTokens() {
+    return Set.of();
+  }
+
+  @Override
+  public Escrow escrow(BridgeAddress token) {
+    return new Escrow(
+        Optional.empty(),
+        BigInteger.valueOf(amount),
+        BigInteger.ZERO,
+        BigInteger.valueOf(amount),
+        Optional.empty(),
+        issuerAction,
+        List.of());
+  }
+
+  @Override
+  public Optional<Supply> supply(BridgeAddress origin) {
+    return Optional.of(
+        new Supply(
+            bridge(),
+            Optional.empty(),
+            "T",
+            0,
+            BigInteger.valueOf(amount),
+            Optional.empty(),
+            controllers));
+  }
+
+  @Override
+  public List<Payout> delayedPayouts() {
+    return List.of();
+  }
+
+  @Override
+  public List<OpenItem> openItems() {
+    return open;
+  }
+
+  @Override
+  public List<TokenEntry.Transfer> recordedTransfers() {
+    return records;
+  }
+
+  @Override
+  public Hash32 refundId(long index, Bytes payload) {
+    return KeccakAccumulator.keccak(
+        Bytes.concatenate(Bytes.ofUnsignedLong(index), payload).toArray());
+  }
+
+  @Override
+  public Optional<Hash32> refundCausedBy(Hash32 entry) {
+    return Optional.ofNullable(refundsByCause.get(entry));
+  }
+
+  @Override
+  public boolean checksRefunds() {
+    return true;
+  }
+
+  @Override
+  public boolean isRefundable(Hash32 refund) {
+    return records.stream().anyMatch(transfer -> transfer.refund().equals(refund));
+  }
+
+  @Override
+  public boolean isKept(OutboxEntry answer) {
+    return false;
+  }
+
+  @Override
+  public long voidUntil() {
+    return voidUntil;
+  }
+
+  @Override
+  public boolean isVoid(Hash32 entry) {
+    return false;
+  }
+}

@@ -1,0 +1,273 @@
+package dev.mallard.testnet.clients;
+
+import static dev.mallard.testnet.clients.ManualBridge.EVM;
+import static dev.mallard.testnet.clients.ManualTokens.ALGO;
+import static dev.mallard.testnet.clients.ManualTokens.ETHER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.TestAsset;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.EntryProof;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.WritableChain;
+import dev.mallard.family.Families;
+import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.audit.AuditReport.InFlight;
+import dev.mallard.family.audit.StreamCheck;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.web3j.protocol.core.DefaultBlockParameterName;
+
+/** Audits a dev-mode algod and anvil in each state that a transfer can have, and after losses. */
+@Tag("clients")
+final class AlgorandAuditTest extends AlgorandAuditTestBase {
+  @Test
+  void aTransferFromAlgorandIsCountedInEveryStateWithoutOldBlocks() throws IOException {
+    tokens.limitOnEvm(tokens.wrappedAlgo, true);
+    toEvm(ALGO, 2, Fate.ARRIVES);
+    assertAfterPruning(ALGO, InFlight.TRANSFERS, 2);
+    bridge.deliverToEvm();
+    assertAfterPruning(ALGO, InFlight.DELAYED, 2);
+    tokens.cancelLastOnEvm();
+    assertAfterPruning(ALGO, InFlight.CLAIMS, 2);
+    deliverAll();
+    assertAfterPruning(ALGO, InFlight.CLAIMS, 2);
+
+    toEvm(ETHER, 3, Fate.FAILS);
+    bridge.deliverToEvm();
+    assertAfterPruning(ETHER, InFlight.REFUNDS, 3);
+    List<OutboxEntry> pending = acceptAll();
+    assertAfterPruning(ETHER, InFlight.REFUNDS, 3);
+    cli.expect(
+        0,
+        AUDIT,
+        "(2 pending)",
+        "free slots for delayed payouts: 32",
+        bridge.admin.address().toString(),
+        "bonded stake 10,",
+        "(asset " + tokens.wrappedEther + ")",
+        "slashable stake: 6.666667 native");
+    bridge.passRounds(ManualBridge.WINDOW_ROUNDS + 1);
+    for (OutboxEntry entry : pending) {
+      bridge.giveUp(entry);
+    }
+    assertAfterPruning(ETHER, InFlight.RETRIES, 3);
+    tokens.limitOnAlgorand(ETHER, true);
+    bridge.run(List.of(bridge.apps.inbox().retry(bridge.admin, EVM, pending.getFirst())));
+    assertAfterPruning(ETHER, InFlight.DELAYED, 3);
+    assertEquals(
+        BigInteger.TEN.pow(10), row(audit(), ETHER).wrapped().limit().orElseThrow().capacity());
+    cancelOnAlgorand();
+    assertInFlight(ETHER, InFlight.CLAIMS, 3);
+    deliverAll();
+    assertAfterPruning(ETHER, InFlight.CLAIMS, 3);
+  }
+
+  @Test
+  void aTransferToAlgorandNeedsOldBlocksOnlyWhileItsAnswerIsUndelivered() throws IOException {
+    toAlgorand(ALGO, 2, Fate.FAILS);
+    assertAfterPruning(ALGO, InFlight.TRANSFERS, 2);
+    OutboxEntry transfer = acceptAll().getLast();
+    assertAfterPruning(ALGO, InFlight.TRANSFERS, 2);
+    bridge.execute(transfer);
+    assertInFlight(ALGO, InFlight.REFUNDS, 2);
+    prune();
+    String text =
+        cli.expect(
+            69,
+            AUDIT,
+            "not compared",
+            "2 of the escrow may be in flight",
+            "use an archival algod",
+            "Verdict: none");
+    assertFalse(text.contains("MISMATCH"), text);
+    tokens.limitOnEvm(tokens.wrappedAlgo, true);
+    bridge.deliverToEvm();
+    assertAfterPruning(ALGO, InFlight.DELAYED, 2);
+    tokens.cancelLastOnEvm();
+    assertAfterPruning(ALGO, InFlight.CLAIMS, 2);
+    claimOnEvm(transfer);
+    assertAfterPruning(ALGO, InFlight.CLAIMS, 2);
+    deliverAll();
+    assertAfterPruning(ALGO, InFlight.CLAIMS, 2);
+
+    // The last two cancellations find the reserve empty, and are kept without a box.
+    long more =
+        bridge.algorand.reader().stream(EVM).orElseThrow().value().reserve() / Deposits.KEPT_ENTRY
+            + 2;
+    for (long i = 0; i < more; i++) {
+      toAlgorand(ALGO, 3, Fate.FAILS);
+      transfer = bridge.evm.sent().getLast().entry();
+      deliverAll();
+      tokens.cancelLastOnEvm();
+      claimOnEvm(transfer);
+      deliverAll();
+    }
+    assertInFlight(ALGO, InFlight.CLAIMS, 2 + 3 * more);
+    prune();
+    cli.expect(
+        69, AUDIT, "6 of the escrow may be in flight", "without a box", "use an archival algod");
+  }
+
+  @Test
+  void refundsThatCannotBePaidAreCounted() throws IOException {
+    toAlgorand(ALGO, 2, Fate.FAILS);
+    bridge.deliverToAlgorand();
+    EvmNode node = new EvmNode(evmFile().rpc());
+    String address = evmFile().bridge().toHex();
+    String code =
+        bridge
+            .evm
+            .chain()
+            .chain()
+            .web3j()
+            .ethGetCode(address, DefaultBlockParameterName.LATEST)
+            .send()
+            .getCode();
+    node.order("anvil_setCode", address, "0x60006000fd");
+    bridge.deliverToEvm();
+    node.order("anvil_setCode", address, code);
+    node.order("evm_mine");
+    assertAfterPruning(ALGO, InFlight.RETRIES, 2);
+
+    // Another transfer takes the asset's whole reserve before the refund arrives.
+    toEvm(ETHER, 3, Fate.FAILS);
+    node.order("anvil_setBalance", EVM_USER.toHex(), "0x" + "f".repeat(30));
+    BigInteger scale = BigInteger.TEN.pow(10);
+    BigInteger reserve = tokens.reader.route(ETHER, EVM).orElseThrow().available();
+    tokens.sendToAlgorand(1, BridgeAddress.ZERO, reserve.multiply(scale), user.address());
+    deliverAll();
+    assertAfterPruning(ETHER, InFlight.RETRIES, 3);
+    assertEquals(TokenBox.WRAPPED_TOTAL.multiply(scale), row(audit(), ETHER).wrapped().supply());
+  }
+
+  @Test
+  void anIssuerCausesAShortfallOfItsOwnTokenOnly() throws IOException {
+    TestAsset asset = TestAsset.create(algod.client(), algod.newAccount(10 * UNIT), "GOLD");
+    tokens.register(asset.id(), "GOLD");
+    asset.give(user.signer(), 5 * UNIT);
+    Address escrow = tokens.reader.client().address();
+    asset.freeze(escrow, true);
+    cli.expect(0, AUDIT, "has frozen the escrow; nothing is owed");
+    asset.freeze(escrow, false);
+    tokens.sendToEvm(user, asset.id(), 5 * UNIT, EVM_USER);
+    deliverAll();
+    cli.expect(
+        0, AUDIT, "Warning: GOLD of chain 4160: its clawback address " + asset.issuer().address());
+
+    String only = "the audit failed for GOLD. Every other token is fully backed";
+    asset.freeze(escrow, true);
+    cli.expect(1, AUDIT, "a shortfall of 5, because the issuer has frozen", only);
+    asset.freeze(escrow, false);
+    asset.clawBack(escrow, 2 * UNIT);
+    cli.expect(1, AUDIT, "a shortfall of 2, because the issuer has clawed back", only);
+    asset.clawBack(escrow, 3 * UNIT);
+    asset.destroy();
+    cli.expect(1, AUDIT, "a shortfall of 5, because the issuer has destroyed", only);
+    cli.expect(1, AUDIT + " --json", "\"destroyed\"", "\"shortfall\"");
+  }
+
+  @Test
+  void aForgedPayoutOnEitherChainIsAMismatch() throws IOException {
+    toAlgorand(ETHER, 2, Fate.ARRIVES);
+    OutboxEntry forged = withAmount(bridge.evm.sent().getLast().entry(), amount(ETHER, 9));
+    bridge.accept(forged);
+    cli.expect(1, AUDIT, "that chain 4160 executed are not those that chain 31337 sent");
+    assertTrue(StreamCheck.run(Families::audited, evmFile(), proxied()).isPresent());
+    bridge.execute(forged);
+    bridge.deliverToEvm();
+    assertEquals(Optional.empty(), StreamCheck.run(Families::audited, proxied(), evmFile()));
+
+    OutboxEntry sent =
+        new EventSearch(bridge.algorand)
+            .sent(toEvm(ALGO, 1, Fate.ARRIVES), Optional.empty(), (_, event) -> event.entry())
+            .found()
+            .orElseThrow();
+    bridge.deliverToEvm(withAmount(sent, amount(ALGO, 5)));
+    prune();
+    cli.expect(
+        1,
+        AUDIT,
+        "ETH of chain 31337: the escrow is 0.07 short",
+        "ALGO of chain 4160: the escrow is 4 short",
+        "that chain 31337 executed are not those that chain 4160 sent",
+        "Send nothing");
+  }
+
+  @Test
+  void trafficBetweenRequestsCausesNoMismatch() throws IOException {
+    AtomicInteger bursts = new AtomicInteger();
+    proxy.hook =
+        request -> {
+          if (request.contains("/v2/accounts/")
+              || (request.contains("include=values") && bursts.incrementAndGet() <= 8)) {
+            toEvm(ALGO, 1, Fate.ARRIVES);
+            toAlgorand(ETHER, 1, Fate.ARRIVES);
+            deliverAll();
+          }
+        };
+
+    AuditReport.Origin algo = row(assertSolvent("under traffic"), ALGO).origin();
+
+    assertEquals(algo.owed(), algo.balance());
+    assertTrue(algo.escrow().compareTo(amount(ALGO, 300)) > 0, "the first snapshot was overtaken");
+    assertTrue(
+        algo.escrow().compareTo(tokens.reader.route(ALGO, EVM).orElseThrow().available()) < 0,
+        "so was the last");
+  }
+
+  private static OutboxEntry withAmount(OutboxEntry transfer, BigInteger amount) {
+    Bytes payload = transfer.payload();
+    return transfer.withPayload(
+        Bytes.concatenate(
+            payload.slice(0, 28),
+            Bytes32.leftPad(Bytes.wrap(amount.toByteArray())),
+            payload.slice(60)));
+  }
+
+  private void assertAfterPruning(Origin token, InFlight kind, long units) throws IOException {
+    prune();
+    assertInFlight(token, kind, units);
+  }
+
+  private void assertInFlight(Origin token, InFlight kind, long units) throws IOException {
+    AuditReport report = assertSolvent(kind.name());
+    assertEquals(amount(token, units), row(report, token).inFlight(kind));
+    assertEquals(amount(token, units), row(report, token).inFlightTotal());
+    assertFalse(report.warnings().toString().contains("archival"), report.warnings()::toString);
+  }
+
+  /** Settles the newest claim, which is for a transfer's cancelled refund. */
+  private void claimOnEvm(OutboxEntry transfer) throws IOException {
+    WritableChain chain = bridge.evmChain();
+    byte[] cause =
+        Outbox.getClaimOpenedEventFromLog(
+                chain.events(chain.outbox(), Outbox.CLAIMOPENED_EVENT).all().getLast())
+            .cause;
+    SentSearch search = new SentSearch(chain, ManualTokens.REMOTE);
+    SentSearch.Sent sent = search.at(transfer.index()).orElseThrow();
+    byte[] before = search.at(transfer.index() - 1).orElseThrow().acc().toBytes();
+    chain.plan(List.of(new EntryProof(chain, sent).step())).execute(_ -> {});
+    chain
+        .transaction(
+            chain.inbox(), chain.inbox().claim(ManualTokens.REMOTE, cause, sent.forInbox(), before))
+        .execute();
+  }
+}
