@@ -142,6 +142,29 @@ final class AlgorandConnectTest {
   }
 
   @Test
+  void aSingleCallBindsOnlyTheRealTokenBridge() throws Exception {
+    evm.deploy(2);
+    algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 1);
+    algorand.register(2);
+    String[] onAlgorand = connect(evm.path, algorand.path, algorand.key, RATE);
+    TestCli.runFailing(onAlgorand);
+    TestCli.run(connect(RATE));
+    TestCli.run(onAlgorand);
+    evm.send(
+        evm.outbox(),
+        evm.outbox().setPrice(NUMBER, BigInteger.TEN.pow(9), evm.outbox().LONE_GAS().send()));
+
+    String bind =
+        "council call --at 31441 --yes --key %s --chain %s --chain %s TokenBridge.bindPeer 4160 "
+            .formatted(evm.key, evm.path, algorand.path);
+    String real = algorand.view.tokenBridge().toHex();
+    assertRefused(1, (bind + algorand.chain.file().inbox().toHex()).split(" ", -1), real);
+    TestCli.run((bind + real).split(" ", -1));
+
+    assertContains(TestCli.run(connect()), "create the wrapped token", CONNECTED);
+  }
+
+  @Test
   void twoAlgorandChainsNeedNoExchangeRate() throws Exception {
     AlgorandSetupChain other = new AlgorandSetupChain(algod, folder, 4_161, 0);
     algorand.register(2);
