@@ -16,6 +16,7 @@ import dev.mallard.algorand.price.AlgorandPriceView;
 import dev.mallard.algorand.replace.AlgorandReplacements;
 import dev.mallard.algorand.setup.AlgorandNodeSetup;
 import dev.mallard.algorand.token.AlgorandTokenView;
+import dev.mallard.algorand.transfer.AlgorandTransfers;
 import dev.mallard.algorand.validator.AlgorandValidators;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
@@ -38,6 +39,7 @@ import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
+import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
@@ -102,6 +104,11 @@ public final class AlgorandFamily implements Family {
   @Override
   public Checks checks() {
     return new AlgorandChecks();
+  }
+
+  @Override
+  public Transfers transfers() {
+    return new AlgorandTransfers();
   }
 
   @Override

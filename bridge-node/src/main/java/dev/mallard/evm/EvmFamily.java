@@ -16,6 +16,7 @@ import dev.mallard.evm.message.EvmDelivery;
 import dev.mallard.evm.message.EvmMessages;
 import dev.mallard.evm.node.EvmNodeFeeds;
 import dev.mallard.evm.replace.EvmReplacements;
+import dev.mallard.evm.send.EvmTransfers;
 import dev.mallard.evm.setup.EvmNodeSetup;
 import dev.mallard.evm.token.EvmTokenView;
 import dev.mallard.evm.validator.EvmValidators;
@@ -36,6 +37,7 @@ import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
+import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -101,6 +103,11 @@ public final class EvmFamily implements Family {
   @Override
   public Checks checks() {
     return new EvmChecks();
+  }
+
+  @Override
+  public Transfers transfers() {
+    return new EvmTransfers();
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.mallard.family.price.Prices;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.family.token.Tokens;
+import dev.mallard.family.transfer.Transfers;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
@@ -83,6 +84,9 @@ public interface Family {
 
   /** Returns the operations for auditing a connection. */
   Audits audits();
+
+  /** Returns the operations for sending tokens. */
+  Transfers transfers();
 
   /** Returns the operations for replacing a remote validator set after notice. */
   Replacements replacements();

@@ -303,6 +303,34 @@ final class AlgorandRoutesTest {
   }
 
   @Test
+  void aTransferQuoteTakesAssetIdsAndTellsWhatToSend() throws Exception {
+    FakeGuide guide = new FakeGuide();
+    try (RestFixture rest = start(guide)) {
+      assertEquals(400, rest.get("/v1/quote?from=2&to=1&amount=1&token=1004").statusCode());
+      assertEquals(400, rest.get("/v1/quote?from=1&to=2&amount=1&token=-1").statusCode());
+      assertEquals(200, rest.get("/v1/quote?from=1&to=2&amount=1&token=1004").statusCode());
+      assertEquals(200, rest.get("/v1/quote?from=1&to=2&amount=1&token=0").statusCode());
+      assertEquals(
+          List.of(APPLICATION, BridgeAddress.ZERO),
+          guide.quoteRequests().stream()
+              .map(request -> ((QuoteRequest.OfTransfer) request).token())
+              .toList());
+
+      JsonObject quote =
+          rest.json(
+              "/v1/quote?from=2&to=1&amount=12&token="
+                  + BridgeAddress.ZERO
+                  + "&recipient="
+                  + ACCOUNT);
+      assertEquals("10", quote.getValue("amount"));
+      assertEquals("2", quote.getValue("dust"));
+      assertEquals("1", quote.getJsonObject("arrives").getValue("amount"));
+      assertEquals("77", quote.getJsonObject("arrives").getValue("tokenText"));
+      assertEquals(20_000, quote.getJsonObject("call").getValue("callGas"));
+    }
+  }
+
+  @Test
   void aTransferWithACallIsRefusedInBothDirections() throws Exception {
     try (RestFixture rest = start()) {
       for (String route : List.of("from=1&to=2", "from=2&to=1")) {

@@ -156,7 +156,21 @@ public final class FakeGuide implements BridgeGuide {
         Optional.of(BigInteger.ZERO),
         600,
         List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)),
-        Optional.empty());
+        transferOf(request));
+  }
+
+  /** Only a transfer to an account that is not written in hex has rounded amounts and a call. */
+  private static Optional<Quote.Transfer> transferOf(QuoteRequest request) {
+    return request instanceof QuoteRequest.OfTransfer transfer
+            && transfer.recipientText().isPresent()
+        ? Optional.of(
+            new Quote.Transfer(
+                BigInteger.TEN,
+                BigInteger.TWO,
+                BigInteger.ONE,
+                Optional.of("77"),
+                Optional.of(new Quote.Call(CONTRACT, 20_000, "0x01"))))
+        : Optional.empty();
   }
 
   private synchronized void recordRequest(QuoteRequest request) throws IOException {

@@ -107,6 +107,13 @@ public record EventSearch(AlgorandChain chain) {
     return Optional.empty();
   }
 
+  /** Searches forwards from a round, and returns the first block's match. */
+  public <T> Lookup<T> from(long round, Function<Block, Optional<T>> match) throws IOException {
+    long last = chain.algod().status().lastRound();
+    return new BlockSearch(chain.id(), this::block, round, last, InstantSource.system())
+        .find(Optional.of(Instant.EPOCH), match);
+  }
+
   private Optional<Block> block(long round) throws IOException {
     try {
       return Optional.of(chain.algod().block(round));

@@ -1,6 +1,5 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.evm.client.ChainText;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenView;
@@ -84,23 +83,6 @@ public record TokenChoice(CommandSupport command) {
             + "may be "
             + found.stream()
                 .map(entry -> entry.origin().label(entry.address()))
-                .collect(Collectors.joining(" or "))
-            + ": name it by an address that `mallard token list` shows");
-    return found.getFirst();
-  }
-
-  /** Returns the only token in {@code found}. No match, or more than one, is a usage error. */
-  public dev.mallard.evm.transfer.TokenCatalog.Entry only(
-      String option, String text, List<dev.mallard.evm.transfer.TokenCatalog.Entry> found) {
-    String subject = option + " '" + text + "' ";
-    command.require(
-        !found.isEmpty(), subject + "is not a token of this bridge: see `mallard token list`");
-    command.require(
-        found.size() == 1,
-        subject
-            + "may be "
-            + found.stream()
-                .map(entry -> ChainText.token(entry.origin(), entry.address()))
                 .collect(Collectors.joining(" or "))
             + ": name it by an address that `mallard token list` shows");
     return found.getFirst();

@@ -2,8 +2,6 @@ package dev.mallard.evm.client;
 
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
-import java.net.URI;
-import java.util.Optional;
 
 /** Formats references to a chain, its tokens and its transactions for command output. */
 public final class ChainText {
@@ -28,22 +26,5 @@ public final class ChainText {
     return (token.equals(BridgeAddress.ZERO) ? "the native token" : "token " + token.toHex())
         + " of "
         + label(file);
-  }
-
-  /**
-   * Returns the URL of a transaction in the chain's block explorer (EIP-3091), if the chain file
-   * names one.
-   */
-  public static Optional<String> transactionUrl(ChainFile file, String hash) {
-    return file.listing().explorer().map(base -> appendPath(base, "/tx/" + hash));
-  }
-
-  private static String appendPath(URI base, String path) {
-    return base.getScheme()
-        + "://"
-        + base.getRawAuthority()
-        + base.getRawPath().replaceFirst("/$", "")
-        + path
-        + (base.getRawQuery() == null ? "" : "?" + base.getRawQuery());
   }
 }

@@ -1,30 +1,30 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ContractViews.callView;
+
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.message.MessageTracker;
-import dev.mallard.guide.Quote;
-import dev.mallard.stake.StreamId;
+import dev.mallard.family.transfer.TransferClient;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Finds an overdue message by reading only its source and destination chains, without a bridge
- * node.
+ * Decides whether an undelivered message is overdue, from its source chain alone.
  *
  * <p>A message is overdue when it is older than a minute plus twice the source's finality lag. That
  * lag is the time between the source's finalized block and its newest block. It counts twice
  * because finality can advance in steps, as it does on Ethereum.
  */
 public final class OverdueCheck {
-  private static final long OVERDUE_SECONDS = 60;
+  private static final long OVERDUE_SECONDS = TransferClient.OVERDUE.toSeconds();
 
   /**
    * The number of blocks that are searched for a message's log. An older message is reported with
@@ -34,30 +34,18 @@ public final class OverdueCheck {
 
   private OverdueCheck() {}
 
-  /**
-   * Returns a warning with the code {@code overdue} if the stream's oldest undelivered message is
-   * overdue. The search may be slow.
-   *
-   * @throws IOException if a chain cannot be read
-   */
-  public static Optional<Quote.Warning> run(ChainFile from, ChainFile to) throws IOException {
-    try (MessageTracker chains = MessageTracker.open(from, to)) {
-      return read(chains.source(), chains.destination());
-    }
-  }
-
-  private static Optional<Quote.Warning> read(DeployedChain source, DeployedChain destination)
-      throws IOException {
+  /** Returns the message's age if it was sent and is overdue. The search may be slow. */
+  public static Optional<Duration> age(DeployedChain source, MessageId id) throws IOException {
     PinnedChain head = PinnedChain.newest(source.file(), source.chain(), source.version());
-    long next = destination.acceptedFrom(source) + 1;
-    if (next > head.sentTo(destination)) {
+    BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
+    long next = id.index();
+    if (next > callView(head.outbox().stream(destination)).component1().longValueExact()) {
       return Optional.empty();
     }
     long first = Math.max(source.file().deploymentBlock(), head.block() - SEARCHED_BLOCKS);
     Optional<Log> sent =
         source
-            .events(
-                source.outbox(), Outbox.SENT_EVENT, destination.number(), BigInteger.valueOf(next))
+            .events(source.outbox(), Outbox.SENT_EVENT, destination, BigInteger.valueOf(next))
             .since(first)
             .newest();
     if (sent.isEmpty() && first == source.file().deploymentBlock()) {
@@ -71,10 +59,7 @@ public final class OverdueCheck {
     if (waited < OVERDUE_SECONDS || waited < OVERDUE_SECONDS + 2 * finalityLag(source, newest)) {
       return Optional.empty();
     }
-    String cause =
-        "it has not arrived on chain " + destination.id() + "; only the nodes' status shows why";
-    return Optional.of(
-        Quote.Warning.overdue(new StreamId(source.id(), destination.id()), waited, cause));
+    return Optional.of(Duration.ofSeconds(waited));
   }
 
   /** Returns the seconds between the chain's finalized block and its newest block. */

@@ -1,13 +1,14 @@
 package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.message.MessageTracker;
-import dev.mallard.evm.transfer.TransferCalls.Call;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.transfer.ContractCall;
+import dev.mallard.family.transfer.SentTransfer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -32,7 +33,7 @@ public final class Transfer {
 
   private final WritableChain source;
   private final TransferCalls calls;
-  private @Nullable TransferSent sent;
+  private @Nullable SentTransfer sent;
 
   /**
    * Prepares a transfer without sending a transaction.
@@ -40,7 +41,7 @@ public final class Transfer {
    * @param source the source chain, with the sending account
    * @param destination the destination's chain file
    */
-  public Transfer(WritableChain source, ChainFile destination, TransferRequest request) {
+  public Transfer(WritableChain source, ChainDescriptor destination, TransferRequest request) {
     this.source = source;
     this.calls =
         new TransferCalls(
@@ -82,10 +83,10 @@ public final class Transfer {
    * Returns a plan for calls that {@link TransferCalls} has already listed, of which the last must
    * be the transfer.
    */
-  public TransactionPlan plan(List<Call> listed) {
-    Call last = listed.getLast();
+  public TransactionPlan plan(List<ContractCall> listed) {
+    ContractCall last = listed.getLast();
     List<Step> steps = new ArrayList<>();
-    for (Call approval : listed.subList(0, listed.size() - 1)) {
+    for (ContractCall approval : listed.subList(0, listed.size() - 1)) {
       steps.add(new Step(approval.what(), approval.gas(), () -> submit(approval)));
     }
     steps.add(
@@ -97,12 +98,12 @@ public final class Transfer {
     return new TransactionPlan(source.wallet(), last.value(), steps);
   }
 
-  private TransactionReceipt submit(Call call) throws IOException {
+  private TransactionReceipt submit(ContractCall call) throws IOException {
     return source.chain().transact(source.wallet(), call.to().toHex(), call.value(), call.data());
   }
 
   /** Returns the sent transfer. The plan must have been executed. */
-  public TransferSent sent() {
+  public SentTransfer sent() {
     return Objects.requireNonNull(sent);
   }
 

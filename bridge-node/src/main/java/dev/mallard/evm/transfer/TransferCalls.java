@@ -3,15 +3,16 @@ package dev.mallard.evm.transfer;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.BridgedToken;
-import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.quote.SetTrust;
 import dev.mallard.family.quote.TrustWarnings;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.family.transfer.ContractCall;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -29,18 +30,12 @@ import org.web3j.utils.Numeric;
  * @param destination the destination's chain file
  */
 public record TransferCalls(
-    DeployedChain source, ChainFile destination, TransferRequest request, BridgeAddress sender) {
+    DeployedChain source,
+    ChainDescriptor destination,
+    TransferRequest request,
+    BridgeAddress sender) {
   private static final long APPROVE_GAS = 60_000;
   private static final long SEND_GAS = 325_000;
-
-  /**
-   * One contract call from the sending account.
-   *
-   * @param what a description of the call, in the imperative
-   * @param value the native tokens sent with the call, in wei
-   * @param gas an estimate of the gas that the call uses
-   */
-  public record Call(String what, BridgeAddress to, BigInteger value, String data, long gas) {}
 
   /** Returns the bridge's current fee for this transfer, in wei. */
   public BigInteger fee() throws IOException {
@@ -71,7 +66,12 @@ public record TransferCalls(
    * Returns the calls in order: any approvals that the current allowance requires, then the
    * transfer.
    */
-  public List<Call> list() throws IOException {
+  public List<ContractCall> list() throws IOException {
+    return list(request.recipient().toHex());
+  }
+
+  /** Returns the calls, with descriptions that name the recipient by the given text. */
+  public List<ContractCall> list(String recipientText) throws IOException {
     TokenMetadata token =
         request.isNativeToken()
             ? new TokenMetadata(
@@ -80,22 +80,22 @@ public record TransferCalls(
                 NativeToken.declared(source.file()).decimals())
             : Erc20Metadata.read(source, request.token());
     String amount = token.format(request.amount());
-    List<Call> calls = new ArrayList<>();
+    List<ContractCall> calls = new ArrayList<>();
     if (!request.isNativeToken() && isDeposit()) {
       calls.addAll(approvals(amount));
     }
-    calls.add(send(amount));
+    calls.add(send(amount, recipientText));
     return calls;
   }
 
-  private List<Call> approvals(String amount) throws IOException {
+  private List<ContractCall> approvals(String amount) throws IOException {
     BridgedToken token = source.token(request.token());
     String bridge = source.file().bridge().toHex();
     BigInteger allowance = callView(token.allowance(sender.toHex(), bridge));
     if (allowance.compareTo(request.amount()) >= 0) {
       return List.of();
     }
-    Call exact =
+    ContractCall exact =
         approval(
             "approve exactly " + amount + " for the TokenBridge " + bridge,
             token.approve(bridge, request.amount()).encodeFunctionCall());
@@ -109,15 +109,15 @@ public record TransferCalls(
         exact);
   }
 
-  private Call approval(String description, String data) {
-    return new Call(description, request.token(), BigInteger.ZERO, data, APPROVE_GAS);
+  private ContractCall approval(String description, String data) {
+    return new ContractCall(description, request.token(), BigInteger.ZERO, data, APPROVE_GAS);
   }
 
   /**
    * Returns whether the token accepts an approval in a simulation. A token refuses by reverting or
    * by returning false; USDT returns no data when it accepts.
    */
-  private boolean isAccepted(Call approval) throws IOException {
+  private boolean isAccepted(ContractCall approval) throws IOException {
     try {
       String returnData =
           source.chain().call(sender.toHex(), approval.to().toHex(), approval.data());
@@ -133,13 +133,13 @@ public record TransferCalls(
    * address. Without an explicit address, the TokenBridge uses its caller only if that caller
    * signed the transaction or has no code, which excludes contract wallets.
    */
-  private Call send(String amount) throws IOException {
+  private ContractCall send(String amount, String recipientText) throws IOException {
     String data =
         source
             .bridge()
             .send(
                 request.token().toHex(),
-                destination.number(),
+                BigInteger.valueOf(destination.id().value()),
                 request.recipient().toHex(),
                 request.amount(),
                 BigInteger.valueOf(request.deadlineSeconds()),
@@ -148,13 +148,8 @@ public record TransferCalls(
                 sender.toHex(),
                 BigInteger.ZERO)
             .encodeFunctionCall();
-    return new Call(
-        "send "
-            + amount
-            + " to "
-            + request.recipient().toHex()
-            + " on "
-            + ChainText.label(destination),
+    return new ContractCall(
+        "send " + amount + " to " + recipientText + " on " + destination.label(),
         source.file().bridge(),
         Transfer.value(fee(), request.isNativeToken() ? request.amount() : BigInteger.ZERO),
         data,

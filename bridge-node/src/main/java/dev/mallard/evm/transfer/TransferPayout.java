@@ -9,6 +9,8 @@ import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
+import dev.mallard.family.transfer.PayoutStatus;
+import dev.mallard.family.transfer.PayoutStatus.State;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -16,42 +18,28 @@ import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.core.methods.response.Log;
 
-/**
- * The payout state of an executed transfer. The recipient may not have the tokens yet, because a
- * pause or a rate limit turns the transfer into a delayed payout.
- *
- * @param why a phrase that explains the delay, such as "until the pause ends"; empty unless the
- *     payout is delayed
- */
-public record TransferPayout(State state, String why) {
-  /** Whether the payout has been made, is still pending, or was cancelled. */
-  public enum State {
-    PAID,
-    DELAYED,
-    CANCELLED
-  }
+/** Reads the payout of a transfer that an EVM chain has executed. */
+public final class TransferPayout {
+  private TransferPayout() {}
 
   /**
    * Reads the payout state from the destination chain.
    *
    * @param transaction the hash of the transaction that executed the transfer on the destination
    */
-  public static TransferPayout read(ChainFile destination, MessageId id, String transaction)
+  public static PayoutStatus read(DeployedChain deployment, MessageId id, String transaction)
       throws IOException {
-    try (DeployedChain deployment = DeployedChain.connect(destination)) {
-      List<Log> logs =
-          deployment
-              .chain()
-              .receipt(transaction)
-              .orElseThrow(() ->
-                  new IOException(
-                      "chain " + destination.id() + " has no receipt of " + transaction + " yet"))
-              .getLogs();
-      Optional<Log> delay = delayOf(destination, id, logs);
-      return delay.isEmpty()
-          ? new TransferPayout(State.PAID, "")
-          : ofDelay(deployment, delay.get());
-    }
+    ChainFile destination = deployment.file();
+    List<Log> logs =
+        deployment
+            .chain()
+            .receipt(transaction)
+            .orElseThrow(() ->
+                new IOException(
+                    "chain " + destination.id() + " has no receipt of " + transaction + " yet"))
+            .getLogs();
+    Optional<Log> delay = delayOf(destination, id, logs);
+    return delay.isEmpty() ? new PayoutStatus(State.PAID, "") : ofDelay(deployment, delay.get());
   }
 
   private static Optional<Log> delayOf(ChainFile destination, MessageId id, List<Log> logs) {
@@ -75,7 +63,7 @@ public record TransferPayout(State state, String why) {
     return Optional.empty();
   }
 
-  private static TransferPayout ofDelay(DeployedChain deployment, Log log) throws IOException {
+  private static PayoutStatus ofDelay(DeployedChain deployment, Log log) throws IOException {
     var delay = TokenBridge.getTransferDelayedEventFromLog(log);
     TokenBridge bridge = deployment.bridge();
     var waiting = callView(bridge.delayed(delay.id));
@@ -83,7 +71,7 @@ public record TransferPayout(State state, String why) {
       long block = log.getBlockNumber().longValueExact();
       Optional<Log> released =
           new DelayedPayouts(deployment).releases(delay.id).since(block).newest();
-      return new TransferPayout(released.isPresent() ? State.PAID : State.CANCELLED, "");
+      return new PayoutStatus(released.isPresent() ? State.PAID : State.CANCELLED, "");
     }
     String why = "until an account releases it";
     if (callView(bridge.isPaused(delay.source))) {
@@ -94,6 +82,6 @@ public record TransferPayout(State state, String why) {
             .isPresent()) {
       why = "for the rate limit, until " + ChainTime.instant(delay.readyAt);
     }
-    return new TransferPayout(State.DELAYED, why);
+    return new PayoutStatus(State.DELAYED, why);
   }
 }

@@ -108,4 +108,21 @@ public record ChainListing(
     }
     return toml.toString();
   }
+
+  /**
+   * Returns the URL of a transaction in the chain's block explorer (EIP-3091), if the chain file
+   * names one.
+   */
+  public Optional<String> transactionUrl(String hash) {
+    return explorer.map(base -> appendPath(base, "/tx/" + hash));
+  }
+
+  private static String appendPath(URI base, String path) {
+    return base.getScheme()
+        + "://"
+        + base.getRawAuthority()
+        + base.getRawPath().replaceFirst("/$", "")
+        + path
+        + (base.getRawQuery() == null ? "" : "?" + base.getRawQuery());
+  }
 }

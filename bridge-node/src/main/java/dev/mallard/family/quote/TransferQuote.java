@@ -163,7 +163,7 @@ public final class TransferQuote {
         "limit-full",
         ("The amount exceeds the rate limit on chain " + request.to())
             + ", which has no free slot for another delayed payout.",
-        "Send less or later. Releasing a delayed payout frees its slot.",
+        "Send less or later, release a delayed payout, or pay for more with `mallard token slots`.",
         true);
   }
 }

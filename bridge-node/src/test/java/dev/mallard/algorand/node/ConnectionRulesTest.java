@@ -3,15 +3,12 @@ package dev.mallard.algorand.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.algorand.node.MessageTerms.Recipient;
-import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
-import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -20,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,42 +39,8 @@ final class ConnectionRulesTest {
   }
 
   private ConnectionState state() {
-    long price = 200_001;
-    long messageGas = 600_000;
     StreamBox stream =
-        new StreamBox(
-            0,
-            Hash32.ZERO,
-            0,
-            1,
-            1,
-            BridgeAddress.ZERO,
-            BridgeAddress.ZERO,
-            BundleLimits.V1,
-            pausedUntil * DAY,
-            announcedAt * DAY,
-            announcedAt != 0,
-            false,
-            0,
-            0,
-            price,
-            messageGas,
-            0,
-            price,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            segments,
-            Bytes.EMPTY,
-            trustedUntil * DAY,
-            false,
-            price,
-            Hash32.ZERO,
-            0);
+        TestStreams.of(pausedUntil * DAY, announcedAt * DAY, segments, trustedUntil * DAY);
     return new ConnectionState(stream, day(trustedUntil), day(blockTime), day(wallTime));
   }
 

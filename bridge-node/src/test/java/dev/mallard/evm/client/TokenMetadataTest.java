@@ -116,7 +116,8 @@ final class TokenMetadataTest {
         .forEach((base, page) ->
             assertEquals(
                 Optional.of(page),
-                ChainText.transactionUrl(
-                    chain(1, Optional.empty(), Optional.of(URI.create(base))), "0x12")));
+                chain(1, Optional.empty(), Optional.of(URI.create(base)))
+                    .listing()
+                    .transactionUrl("0x12")));
   }
 }

@@ -46,7 +46,6 @@ final class EvmOnlyCommandsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "transfer",
         "gateway status",
         "recover status",
       })
@@ -57,8 +56,6 @@ final class EvmOnlyCommandsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "transfer --to 9",
-        "transfer --from 9",
         "migrate --successor ./1.toml --successor ./9.toml --dir ./",
         "gateway retry 1-9-1",
         "gateway link ./1.toml ./9.toml",
@@ -107,6 +104,19 @@ final class EvmOnlyCommandsTest {
     new FolderCli(temp)
         .expect(1, "council propose Inbox.renewTable 1 --at 9", "has no council", "council call");
     new FolderCli(temp).expect(1, "council show --at 5", "not one of the known chains: 1, 9");
+  }
+
+  @Test
+  void transferRefusesTheOptionsThatOnlyEvmChainsHave() throws IOException {
+    FolderCli cli = new FolderCli(temp);
+
+    cli.expect(2, "transfer --to 9 --data 0x01", "cannot call its recipient");
+    cli.expect(2, "transfer --from 9 --gas 50000", "cannot call its recipient");
+    cli.expect(2, "transfer --from 9 --sender " + TOKEN + " --recipient " + TOKEN, "use --key");
+    cli.expect(
+        2,
+        "transfer --to 9 --recipient " + TOKEN + cli.keyOptions(0),
+        "not a valid address on chain 9");
   }
 
   private void writeEvmChain(long id) throws IOException {

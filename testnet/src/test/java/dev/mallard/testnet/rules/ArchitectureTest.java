@@ -291,6 +291,8 @@ final class ArchitectureTest {
         .resideInAPackage("dev.mallard.algorand..")
         .or()
         .haveNameMatching(".*[.](PauseOptions|PauseCommand|ResumeCommand)([$].*)?")
+        .or()
+        .haveNameMatching(".*[.]cli[.].*[.](Transfer|TokenOptIn|Followed|Arrival|StreamWarnings).*")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(EVM)

@@ -6,13 +6,14 @@ import picocli.CommandLine.Command;
 /** {@code mallard token}: manages the tokens that a bridge carries. */
 @Command(
     name = "token",
-    description = "Add tokens to a bridge, list them, and set their rate limits.",
+    description = "Add tokens to a bridge, list them, set their rate limits, and opt in to them.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       TokenAddCommand.class,
       TokenListCommand.class,
       TokenLimitCommand.class,
-      TokenSlotsCommand.class
+      TokenSlotsCommand.class,
+      TokenOptInCommand.class
     })
 public final class TokenCommand extends CommandGroup {
   /**

@@ -4,14 +4,18 @@ import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TimedWait;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.message.MessageTracker;
-import dev.mallard.evm.transfer.TransferPayout;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.message.Arrival;
+import dev.mallard.family.message.ChainLocation;
+import dev.mallard.family.message.Lookup;
+import dev.mallard.family.message.MessageReader;
+import dev.mallard.family.transfer.PayoutStatus;
+import dev.mallard.family.transfer.TransferClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -71,19 +75,27 @@ final class ArrivalWait {
    *
    * @param chains the source and the destination, in that order
    */
-  Result await(List<ChainFile> chains, MessageId id) {
-    String inFlight = "waiting for " + ChainText.label(chains.getLast()) + " to execute it";
+  Result await(List<ChainDescriptor> chains, MessageId id) {
+    String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
     String status;
     boolean isErrorPrinted = false;
     do {
       status = inFlight;
-      try (MessageTracker tracker = MessageTracker.open(chains.getFirst(), chains.getLast())) {
-        Optional<Arrival> arrival = tracker.arrival(id);
-        while (arrival.isEmpty() && waiting.pause(inFlight)) {
-          arrival = tracker.arrival(id);
+      try (MessageReader reader = messages(chains.getLast())) {
+        Lookup<Arrival> arrival = reader.arrival(id, Optional.empty());
+        while (arrival instanceof Lookup.NotYet && waiting.pause(inFlight)) {
+          arrival = reader.arrival(id, Optional.empty());
         }
-        if (arrival.isPresent()) {
-          return reportArrival(chains.getLast(), id, arrival.get());
+        if (arrival.obstacle().isPresent()) {
+          arrival = reader.arrival(id, departureTime(chains.getFirst(), id));
+        }
+        if (arrival instanceof Lookup.Found<Arrival>(Arrival found)) {
+          return reportArrival(chains.getLast(), id, found);
+        }
+        if (arrival instanceof Lookup.Unavailable<Arrival>(String why)) {
+          out.println("  delivered, but its outcome is unknown: " + why);
+          out.println("Don't send it again before you have checked the recipient's balance.");
+          return Result.IN_FLIGHT;
         }
       } catch (IOException unreachable) {
         if (!isErrorPrinted) {
@@ -101,24 +113,38 @@ final class ArrivalWait {
     return Result.IN_FLIGHT;
   }
 
-  private Result reportArrival(ChainFile destination, MessageId id, Arrival arrival)
+  private static MessageReader messages(ChainDescriptor chain) throws IOException {
+    return Families.of(chain).messages().open(chain);
+  }
+
+  /** Returns the time near which a destination without a log index must search. */
+  private static Optional<Instant> departureTime(ChainDescriptor source, MessageId id)
+      throws IOException {
+    try (MessageReader reader = messages(source)) {
+      return reader.departure(id, Optional.empty()).found().map(ChainLocation::at);
+    }
+  }
+
+  private Result reportArrival(ChainDescriptor destination, MessageId id, Arrival arrival)
       throws IOException {
     String transaction = arrival.mark().transaction();
     State state = State.FAILED;
     if (arrival.outcome() == Outcome.EXECUTED) {
-      state = printPayout(TransferPayout.read(destination, id, transaction), destination, id);
+      try (TransferClient client = Families.of(destination).transfers().open(destination)) {
+        state = printPayout(client.payout(id, arrival.mark()), destination, id);
+      }
     } else {
       out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
       out.println(
           "  it will be refunded automatically"
               + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
     }
-    ChainText.transactionUrl(destination, transaction).ifPresent(url -> out.println("  " + url));
+    TransferReport.printLink(destination, transaction, out);
     return new Result(state, transaction);
   }
 
-  private State printPayout(TransferPayout payout, ChainFile destination, MessageId id) {
-    String chain = ChainText.label(destination);
+  private State printPayout(PayoutStatus payout, ChainDescriptor destination, MessageId id) {
+    String chain = destination.label();
     return switch (payout.state()) {
       case PAID -> {
         out.println("  executed");

@@ -9,28 +9,26 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.Erc20Metadata;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.client.WritableChain;
-import dev.mallard.evm.transfer.QuoteService;
-import dev.mallard.evm.transfer.TokenCatalog;
-import dev.mallard.evm.transfer.Transfer;
-import dev.mallard.evm.transfer.TransferCalls;
-import dev.mallard.evm.transfer.TransferCalls.Call;
-import dev.mallard.evm.transfer.TransferRequest;
-import dev.mallard.evm.transfer.TransferSent;
-import dev.mallard.guide.Quote;
-import dev.mallard.keys.BridgeKey;
+import dev.mallard.config.input.PastedText;
+import dev.mallard.family.AccountAddress;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.token.TokenCatalog;
+import dev.mallard.family.token.TokenView;
+import dev.mallard.family.transfer.Party;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.family.transfer.TransferClient;
+import dev.mallard.family.transfer.TransferOrder;
+import dev.mallard.family.transfer.Transfers;
+import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.tuweni.bytes.Bytes;
@@ -39,11 +37,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard transfer}: sends native or ERC-20 tokens across a bridge. */
+/** {@code mallard transfer}: sends tokens across a bridge. */
 @Command(
     name = "transfer",
     description = {
-      "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if the"
+      "Send native tokens, ERC-20 tokens or assets to another chain. With --wait, exit with 0 only if the"
           + " recipient has them.",
       "Refuses if the chains show a reorg or a forgery, or a node (--node, --config) reports a halt"
           + " for a reorg.",
@@ -52,7 +50,7 @@ import picocli.CommandLine.Option;
     })
 public final class TransferCommand extends BaseCommand {
   private static final String NATIVE = TokenChoice.NATIVE;
-  private static final List<String> KEY_OPTIONS = List.of("--key", "--password-file");
+  private static final List<String> KEY_OPTIONS = List.of("--key", "--password-file", "--account");
   private static final List<String> NEW_TRANSFER_OPTIONS =
       List.of("--amount", "--token", "--recipient", "--deadline", "--data", "--gas", "--to");
 
@@ -69,14 +67,15 @@ public final class TransferCommand extends BaseCommand {
 
   @Option(
       names = "--token",
-      paramLabel = NATIVE + "|ADDRESS|SYMBOL",
-      description = "The chain's native token, or an ERC-20 token (default: ${DEFAULT-VALUE}).")
+      paramLabel = NATIVE + "|ADDRESS|ID|SYMBOL",
+      description =
+          "The chain's native token, an ERC-20 token, or an Algorand asset (default: ${DEFAULT-VALUE}).")
   private String token = NATIVE;
 
   @Option(
       names = "--recipient",
       paramLabel = "ADDRESS",
-      description = "Account on the other chain (default: the sender's own).")
+      description = "Account on the other chain (default: the key's own, if it has one there).")
   private @Nullable String recipient;
 
   @Option(
@@ -129,16 +128,17 @@ public final class TransferCommand extends BaseCommand {
   @Option(
       names = "--sender",
       paramLabel = "ADDRESS",
-      converter = Converters.Address.class,
+      converter = Converters.Account.class,
       description =
           "Send nothing, and print the calls that this account must make; needs --recipient. With"
               + " --follow, only this account's transfers.")
-  private @Nullable BridgeAddress sender;
+  private @Nullable AccountAddress sender;
 
   @Option(
       names = "--follow",
       paramLabel = "HASH",
-      description = "Send nothing, and find the transfers in a mined transaction.")
+      description =
+          "Send nothing, and find the transfers in a mined transaction, or the one with this Algorand ticket.")
   private @Nullable String followed;
 
   @Mixin private JsonOption output = new JsonOption();
@@ -164,69 +164,125 @@ public final class TransferCommand extends BaseCommand {
   }
 
   private boolean send(TransferReport report) throws IOException {
-    List<ChainFile> chains = sourceAndDestination(bridge.chains(from, to));
-    BridgeKey key = options.open(bridge.testUserKeystore());
-    try (ChainClient source = ChainClient.connect(chains.getFirst())) {
-      WritableChain sourceChain =
-          new WritableChain(chains.getFirst(), source, Wallet.open(source, key));
-      TransferRequest request = request(chains, source, key.address());
-      List<Call> calls = plan(chains, source, request, key.address(), report);
-      if (calls.isEmpty()) {
+    List<ChainDescriptor> chains = sourceAndDestination(bridge.descriptors());
+    ChainDescriptor source = chains.getFirst();
+    AccountKey key = options.openAccount(bridge.testUserKeystore());
+    Party account = transfers(source).party(Families.of(source).accounts().requireAccountOf(key));
+    Party receiver =
+        recipient == null ? ownAccount(chains.getLast(), key) : parseRecipient(recipient, chains);
+    try (TransferClient client = transfers(source).open(source)) {
+      TransferOrder order = order(chains, account, receiver);
+      Optional<TransferCheck.Passed> passed =
+          check(client, chains, report).run(order, Optional.of(key));
+      if (passed.isEmpty()) {
         return false;
       }
-      Transfer transfer = new Transfer(sourceChain, chains.getLast(), request);
-      TransactionOptions.Result result = options.execute(transfer.plan(calls));
+      TransactionOptions.Result result = execute(passed.get(), chains.getLast(), key);
       return result.isDone()
-          ? track(chains.getFirst(), List.of(transfer.sent()), chains, report)
+          ? track(source, List.of(passed.get().draft().sent()), chains, report)
           : result == TransactionOptions.Result.ONLY_SHOWN;
     }
   }
 
-  private boolean printCalls(BridgeAddress account, TransferReport report) throws IOException {
+  private TransactionOptions.Result execute(
+      TransferCheck.Passed transfer, ChainDescriptor destination, AccountKey key)
+      throws IOException {
+    Plan sending =
+        transfer.draft().plan(key, TransactionOptions.progress(options.progressWriter()));
+    if (transfer.optIn().isEmpty()) {
+      return options.execute(sending);
+    }
+    try (TransferClient client = transfers(destination).open(destination)) {
+      return options.execute(List.of(client.optIn(key, transfer.optIn().get()), sending));
+    }
+  }
+
+  private boolean printCalls(AccountAddress address, TransferReport report) throws IOException {
     refuse(KEY_OPTIONS, "--sender");
     require(!wait, "--sender sends nothing: wait afterwards, with --follow HASH --wait");
     require(
         recipient != null,
         "--sender needs --recipient: a smart account's address may have no owner on the other"
             + " chain");
-    List<ChainFile> chains = sourceAndDestination(bridge.chains(from, to));
-    try (ChainClient source = ChainClient.connect(chains.getFirst())) {
-      List<Call> calls = plan(chains, source, request(chains, source, account), account, report);
-      if (!calls.isEmpty()) {
-        report.printCalls(account.toHex(), chains.getFirst(), calls);
+    List<ChainDescriptor> chains = sourceAndDestination(bridge.descriptors());
+    ChainDescriptor source = chains.getFirst();
+    require(
+        transfers(source).listsCalls(),
+        "--sender cannot print the calls of a transfer from "
+            + source.label()
+            + ": use --key, or a wallet in the web UI");
+    address.requireFamily(Families.of(source), this::usageError);
+    Party account = party(address);
+    Party receiver = parseRecipient(Objects.requireNonNull(recipient), chains);
+    try (TransferClient client = transfers(source).open(source)) {
+      TransferOrder order = order(chains, account, receiver);
+      Optional<TransferCheck.Passed> passed =
+          check(client, chains, report).run(order, Optional.empty());
+      if (passed.isPresent()) {
+        report.printCalls(account.text(), source, passed.get().draft().calls());
       }
-      return !calls.isEmpty();
+      return passed.isPresent();
     }
   }
 
-  private boolean follow(String hash, TransferReport report) throws IOException {
+  private boolean follow(String reference, TransferReport report) throws IOException {
     refuse(KEY_OPTIONS, "--follow");
     refuse(NEW_TRANSFER_OPTIONS, "--follow");
     refuse(NodeUrlOptions.NAMES, "--follow");
+    String malformed =
+        "--follow '"
+            + reference
+            + "' is not a transaction hash: expected 0x and 64 hex digits, or an Algorand chain's transaction id or ticket";
     require(
-        hash.matches("(?i)0x[0-9a-f]{64}"),
-        "--follow '" + hash + "' is not a transaction hash: expected 0x and 64 hex digits");
-    List<ChainFile> chains = bridge.chains(from, to);
-    for (ChainFile source : from == null ? chains : List.of(choice.chain("--from", from, chains))) {
-      Optional<List<TransferSent>> found = TransferSent.find(source, hash.toLowerCase(Locale.ROOT));
-      if (found.isPresent()) {
-        List<TransferSent> sent =
-            found.get().stream()
-                .filter(one -> sender == null || one.sender().equals(sender))
-                .toList();
-        if (sent.isEmpty()) {
-          throw new IOException(
-              ("transaction " + hash + " sent nothing over this bridge")
-                  + (sender == null ? "" : " for " + sender.toHex())
-                  + ": the account's call may have reverted within it");
-        }
-        return track(source, sent, chains, report);
-      }
+        Families.all().stream().anyMatch(family -> family.transfers().isReference(reference)),
+        malformed);
+    List<ChainDescriptor> chains = bridge.descriptors();
+    List<ChainDescriptor> sources =
+        (from == null ? chains : List.of(choice.chain("--from", from, chains)))
+            .stream().filter(chain -> transfers(chain).isReference(reference)).toList();
+    require(!sources.isEmpty(), malformed);
+    FollowedTransfers found = FollowedTransfers.find(sources, reference);
+    Optional<Party> account = Optional.ofNullable(sender).map(TransferCommand::party);
+    List<SentTransfer> sent =
+        found.transfers().stream()
+            .filter(one -> account.isEmpty() || one.sender().equals(account.get().address()))
+            .toList();
+    if (sent.isEmpty()) {
+      throw new IOException(
+          ("transaction " + reference + " sent nothing over this bridge")
+              + account.map(named -> " for " + named.text()).orElse("")
+              + ": the account's call may have reverted within it");
     }
-    throw new IOException(
-        ("none of the known chains has mined transaction " + hash)
-            + ": give the hash that a block explorer shows, not that of a Safe transaction or a"
-            + " user operation");
+    return track(found.source(), sent, chains, report);
+  }
+
+  private static Transfers transfers(ChainDescriptor chain) {
+    return Families.of(chain).transfers();
+  }
+
+  private static Party party(AccountAddress address) {
+    return Families.named(address.family()).orElseThrow().transfers().party(address.text());
+  }
+
+  private Party ownAccount(ChainDescriptor destination, AccountKey key) throws IOException {
+    return transfers(destination)
+        .controlledAccount(destination, key)
+        .orElseThrow(() ->
+            usageError(
+                "this key controls no account on " + destination.label() + ": give --recipient"));
+  }
+
+  private Party parseRecipient(String text, List<ChainDescriptor> chains) {
+    Family family = Families.of(chains.getLast());
+    try {
+      return family.transfers().party(family.accounts().parseAddress(PastedText.trim(text)));
+    } catch (IllegalArgumentException invalid) {
+      boolean isMixed = !family.name().equals(chains.getFirst().family());
+      throw usageError(
+          ("--recipient '" + text + "' is not a valid address")
+              + (isMixed ? " on " + chains.getLast().label() : "")
+              + (": " + invalid.getMessage()));
+    }
   }
 
   private void refuse(List<String> names, String mode) {
@@ -240,17 +296,20 @@ public final class TransferCommand extends BaseCommand {
    * awaited transfer did not arrive.
    */
   private boolean track(
-      ChainFile source, List<TransferSent> all, List<ChainFile> chains, TransferReport report)
+      ChainDescriptor source,
+      List<SentTransfer> all,
+      List<ChainDescriptor> chains,
+      TransferReport report)
       throws IOException {
     ArrivalWait waiting = new ArrivalWait(timeoutSeconds, report.out());
     boolean isSuccess = true;
-    for (TransferSent sent : all) {
+    for (SentTransfer sent : all) {
       report.sent(source, sent);
       ArrivalWait.Result result = ArrivalWait.Result.IN_FLIGHT;
       if (wait) {
         RsmId other = sent.id().stream().destination();
-        ChainFile destination =
-            ChainFile.find(chains, other)
+        ChainDescriptor destination =
+            ChainDescriptor.find(chains, other)
                 .orElseThrow(
                     () -> new IOException("give the file of chain " + other + " with --chain"));
         result = waiting.await(List.of(source, destination), sent.id());
@@ -261,85 +320,55 @@ public final class TransferCommand extends BaseCommand {
     return isSuccess;
   }
 
-  /**
-   * Prints the fee and any warnings, and returns the calls that make the transfer; empty if a
-   * warning is fatal.
-   */
-  private List<Call> plan(
-      List<ChainFile> chains,
-      ChainClient source,
-      TransferRequest request,
-      BridgeAddress account,
-      TransferReport report)
+  private TransferCheck check(
+      TransferClient source, List<ChainDescriptor> chains, TransferReport report)
       throws IOException {
-    DeployedChain sourceChain = new DeployedChain(chains.getFirst(), source);
-    TransferCalls calls = new TransferCalls(sourceChain, chains.getLast(), request, account);
-    report.fee(chains.getFirst(), calls.fee());
-    List<Quote.Warning> warnings;
-    try (QuoteService quotes = QuoteService.open(chains)) {
-      warnings =
-          quotes
-              .quote(request.toQuoteRequest(account, chains.getFirst().id(), chains.getLast().id()))
-              .warnings();
-    } catch (IOException unreachable) {
-      report
-          .out()
-          .println("  " + unreachable.getMessage() + ": the destination could not be checked.");
-      warnings = calls.localWarnings();
-    }
-    boolean isPossible = report.warnings(warnings);
-    isPossible &= report.warnings(streamWarnings(sourceChain, chains.getLast(), request.token()));
-    if (!isPossible) {
-      report.out().println("Nothing was sent.");
-    }
-    List<Call> planned = isPossible ? calls.list() : List.of();
-    report.calls(planned);
-    return planned;
-  }
-
-  private List<Quote.Warning> streamWarnings(
-      DeployedChain source, ChainFile destination, BridgeAddress sent) throws IOException {
-    return StreamWarnings.read(
-        source.file(),
-        destination,
-        !source.isWrappedFrom(destination, sent),
-        HaltReports.read(nodes, bridge.folder(), source.file(), destination));
+    return new TransferCheck(
+        source,
+        report,
+        HaltReports.read(nodes, bridge.folder(), chains.getFirst(), chains.getLast()));
   }
 
   /**
    * Returns the source and destination chains, in that order, as selected by {@code --from} and
    * {@code --to}.
    */
-  private List<ChainFile> sourceAndDestination(List<ChainFile> chains) {
-    ChainFile source =
+  private List<ChainDescriptor> sourceAndDestination(List<ChainDescriptor> chains) {
+    ChainDescriptor source =
         from != null
             ? choice.chain("--from", from, chains)
             : chains.stream().filter(chain -> !hasId(chain, to)).findFirst().orElseThrow();
-    ChainFile destination =
+    ChainDescriptor destination =
         to != null
             ? choice.chain("--to", to, chains)
             : chains.stream().filter(chain -> !chain.equals(source)).findFirst().orElseThrow();
     require(!source.equals(destination), "--from and --to name the same chain: name two");
+    for (ChainDescriptor chain : List.of(source, destination)) {
+      require(
+          transfers(chain).supportsCalls() || !(isGiven("--data") || isGiven("--gas")),
+          "a transfer to or from "
+              + chain.label()
+              + " cannot call its recipient: omit --data and --gas");
+    }
     return List.of(source, destination);
   }
 
-  private static boolean hasId(ChainFile chain, @Nullable Long id) {
+  private static boolean hasId(ChainDescriptor chain, @Nullable Long id) {
     return id != null && chain.id().value() == id;
   }
 
   /** Returns the address of the selected token on the source chain. */
-  private BridgeAddress token(List<ChainFile> chains) throws IOException {
-
-    Optional<BridgeAddress> address = choice.address("--token", token);
+  private BridgeAddress token(List<ChainDescriptor> chains, TokenView source) throws IOException {
+    Optional<BridgeAddress> address = choice.address("--token", token, source);
     if (address.isPresent()) {
       return address.get();
     }
-    try (TokenCatalog catalog = TokenCatalog.open(chains)) {
+    try (TokenCatalog catalog = Families.tokenCatalog(chains)) {
       List<TokenCatalog.Entry> crossing =
-          catalog.withSymbol(token.strip()).stream()
+          choice.matches("--token", token, catalog).stream()
               .filter(entry -> !entry.wrapped().isEmpty())
               .toList();
-      return choice.only("--token", token, crossing).at(chains.getFirst().id()).orElseThrow();
+      return choice.single("--token", token, crossing).at(source.id()).orElseThrow().address();
     }
   }
 
@@ -347,38 +376,43 @@ public final class TransferCommand extends BaseCommand {
    * Returns a token's number of decimals. If the token's contract does not report it, returns the
    * number with which the bridge created the corresponding wrapped token.
    */
-  private static int decimals(List<ChainFile> chains, ChainClient source, BridgeAddress token)
+  private static int decimals(List<ChainDescriptor> chains, TokenView source, BridgeAddress token)
       throws IOException {
-    OptionalInt reported =
-        Erc20Metadata.read(new DeployedChain(chains.getFirst(), source), token).decimals();
+    OptionalInt reported = source.metadata(token).decimals();
     if (reported.isPresent()) {
       return reported.getAsInt();
     }
-    try (TokenCatalog catalog = TokenCatalog.open(chains)) {
-      return catalog.withAddress(token).stream()
-          .filter(entry -> entry.at(chains.getFirst().id()).equals(Optional.of(token)))
-          .flatMapToInt(entry -> entry.metadata().decimals().stream())
+    try (TokenCatalog catalog = Families.tokenCatalog(chains)) {
+      return catalog.at(source.id(), token).flatMap(entry -> entry.at(source.id())).stream()
+          .flatMapToInt(local -> local.metadata().decimals().stream())
           .findFirst()
           .orElseThrow(() ->
               new IOException(
-                  ChainText.token(chains.getFirst(), token)
+                  source.label(token)
                       + " is not a token of this bridge: see `mallard token list`"));
     }
   }
 
-  private TransferRequest request(List<ChainFile> chains, ChainClient source, BridgeAddress account)
+  private TransferOrder order(List<ChainDescriptor> chains, Party account, Party receiver)
       throws IOException {
     Bytes call = callData();
-    BridgeAddress sent = token(chains);
-    BigInteger units = units(amount, decimals(chains, source, sent));
+    BridgeAddress sent;
+    BigInteger units;
+    try (TokenView source = Families.of(chains.getFirst()).tokens().open(chains.getFirst())) {
+      sent = token(chains, source);
+      units = units(amount, decimals(chains, source, sent));
+    }
     require(
         gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),
         "--gas " + gas + " is not a valid amount of gas");
     require(deadline >= 0, "--deadline " + deadline + " is in the past");
-    return new TransferRequest(
+    return new TransferOrder(
+        chains.getFirst(),
+        chains.getLast(),
         sent,
         units,
-        recipient == null ? account : address("--recipient", recipient),
+        account,
+        receiver,
         deadline == 0 ? 0 : System.currentTimeMillis() / MILLIS_PER_SECOND + deadline,
         gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
         call);

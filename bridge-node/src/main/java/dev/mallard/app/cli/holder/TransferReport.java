@@ -3,13 +3,14 @@ package dev.mallard.app.cli.holder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.mallard.config.input.Amounts;
-import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.transfer.TransferCalls.Call;
-import dev.mallard.evm.transfer.TransferSent;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.transfer.ContractCall;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.family.transfer.TransferDraft;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -24,13 +25,20 @@ final class TransferReport {
   private final List<PlannedCall> calls = new ArrayList<>();
   private final List<Transfer> transfers = new ArrayList<>();
   private Optional<Fee> fee = Optional.empty();
+  private Optional<Units> amounts = Optional.empty();
 
   @JsonPropertyOrder("fee")
   record Report(
       @JsonUnwrapped Optional<Fee> fee,
       List<Quote.Warning> warnings,
       List<PlannedCall> calls,
-      List<Transfer> transfers) {}
+      List<Transfer> transfers,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Units> amounts) {}
+
+  /**
+   * Amounts in smallest units: {@code received} in the destination's, the others in the source's.
+   */
+  record Units(BigInteger sent, BigInteger dust, BigInteger received) {}
 
   record Fee(RsmId chain, BigInteger fee) {}
 
@@ -41,7 +49,8 @@ final class TransferReport {
       BridgeAddress sender,
       String transaction,
       ArrivalWait.State state,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) String delivery) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String delivery,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<BridgeAddress> ticket) {}
 
   /** Creates a report that prints its human-readable text to {@code out}. */
   TransferReport(PrintWriter out) {
@@ -52,11 +61,14 @@ final class TransferReport {
     return out;
   }
 
-  void fee(ChainFile source, BigInteger wei) {
-    fee = Optional.of(new Fee(source.id(), wei));
-    out.println(
-        ("The fee is " + Amounts.rounded(wei) + " " + ChainText.nativeUnit(source))
-            + "; twice that is sent, and the excess is returned at once. Gas is extra.");
+  void fee(ChainDescriptor source, TransferDraft.Fee quoted) {
+    fee = Optional.of(new Fee(source.id(), quoted.amount()));
+    out.println(quoted.text());
+  }
+
+  /** Records the amounts for the JSON report. A warning tells of any dust. */
+  void amounts(Quote.Transfer quoted) {
+    amounts = Optional.of(new Units(quoted.amount(), quoted.dust(), quoted.received()));
   }
 
   /** Records and prints the warnings, and returns true if none of them is fatal. */
@@ -72,17 +84,16 @@ final class TransferReport {
   }
 
   /** Records the planned calls for the JSON report, without printing them. */
-  void calls(List<Call> planned) {
-    for (Call call : planned) {
+  void calls(List<ContractCall> planned) {
+    for (ContractCall call : planned) {
       calls.add(new PlannedCall(call.what(), call.to(), call.value(), call.data()));
     }
   }
 
   /** Prints the calls that an external wallet must make for the transfer. */
-  void printCalls(String sender, ChainFile source, List<Call> planned) {
-    out.println(
-        "On " + ChainText.label(source) + ", have account " + sender + " make, in this order:");
-    for (Call call : planned) {
+  void printCalls(String sender, ChainDescriptor source, List<ContractCall> planned) {
+    out.println("On " + source.label() + ", have account " + sender + " make, in this order:");
+    for (ContractCall call : planned) {
       out.println("  - " + call.what());
       out.println("      to     " + call.to().toHex());
       out.println("      value  " + call.value() + " wei");
@@ -93,23 +104,32 @@ final class TransferReport {
             + "  mallard transfer --follow HASH --wait");
   }
 
-  void sent(ChainFile source, TransferSent sent) {
+  void sent(ChainDescriptor source, SentTransfer sent) {
     out.println("sent " + sent.id());
-    ChainText.transactionUrl(source, sent.transaction()).ifPresent(url -> out.println("  " + url));
+    printLink(source, sent.transaction(), out);
+  }
+
+  /** Prints a link to a transaction, given in hex, if it is known and the chain has an explorer. */
+  static void printLink(ChainDescriptor chain, String transaction, PrintWriter out) {
+    if (!transaction.isEmpty()) {
+      String id = Families.of(chain).notation().hash(Hash32.fromHex(transaction));
+      chain.listing().transactionUrl(id).ifPresent(url -> out.println("  " + url));
+    }
   }
 
   /** Records a transfer's last known state for the JSON report, without printing it. */
-  void recordResult(TransferSent sent, ArrivalWait.Result result) {
+  void recordResult(SentTransfer sent, ArrivalWait.Result result) {
     transfers.add(
         new Transfer(
             sent.id().toString(),
             sent.sender(),
             sent.transaction(),
             result.state(),
-            result.transaction()));
+            result.transaction(),
+            sent.ticket()));
   }
 
   Report json() {
-    return new Report(fee, warnings, calls, transfers);
+    return new Report(fee, warnings, calls, transfers, amounts);
   }
 }

@@ -131,10 +131,15 @@ final class JsonReportsTest {
          'calls': [], 'transfers': []}
         """,
         new TransferReport.Report(
-            Optional.of(new TransferReport.Fee(A, TEN)), warnings, List.of(), List.of()));
+            Optional.of(new TransferReport.Fee(A, TEN)),
+            warnings,
+            List.of(),
+            List.of(),
+            Optional.empty()));
     assertJson(
         "{'warnings': [], 'calls': [], 'transfers': []}",
-        new TransferReport.Report(Optional.empty(), List.of(), List.of(), List.of()));
+        new TransferReport.Report(
+            Optional.empty(), List.of(), List.of(), List.of(), Optional.empty()));
   }
 
   @Test

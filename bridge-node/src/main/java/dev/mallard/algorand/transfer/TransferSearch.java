@@ -1,0 +1,130 @@
+package dev.mallard.algorand.transfer;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Tickets;
+import dev.mallard.chain.algorand.internal.token.TokenEvent;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.family.transfer.SentTransfer;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+
+/**
+ * Finds sent transfers by their transaction, or by the ticket that names their permanent record.
+ */
+record TransferSearch(AlgorandChain chain, TokenReader tokens) {
+  static Optional<BridgeAddress> ticket(String text) {
+    return hex(text, BridgeAddress.ADDRESS_BYTES).map(bytes -> BridgeAddress.of(bytes.toArray()));
+  }
+
+  /** Parses a transaction's id in base32, or in the hex that JSON documents have. */
+  static Optional<TransactionId> transaction(String text) {
+    return hex(text, Bytes32.SIZE)
+        .map(Bytes::toArray)
+        .or(() -> new AlgorandNotation().parseHash(text).map(Hash32::toBytes))
+        .map(id -> new TransactionId(Bytes32.wrap(id)));
+  }
+
+  private static Optional<Bytes> hex(String text, int bytes) {
+    return text.matches("(?i)0x[0-9a-f]{" + 2 * bytes + "}")
+        ? Optional.of(Bytes.fromHexString(text.substring(2)))
+        : Optional.empty();
+  }
+
+  Optional<List<SentTransfer>> find(String reference) throws IOException {
+    Optional<BridgeAddress> ticket = ticket(reference);
+    return ticket.isPresent()
+        ? byTicket(ticket.get()).map(List::of)
+        : byTransaction(transaction(reference).orElseThrow());
+  }
+
+  /** Returns the transfers that a call has sent, also through other applications. */
+  List<SentTransfer> in(TransactionId id, ExecutedTransaction call) {
+    return TokenEvent.of(tokens.client(), call).stream()
+        .filter(TokenEvent.Sent.class::isInstance)
+        .map(TokenEvent.Sent.class::cast)
+        .map(sent ->
+            new SentTransfer(
+                messageId(sent.chain(), sent.index()),
+                ShortAddresses.ofAccount(sent.sender()),
+                id.bytes().toHexString(),
+                Optional.of(sent.ticket())))
+        .toList();
+  }
+
+  private Optional<List<SentTransfer>> byTransaction(TransactionId id) throws IOException {
+    PendingTransaction found;
+    try {
+      found = chain.algod().pendingTransaction(id);
+    } catch (AlgodException.NotFound unknown) {
+      return Optional.empty();
+    }
+    if (found.confirmedRound() == 0) {
+      return Optional.empty();
+    }
+    List<SentTransfer> sent = in(id, found.transaction());
+    if (sent.isEmpty()) {
+      // Wallets often show the id of the group's first payment, which must not pass for a failure.
+      throw new IOException(
+          "transaction "
+              + id
+              + " is not a call that sent a transfer, but another in its group may be:"
+              + " give the id of the TokenBridge's call, or the ticket");
+    }
+    return Optional.of(sent);
+  }
+
+  private Optional<SentTransfer> byTicket(BridgeAddress ticket) throws IOException {
+    Optional<TransferBox> record = record(ticket);
+    if (record.isEmpty()) {
+      return Optional.empty();
+    }
+    MessageId id = messageId(record.get().chain(), record.get().index());
+    String transaction =
+        new EventSearch(chain)
+            .sent(id, Optional.empty(), (location, _) -> location.transaction())
+            .found()
+            .orElse("");
+    // The record names the refund's owner. If that is not the sender, only the ticket is known.
+    Address owner = record.get().account();
+    boolean isSender =
+        Tickets.prefixOf(owner).commonPrefixLength(Bytes.wrap(ticket.toBytes()))
+            == Tickets.prefixOf(owner).size();
+    return Optional.of(
+        new SentTransfer(
+            id,
+            isSender ? ShortAddresses.ofAccount(owner) : ticket,
+            transaction,
+            Optional.of(ticket)));
+  }
+
+  /** A record is among the payouts while its refund waits, and can move back between two reads. */
+  private Optional<TransferBox> record(BridgeAddress ticket) throws IOException {
+    Optional<TransferBox> record = tokens.transfer(ticket);
+    if (record.isEmpty()) {
+      record =
+          tokens.payout(ticket).filter(box -> box.state() != TransferBox.State.DELAYED_ARRIVAL);
+    }
+    return record.isPresent() ? record : tokens.transfer(ticket);
+  }
+
+  private MessageId messageId(RsmId destination, long index) {
+    return new MessageId(new StreamId(chain.id(), destination), index);
+  }
+}

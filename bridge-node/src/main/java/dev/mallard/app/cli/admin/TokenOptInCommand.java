@@ -1,0 +1,110 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.token.LocalToken;
+import dev.mallard.family.token.TokenCatalog;
+import dev.mallard.family.token.TokenView;
+import dev.mallard.family.transfer.TransferClient;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code mallard token opt-in}: lets an account hold one of a bridge's tokens. */
+@Command(
+    name = "opt-in",
+    description =
+        "Let your Algorand account receive one of the bridge's assets. This raises its minimum balance by 0.1 ALGO.")
+final class TokenOptInCommand extends BaseCommand {
+  private static final String TOKEN = "TOKEN";
+
+  private final TokenChoice choice = new TokenChoice(this);
+
+  @Parameters(
+      paramLabel = TOKEN,
+      description = "An asset's id, a symbol, or the token's address on an EVM chain.")
+  private String token = "";
+
+  @Option(
+      names = "--at",
+      paramLabel = "CHAIN",
+      description = "The account's chain (default: the only one that has opt-ins).")
+  private @Nullable Long at;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    List<ChainDescriptor> chains = bridge.findDescriptors();
+    ChainDescriptor chain = chain(chains);
+    Family family = Families.of(chain);
+    try (TokenView view = family.tokens().open(chain);
+        TransferClient client = family.transfers().open(chain)) {
+      BridgeAddress asset = asset(view, chains);
+      require(
+          !asset.equals(BridgeAddress.ZERO),
+          view.label(asset) + " needs no opt-in; name another chain's native token by its symbol");
+      AccountKey key = options.openAccount(bridge.testUserKeystore());
+      TransactionOptions.Result result = options.execute(client.optIn(key, asset));
+      return result.isDone()
+          ? done(
+              "Account "
+                  + family.accounts().requireAccountOf(key)
+                  + " has opted in to "
+                  + view.label(asset)
+                  + ".")
+          : result.exitCode();
+    }
+  }
+
+  private ChainDescriptor chain(List<ChainDescriptor> chains) throws IOException {
+    if (chains.isEmpty()) {
+      throw new IOException("no chain file was found: name one with --chain");
+    }
+    List<ChainDescriptor> candidates =
+        (at == null ? chains : List.of(choice.chain("--at", at, chains)))
+            .stream().filter(chain -> Families.of(chain).transfers().needsOptIn()).toList();
+    require(
+        !candidates.isEmpty(),
+        "accounts on "
+            + (at == null ? "these chains" : "chain " + at)
+            + " receive tokens without an opt-in");
+    require(
+        candidates.size() == 1,
+        "name the account's chain with --at: one of "
+            + candidates.stream().map(ChainDescriptor::id).toList());
+    return candidates.getFirst();
+  }
+
+  /** An id is looked up on its own chain alone, so that it needs no other chain's file or RPC. */
+  private BridgeAddress asset(TokenView view, List<ChainDescriptor> chains) throws IOException {
+    Optional<BridgeAddress> id = view.parse(token.strip());
+    Optional<LocalToken> found;
+    if (id.isPresent()) {
+      found = view.find(view.originOf(id.get()));
+    } else {
+      try (TokenCatalog catalog = Families.tokenCatalog(chains)) {
+        found = choice.resolve(TOKEN, token, catalog, Optional.of(view.id())).at(view.id());
+      }
+    }
+    return found
+        .orElseThrow(() ->
+            usageError(
+                ("'" + token + "' is not a token of this bridge on " + view.file().label())
+                    + ": see `mallard token list`"))
+        .address();
+  }
+}

@@ -1,0 +1,307 @@
+package dev.mallard.algorand.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.PeerBox;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.family.quote.Inbound;
+import dev.mallard.family.quote.Outbound;
+import dev.mallard.family.quote.PendingRead;
+import dev.mallard.family.quote.SetTrust;
+import dev.mallard.family.quote.TransferQuote;
+import dev.mallard.family.quote.TransferTerms;
+import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Quotes transfers between two Algorand networks, whose accounts a stub serves. The token has 8
+ * decimals on its origin, and 6 as a wrapped asset.
+ */
+final class TransferRulesTest {
+  private static final RsmId ORIGIN = new RsmId(1);
+  private static final RsmId OTHER = new RsmId(2);
+  private static final TokenClient BRIDGE = new TokenClient(14);
+  private static final Address SENDER = new Address(Bytes32.repeat((byte) 1));
+  private static final Address RECIPIENT = new Address(Bytes32.repeat((byte) 2));
+  private static final Instant NOW = Instant.ofEpochSecond(1_000);
+
+  private final Map<String, String> responses = new ConcurrentHashMap<>();
+  @AutoClose private final StubHttpServer algod;
+  private long asset = 77;
+  private boolean isFrozenByDefault;
+  private long capacity;
+  private long freeSlots = 1;
+  private long pausedUntil;
+  private long announcedAt;
+  private long segments;
+  private boolean isExpired;
+  private String otherFamily = "algorand";
+  private Optional<String> recipient = Optional.of(RECIPIENT.toString());
+
+  TransferRulesTest() throws IOException {
+    algod = StubHttpServer.start("/", this::respond);
+    for (Address account : List.of(SENDER, RECIPIENT, BRIDGE.address())) {
+      setBalance(account, 10_000_000);
+      setHolding(account, 1_000_000_000, false);
+    }
+  }
+
+  @Test
+  void dustIsLeftOutAndAReturnIsScaledUp() throws IOException {
+    Quote deposit = expect(ORIGIN, 1_234, "amount-rounded");
+
+    assertEquals(Optional.of(amounts(1_200, 34, 12)), deposit.transfer());
+    assertEquals(
+        "The remaining 0.00000034 stays in your account.", deposit.warnings().getFirst().remedy());
+    assertEquals(Optional.of(amounts(12, 0, 1_200)), expect(OTHER, 12).transfer());
+    expect(ORIGIN, 99, "amount-too-small!");
+    expect(ORIGIN, 0);
+  }
+
+  @Test
+  void theFeeHasBothDepositsAndAnExitPaysTheLowestPrice() throws IOException {
+    segments = 1;
+    assertEquals(2 * 153_041 + 15_700 + 81_300, fee(expect(OTHER, 1)));
+    segments = 8;
+    assertEquals(Optional.empty(), expect(OTHER, 1, "backlog!").price());
+
+    announcedAt = 1;
+    assertEquals(76_520 + 15_700 + 81_300, fee(expect(OTHER, 1, "set-replacement")));
+    expect(ORIGIN, 100, "set-replacement!");
+    segments = 16;
+    expect(OTHER, 1, "set-replacement", "backlog!");
+  }
+
+  @Test
+  void anExpiredSetStopsDepositsAndAPauseStopsItsSource() throws IOException {
+    isExpired = true;
+    pausedUntil = 1_001;
+    expect(ORIGIN, 100, "set-expired!", "paused");
+    expect(OTHER, 1, "set-expired", "paused!");
+  }
+
+  @Test
+  void aRecipientMustBeAbleToHoldTheAsset() throws IOException {
+    setHolding(RECIPIENT, 0, true);
+    expect(ORIGIN, 100, "recipient-frozen!");
+    responses.remove(holdingPath(RECIPIENT));
+    assertEquals(Optional.empty(), expect(ORIGIN, 100, "recipient-not-opted-in!").balanceThere());
+    isFrozenByDefault = true;
+    expect(OTHER, 1, "recipient-not-opted-in!", "recipient-frozen!");
+  }
+
+  @Test
+  void aClosedAccountNeedsItsMinimumBalance() throws IOException {
+    asset = 0;
+    setBalance(RECIPIENT, 0);
+    expect(OTHER, 999, "recipient-below-minimum!");
+    expect(OTHER, 1_000);
+  }
+
+  @Test
+  void aRecipientMustBeAnAccountOutsideTheBridge() throws IOException {
+    for (long application = 11; application <= BRIDGE.id(); application++) {
+      recipient = Optional.of(Address.ofApplication(application).toString());
+      expect(ORIGIN, 100, "recipient-not-allowed!");
+    }
+    recipient = Optional.of("1004");
+    expect(ORIGIN, 100, "recipient-incomplete!");
+  }
+
+  @Test
+  void theSenderIsTheDefaultRecipientOnlyWithinItsFamily() throws IOException {
+    recipient = Optional.empty();
+    assertTrue(expect(ORIGIN, 100).balanceThere().isPresent());
+    otherFamily = "other";
+    expect(ORIGIN, 100, "recipient-incomplete!");
+  }
+
+  @Test
+  void theEscrowOrTheReserveMustCoverTheAmount() throws IOException {
+    expect(ORIGIN, 100_000_000);
+    expect(ORIGIN, 100_000_100, "amount-too-large!");
+    expect(OTHER, 10_001, "amount-too-large!");
+    setHolding(BRIDGE.address(), 100, true);
+    expect(ORIGIN, 100, "escrow-frozen!");
+    expect(OTHER, 1, "escrow-frozen!");
+    expect(OTHER, 2, "escrow-short!");
+  }
+
+  @Test
+  void aDelayNeedsAFreeSlot() throws IOException {
+    // The bucket was full 10 seconds ago, and drains by 1 a second.
+    capacity = 100;
+    assertEquals(5, expect(ORIGIN, 1_500, "limit").limitSeconds());
+    freeSlots = 0;
+    expect(ORIGIN, 1_000);
+    expect(ORIGIN, 1_100, "limit-full!");
+  }
+
+  @Test
+  void theSenderNeedsTheAssetAndTheFee() throws IOException {
+    setHolding(SENDER, 99, true);
+    expect(ORIGIN, 100, "balance!", "sender-frozen!");
+    setHolding(SENDER, 100, false);
+    long value = expect(ORIGIN, 100).price().orElseThrow().value().longValueExact();
+    setBalance(SENDER, 100_000 + value - 1);
+    expect(ORIGIN, 100, "balance!");
+  }
+
+  /** Asserts the codes of a quote's warnings, where "!" marks a fatal one. */
+  private Quote expect(RsmId from, long amount, String... codes) throws IOException {
+    RsmId to = from.equals(ORIGIN) ? OTHER : ORIGIN;
+    QuoteRequest.OfTransfer request =
+        new QuoteRequest.OfTransfer(
+            from,
+            to,
+            ShortAddresses.ofApplication(asset),
+            BigInteger.valueOf(amount),
+            0,
+            0,
+            Optional.of(ShortAddresses.ofAccount(SENDER)),
+            recipient.flatMap(new AlgorandNotation()::parseAddress),
+            Optional.of(SENDER.toString()),
+            recipient);
+    Quote quote = TransferQuote.read(request, terms(from, to), terms(to, from));
+    assertEquals(
+        List.of(codes),
+        quote.warnings().stream()
+            .map(warning -> warning.code() + (warning.isFatal() ? "!" : ""))
+            .toList());
+    return quote;
+  }
+
+  /** Pauses, notices, backlog and expiry apply to the chain of the wrapped asset. */
+  private TransferTerms terms(RsmId chain, RsmId remote) {
+    boolean isWrapped = chain.equals(OTHER);
+    StreamBox stream =
+        isWrapped
+            ? TestStreams.of(pausedUntil, announcedAt, segments, 0)
+            : TestStreams.of(0, 0, 0, 0);
+    Optional<Address> none = Optional.empty();
+    BigInteger limit = BigInteger.valueOf(capacity);
+    AssetRoute route =
+        new AssetRoute(
+            new TokenReader(
+                new BridgeReader(new Algod(URI.create(algod.url()), ""), BridgeApps.of(11, 12, 13)),
+                BRIDGE),
+            Origin.ofAsset(ORIGIN, asset),
+            new TokenBox(isWrapped ? 77 : asset, isWrapped ? 2 : 0, BigInteger.ZERO),
+            Optional.of(
+                new Asset(
+                    SENDER,
+                    BigInteger.TEN,
+                    isWrapped ? 6 : 8,
+                    "",
+                    "",
+                    Bytes.EMPTY,
+                    isFrozenByDefault,
+                    none,
+                    none,
+                    none,
+                    none)),
+            new RouteBox(BigInteger.valueOf(1_000_000), limit, BigInteger.ONE, limit, 990),
+            new PeerBox(BridgeAddress.ZERO, 150_000, freeSlots),
+            new ConnectionState(stream, NOW, NOW, NOW));
+    SetTrust set =
+        new SetTrust(
+            chain,
+            remote,
+            Optional.of(NOW).filter(_ -> isWrapped && isExpired),
+            Optional.of(NOW).filter(_ -> stream.isAnnounced()),
+            Optional.empty(),
+            false,
+            true,
+            Optional.empty());
+    return new FixedTerms(isWrapped ? otherFamily : "algorand", false, route, set);
+  }
+
+  private record FixedTerms(String family, boolean supportsCalls, AssetRoute route, SetTrust set)
+      implements TransferTerms {
+    @Override
+    public PendingRead<SetTrust> trust(RsmId remote) {
+      return () -> set;
+    }
+
+    @Override
+    public Optional<Outbound> outbound(RsmId destination, BridgeAddress token) {
+      return Optional.of(new AlgorandOutbound(route));
+    }
+
+    @Override
+    public Optional<Inbound> inbound(RsmId source, Outbound sent) {
+      return Optional.of(new AlgorandInbound(route));
+    }
+  }
+
+  private static long fee(Quote quote) {
+    return quote.price().orElseThrow().fee().longValueExact();
+  }
+
+  private static Quote.Transfer amounts(long sent, long dust, long received) {
+    return new Quote.Transfer(
+        BigInteger.valueOf(sent),
+        BigInteger.valueOf(dust),
+        BigInteger.valueOf(received),
+        Optional.of("77"),
+        Optional.empty());
+  }
+
+  private void setBalance(Address account, long amount) {
+    responses.put(
+        "/v2/accounts/" + account,
+        JsonObject.of("round", 1, "amount", amount, "min-balance", 100_000).encode());
+  }
+
+  private void setHolding(Address account, long amount, boolean isFrozen) {
+    JsonObject holding = JsonObject.of("amount", amount, "is-frozen", isFrozen);
+    responses.put(
+        holdingPath(account), JsonObject.of("round", 1, "asset-holding", holding).encode());
+  }
+
+  private static String holdingPath(Address account) {
+    return "/v2/accounts/" + account + "/assets/77";
+  }
+
+  private void respond(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String path = exchange.getRequestURI().getPath();
+      String absent = JsonObject.of("message", "account asset info not found").encode();
+      byte[] body = responses.getOrDefault(path, absent).getBytes(StandardCharsets.UTF_8);
+      exchange.getResponseHeaders().set("Connection", "close");
+      exchange.sendResponseHeaders(responses.containsKey(path) ? 200 : 404, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+}
