@@ -3,7 +3,6 @@ package dev.mallard.algorand.pause;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
-import dev.mallard.algorand.connect.AlgorandView;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -115,6 +114,6 @@ record AlgorandPauseSwitch(
   }
 
   private long now() throws IOException {
-    return new AlgorandView(chain).now().longValueExact();
+    return chain.time().getEpochSecond();
   }
 }

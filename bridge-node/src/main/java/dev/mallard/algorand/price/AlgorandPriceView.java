@@ -57,11 +57,11 @@ public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) imple
   @Override
   public Optional<PriceView.Terms> terms(RsmId destination) throws IOException {
     Optional<StreamBox> stream = stream(destination);
-    Instant now = Instant.ofEpochSecond(chain.now().longValueExact());
+    Instant now = deployment.time();
     return stream.map(box -> termsOf(box, now));
   }
 
-  private static PriceView.Terms termsOf(StreamBox box, Instant now) {
+  static PriceView.Terms termsOf(StreamBox box, Instant now) {
     long quietSince =
         Math.max(box.priceCentreMovedAt(), Math.max(box.disturbedUntil(), box.pausedUntil()));
     Price centre = new Price(AlgorandPrices.weiPerGas(box.priceCentre()), box.messageGas());

@@ -2,6 +2,7 @@ package dev.mallard.testnet.clients;
 
 import static dev.mallard.testnet.clients.ManualBridge.EVM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -98,5 +100,26 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     cli.expect(0, "resume" + asRekeyed, "is not paused");
     cli.expect(0, "council call Outbox.announceReplacement " + EVM + " --at 4160" + asRekeyed);
     cli.expect(0, "price --from 4160", "transfers pay the lowest price");
+  }
+
+  @Test
+  void bothKindsOfAccountConnectAndSendTokens() throws IOException {
+    String connect = "connect ./evm.toml ./algorand.toml --coin-value 200 --no-limit";
+    rekey(bridge.admin, OWN);
+    String asRekeyed = AS_OWN + " --account " + bridge.admin.address();
+    cli.expect(0, connect + asRekeyed);
+    cli.expect(0, connect + bridge.asAdmin);
+    cli.expect(0, connect + asRekeyed);
+    long wrapped = bridge.algorand.tokens().token(ManualTokens.ETHER).orElseThrow().asset();
+
+    String transfer = "transfer --from 4160 --to " + EVM + " --token native --amount 2";
+    for (String sender : List.of(AS_OWN, asRekeyed)) {
+      cli.expect(0, "token opt-in " + wrapped + sender);
+      cli.expect(2, transfer + sender, "--recipient");
+      cli.expect(0, transfer + " --recipient " + FolderCli.key(1).address().toHex() + sender);
+    }
+    assertEquals(2, bridge.algorand.tokens().tickets(Bytes.EMPTY).size());
+    assertTrue(algod.client().holding(OWN, wrapped).isPresent());
+    assertTrue(algod.client().holding(bridge.admin.address(), wrapped).isPresent());
   }
 }
