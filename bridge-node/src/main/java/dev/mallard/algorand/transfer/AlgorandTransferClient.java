@@ -96,13 +96,7 @@ record AlgorandTransferClient(AlgorandChain chain, TokenReader tokens) implement
                 .flatMap(event -> finalState(event).stream())
                 .findFirst();
     Lookup<State> state = new EventSearch(chain).from(executed.block(), end);
-    return new PayoutStatus(
-        state
-            .found()
-            .orElseThrow(() ->
-                new IOException(
-                    "the payout was released or cancelled, but " + state.obstacle().orElseThrow())),
-        "");
+    return new PayoutStatus(state.found().orElse(State.UNKNOWN), state.obstacle().orElse(""));
   }
 
   private static Optional<State> finalState(TokenEvent event) {

@@ -3,13 +3,19 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.fixture.Waiter;
 import dev.mallard.guide.Quote;
+import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Quotes and sends tokens between Algorand and anvil, with one bridge node on each chain. */
+/** Quotes and sends tokens to and from Algorand, with one bridge node on each chain. */
 @Tag("clients")
 final class AlgorandTransferOnNodesTest {
   @Test
@@ -61,6 +67,54 @@ final class AlgorandTransferOnNodesTest {
     }
   }
 
+  @Test
+  void algoCrossesBetweenTwoDeploymentsOnAlgorand(@TempDir Path temp) throws Exception {
+    try (DevAlgod algod = AlgorandSetupChain.startAlgod(temp.resolve("algod"))) {
+      AlgorandSetupChain first = new AlgorandSetupChain(algod, temp, 4_160, 0);
+      AlgorandSetupChain second = new AlgorandSetupChain(algod, temp, 4_161, 0);
+      NodeConfig one =
+          ValidatorHomes.join(temp.resolve("one"), first.chain.file(), second.chain.file());
+      NodeConfig two =
+          ValidatorHomes.join(temp.resolve("two"), second.chain.file(), first.chain.file());
+      TestCli.run(
+          "connect", first.path.toString(), second.path.toString(), "--yes", "--key", first.key);
+      long wrapped =
+          second.chain.tokens().token(Origin.ofAsset(first.id(), 0)).orElseThrow().asset();
+
+      try (var _ = MallardNode.start(one);
+          var _ = MallardNode.start(two)) {
+        FutureTask<String> output =
+            start(
+                "transfer",
+                "--amount=2",
+                "--wait",
+                "--timeout=100",
+                "--yes",
+                "--dir=" + temp,
+                "--key",
+                first.key);
+        Waiter.waitForProcess(
+            () -> "the transfer",
+            Duration.ofMinutes(2),
+            Waiter.EXPENSIVE_POLL_INTERVAL,
+            () -> {
+              algod.makeBlock();
+              return output.isDone();
+            });
+        TestCli.assertContains(output.get(), "done: opt in", "executed");
+      }
+      assertEquals(
+          BigInteger.valueOf(2_000_000),
+          algod.client().holding(first.admin.address(), wrapped).orElseThrow().amount());
+    }
+  }
+
+  private static FutureTask<String> start(String... command) {
+    FutureTask<String> output = new FutureTask<>(() -> TestCli.run(command));
+    Thread.startVirtualThread(output);
+    return output;
+  }
+
   private static JsonNode quote(AlgorandTokenBridge bridge, String query) throws IOException {
     return bridge.nodes.getFirst().read("/v1/quote?" + query);
   }
@@ -79,8 +133,7 @@ final class AlgorandTransferOnNodesTest {
     String[] command =
         bridge.command(
             "transfer --wait --timeout 100 --yes --key " + bridge.evm.key + " " + options);
-    FutureTask<String> output = new FutureTask<>(() -> TestCli.run(command));
-    Thread.startVirtualThread(output);
+    FutureTask<String> output = start(command);
     bridge.await(output::isDone);
     return output.get();
   }

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,12 +42,14 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
   private static final String OUT = "transfer --from 4160 ";
   private static final String IN = "transfer --to 4160 ";
   private static final BridgeAddress EVM_USER = FolderCli.key(1).address();
+  private static final String VIA_PROXY = "--chain ./evm.toml --chain ./proxy/algorand.toml";
   private static final String TICKET = "--follow (0x\\w{40})";
   private static final String TRANSACTION = "sending transaction (\\w+)";
 
   private ManualTokens tokens;
   private AlgorandWallet user;
   private String key;
+  private volatile long hiddenRound = -1;
 
   @BeforeEach
   void registerTokens() throws IOException {
@@ -232,17 +235,11 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
 
   @Test
   void aTransferWhoseResponseIsLostIsSentOnceAndFoundByItsTicket() throws IOException {
-    String files = "--chain ./evm.toml --chain ./proxy/algorand.toml";
     String lost;
-    try (StubHttpServer proxy = StubHttpServer.start("/", this::loseResponsesToGroups)) {
-      bridge
-          .algorand
-          .file()
-          .withRpc(URI.create(proxy.url()))
-          .write(Files.createDirectory(temp.resolve("proxy")).resolve("algorand.toml"));
-      lost = asUser(1, OUT + files, "is unconfirmed", "Send it again only if");
+    try (var _ = startProxy()) {
+      lost = asUser(1, OUT + VIA_PROXY, "is unconfirmed", "Send it again only if");
     }
-    asUser(1, IN + files + " --recipient " + user.address(), "so nothing was sent");
+    asUser(1, IN + VIA_PROXY + " --recipient " + user.address(), "so nothing was sent");
 
     assertEquals(
         List.of(BridgeAddress.fromHex(find(TICKET, lost))), tokens.reader.tickets(Bytes.EMPTY));
@@ -251,9 +248,36 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     cli.expect(1, "transfer --follow " + EVM_USER, "is at round " + lastRound());
   }
 
-  private void loseResponsesToGroups(HttpExchange exchange) throws IOException {
+  @Test
+  void anOutcomeInAPrunedBlockIsNoSuccess() throws IOException {
+    String sent = asUser(0, IN + "--amount 1");
+    bridge.deliverToAlgorand();
+    hiddenRound = lastRound();
+
+    try (var _ = startProxy()) {
+      cli.expect(
+          1,
+          "transfer --wait " + VIA_PROXY + " --follow " + find(TRANSACTION, sent),
+          "its outcome is unknown",
+          "archival");
+    }
+  }
+
+  /** Starts a proxy for algod that loses the responses to sent groups, and can hide a block. */
+  private StubHttpServer startProxy() throws IOException {
+    Path file = Files.createDirectory(temp.resolve("proxy")).resolve("algorand.toml");
+    StubHttpServer proxy = StubHttpServer.start("/", this::forward);
+    bridge.algorand.file().withRpc(URI.create(proxy.url())).write(file);
+    return proxy;
+  }
+
+  private void forward(HttpExchange exchange) throws IOException {
     try (exchange) {
-      String path = exchange.getRequestURI().toString();
+      String path =
+          exchange
+              .getRequestURI()
+              .toString()
+              .replace("/blocks/" + hiddenRound + "?", "/blocks/999999?");
       int status = path.equals("/v2/transactions") ? 504 : 200;
       byte[] body;
       try {

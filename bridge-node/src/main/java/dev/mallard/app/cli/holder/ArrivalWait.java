@@ -32,7 +32,7 @@ final class ArrivalWait {
 
   /** The state of a transfer when the wait ends. */
   enum State {
-    /** The transfer is still in flight. */
+    /** The transfer is still in flight, or its outcome could not be read. */
     SENT,
     /** The recipient has the tokens. */
     ARRIVED,
@@ -93,8 +93,7 @@ final class ArrivalWait {
           return reportArrival(chains.getLast(), id, found);
         }
         if (arrival instanceof Lookup.Unavailable<Arrival>(String why)) {
-          out.println("  delivered, but its outcome is unknown: " + why);
-          out.println("Don't send it again before you have checked the recipient's balance.");
+          printUnknown(why);
           return Result.IN_FLIGHT;
         }
       } catch (IOException unreachable) {
@@ -143,6 +142,11 @@ final class ArrivalWait {
     return new Result(state, transaction);
   }
 
+  private void printUnknown(String why) {
+    out.println("  delivered, but its outcome is unknown: " + why);
+    out.println("Don't send it again before you have checked the recipient's balance.");
+  }
+
   private State printPayout(PayoutStatus payout, ChainDescriptor destination, MessageId id) {
     String chain = destination.label();
     return switch (payout.state()) {
@@ -156,6 +160,10 @@ final class ArrivalWait {
                 + (chain + " " + payout.why()));
         out.println("Don't send it again. To release it:  mallard release " + id);
         yield State.DELAYED;
+      }
+      case UNKNOWN -> {
+        printUnknown(payout.why());
+        yield State.SENT;
       }
       case CANCELLED -> {
         out.println("  cancelled: the administrator of " + chain + " cancelled the payout");
