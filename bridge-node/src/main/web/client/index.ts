@@ -6,15 +6,18 @@ import { isEvm, readParty } from './families.js';
 import {
   checkFields,
   isSame,
-  readAddress,
+  readAccount,
   readChainId,
   readMessage,
   readMessageId,
+  readOptionalAccount,
   readOptionalAddress,
   readTransfer,
 } from './input.js';
 import { endsOf, isToGateway, namesAsSender, SentMessage, sleep } from './message.js';
 import { NodeApi, noNode } from './node.js';
+import { findToken, roundDown, smallestAmount } from './tokens.js';
+import { checkAmount, checkWarnings, fitToDestination } from './transfer-checks.js';
 import type {
   Chain,
   Deployment,
@@ -39,6 +42,7 @@ export { applicationAddress } from './families.js';
 export { isSame } from './input.js';
 export { fromKey } from './key.js';
 export { type FollowOptions, SentMessage } from './message.js';
+export { assetAddress } from './tokens.js';
 export type { Wallet } from './wallet.js';
 export type * from './types.js';
 
@@ -131,10 +135,11 @@ export class Mallard {
   }
 
   /** Price, time and balances of a transfer, and what stands in its way. */
-  async quote(request: TransferRequest, account?: Address, signal?: AbortSignal): Promise<Quote> {
-    const { from, to, token, amount, recipient, callGas, callData } = readTransfer(request);
+  async quote(request: TransferRequest, account?: Address | string, signal?: AbortSignal): Promise<Quote> {
+    const { from, to, token, amount, recipientText: recipient, callGas, callData } = readTransfer(request);
     const call = request.call && { callGas, dataBytes: (callData.length - 2) / 2 };
-    const query = { from, to, token, amount, account: readOptionalAddress('account', account), recipient, ...call };
+    const sender = readOptionalAccount('account', account)?.address;
+    const query = { from, to, token, amount, account: sender, recipient, ...call };
     return this.#node.get('/v1/quote', query, signal);
   }
 
@@ -150,26 +155,29 @@ export class Mallard {
    * for gas; the wallet switches to the source chain to estimate it.
    */
   async maxAmount(request: Omit<TransferRequest, 'amount'>): Promise<bigint> {
-    const smallest = { ...request, amount: 1n };
-    const transfer = readTransfer(smallest);
+    const { from, to, token } = readTransfer({ ...request, amount: 1n });
+    const smallest = { ...request, amount: smallestAmount(findToken(this.deployment, from, token), from, to) };
+    const transfer = fitToDestination(this.deployment, readTransfer(smallest));
     const { wallet, chain, account } = await this.#open(transfer.from);
     const quote = await this.quote(smallest, account);
     if (quote.value === undefined) checkWarnings(quote);
     const [balance, value] = [BigInt(quote.balance ?? 0), BigInt(quote.value ?? 1)];
-    if (transfer.token !== zeroAddress) return balance;
+    if (transfer.token !== zeroAddress) return roundDown(balance, smallest.amount);
     await wallet.comeHere();
     const gas = await wallet.gasReserve(account, transferCall(this.deployment, chain, account, transfer, value));
     const most = balance - (value - smallest.amount) - gas;
-    return most > 0n ? most : 0n;
+    return most > 0n ? roundDown(most, smallest.amount) : 0n;
   }
 
   /** Sends tokens, after approving exactly their amount if need be. Resolves when the transaction is in a block. */
   async transfer(request: TransferRequest, options: TransferOptions = {}): Promise<SentMessage> {
     checkFields('second argument', options, ['onStep', 'onWarning', 'toContract']);
-    const transfer = readTransfer(request);
+    const transfer = fitToDestination(this.deployment, readTransfer(request));
     const sender = await this.#open(transfer.from);
     const { wallet, chain, account } = sender;
-    const { allowance, value = 0, warnings } = checkWarnings(await this.quote(request, account), !!options.toContract);
+    const quote = checkWarnings(await this.quote(request, account), !!options.toContract);
+    checkAmount(quote, transfer.amount);
+    const { allowance, value = 0, warnings } = quote;
     for (const warning of warnings) await options.onWarning?.(warning);
     await wallet.comeHere();
     const approvals =
@@ -250,7 +258,7 @@ export class Mallard {
   }
 
   /** Token transfers that an account sends or receives, newest first. */
-  async *transfers(account: Address): AsyncGenerator<Message> {
+  async *transfers(account: Address | string): AsyncGenerator<Message> {
     for (let before: string | undefined; ;) {
       const { transfers, next } = await this.transferPage(account, { ...(before && { before }) });
       yield* transfers;
@@ -260,11 +268,11 @@ export class Mallard {
   }
 
   async transferPage(
-    account: Address,
+    account: Address | string,
     { limit, before }: { limit?: number; before?: string } = {},
     signal?: AbortSignal,
   ): Promise<{ transfers: Message[]; next?: string }> {
-    return this.#node.get('/v1/transfers', { account: readAddress('account', account), limit, before }, signal);
+    return this.#node.get('/v1/transfers', { account: readAccount('account', account).address, limit, before }, signal);
   }
 
   /** Pays out a delayed transfer to its recipient. Open to the recipient and to any externally owned account. */
@@ -342,7 +350,7 @@ export class Mallard {
     if (!chain)
       throw new MallardError('refused', `This bridge does not know chain ${id}.`, 'Choose one of `deployment.chains`.');
     if (!isEvm(chain))
-      throw new MallardError('refused', `This client cannot sign on ${chain.name}.`, 'Use that chain’s own SDK.');
+      throw new MallardError('refused', `This client cannot sign on ${chain.name}.`, 'Use mallard-client/algorand.');
     if (typeof this.#wallet?.request !== 'function')
       throw new MallardError('no-wallet', 'There is no wallet.', 'Connect one first.');
     const abi = [...this.deployment.abi.bridge, ...this.deployment.abi.outbox, ...this.deployment.abi.inbox];
@@ -431,12 +439,4 @@ async function newest(message: Message | SentMessage): Promise<Message> {
   if (message instanceof SentMessage) return message.now();
   readMessageId(message?.id);
   return message;
-}
-
-function checkWarnings(quote: Quote, toContract = true): Quote {
-  const found = quote.warnings.find(
-    ({ code, isFatal }) => isFatal || (!toContract && code === 'recipient-is-a-contract'),
-  );
-  if (!found) return quote;
-  throw new MallardError(found.code === 'balance' ? 'balance' : 'refused', found.text, found.remedy);
 }

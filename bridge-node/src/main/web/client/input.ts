@@ -1,4 +1,5 @@
-import { type Address, getAddress, type Hex, maxUint256 } from 'viem';
+import { type Address, getAddress, type Hex, maxUint64, maxUint256 } from 'viem';
+import { type AlgorandAccount, parseAlgorandAddress } from './algorand-address.js';
 import { MallardError } from './errors.js';
 import type { MessageRequest, TransferRequest } from './types.js';
 
@@ -38,6 +39,24 @@ export function readAddress(name: string, value: unknown): Address {
   throw refused(`“${name}” is no address. ${problem}`, 'Copy the address again: 0x and 40 hex digits.');
 }
 
+export function readAlgorandAddress(name: string, value: unknown): AlgorandAccount {
+  const { account, problem = 'It is no string.' } = typeof value === 'string' ? parseAlgorandAddress(trim(value)) : {};
+  if (account) return account;
+  throw refused(`“${name}” is no Algorand address. ${problem}`, 'Copy the address again: 58 letters and digits.');
+}
+
+/** Reads an account of either family, and returns its own notation and its 20-byte form. */
+export function readAccount(name: string, value: unknown): { address: string; short: Address } {
+  // A mistyped Algorand address is still much longer than an EVM address.
+  if (typeof value === 'string' && /^(?!0x)\w{50,62}$/i.test(trim(value))) return readAlgorandAddress(name, value);
+  const address = readAddress(name, value);
+  return { address, short: address };
+}
+
+export function readOptionalAccount(name: string, value: unknown): ReturnType<typeof readAccount> | undefined {
+  return value === undefined || value === null ? undefined : readAccount(name, value);
+}
+
 /** A number beyond 2^53 has lost digits already, so only a bigint or a string may be that large. */
 function readInteger(name: string, value: unknown, max: bigint): bigint {
   const isExact =
@@ -46,6 +65,10 @@ function readInteger(name: string, value: unknown, max: bigint): bigint {
   const integer = BigInt(value as bigint);
   if (integer < 0n || integer > max) throw refused(`“${name}” is out of range.`, `Write 0 to ${max}.`);
   return integer;
+}
+
+export function readUint64(name: string, value: unknown): bigint {
+  return readInteger(name, value, maxUint64);
 }
 
 export function readChainId(name: string, value: unknown): number {
@@ -84,12 +107,14 @@ export function readTransfer(request: TransferRequest) {
   checkFields('transfer', request, ['from', 'to', 'token', 'amount', 'recipient', 'call', 'deadline', 'refundTo']);
   const { call } = request;
   if (call) checkFields('call', call, ['gas', 'data']);
+  const recipient = readOptionalAccount('recipient', request.recipient);
   return {
     from: readChainId('from', request.from),
     to: readChainId('to', request.to),
     token: readAddress('token', request.token),
     amount: readInteger('amount', request.amount, maxUint256),
-    recipient: readOptionalAddress('recipient', request.recipient),
+    recipient: recipient?.short,
+    recipientText: recipient?.address,
     callGas: call ? Number(readInteger('call.gas', call.gas, UINT32_MAX)) : 0,
     callData: readBytes('call.data', call?.data ?? '0x'),
     deadline: readDeadline(request.deadline),

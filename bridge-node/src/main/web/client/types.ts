@@ -34,8 +34,8 @@ export interface TransferRequest {
   token: Address;
   /** In the token's smallest unit. */
   amount: bigint;
-  /** Who gets it; the sender, if nobody is named. */
-  recipient?: Address;
+  /** Who gets it; the sender, if nobody is named. Towards Algorand, an Algorand address is required. */
+  recipient?: Address | string;
   /** Calls the recipient after the tokens have come. */
   call?: { gas: number; data?: Hex };
   /** Latest arrival; what comes later goes back. */

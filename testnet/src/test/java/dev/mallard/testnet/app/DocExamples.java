@@ -37,6 +37,7 @@ final class DocExamples {
       ln -s "$1"/contracts-abi/node_modules/ethers "$1"/contracts-abi/node_modules/solc node_modules
       ln -s "$1"/contracts-abi/node_modules/@openzeppelin node_modules
       ln -s "$1"/bridge-node/src/main/web/node_modules/viem node_modules
+      ln -s "$1"/bridge-node/src/main/web/node_modules/@noble node_modules
       cp node_modules/mallard-contracts/example/* .
       """;
 

@@ -1,0 +1,51 @@
+import { base64ToBytes, bytesToBase64, decodeSignedTransaction, type Transaction } from 'algosdk';
+import { MallardError, unknownOutcome } from '../errors.js';
+import { networkFeeOf } from './groups.js';
+
+/** ARC-1's code for a request that the user has rejected. */
+const USER_REJECTED = 4001;
+
+/** ARC-1: a transaction in base64, and the signer of a rekeyed account. */
+export interface WalletTransaction {
+  txn: string;
+  authAddr?: string;
+}
+
+/** An ARC-1 wallet. It may return the signed transactions in base64 or as bytes. */
+export interface AlgorandWallet {
+  signTxns(transactions: WalletTransaction[]): Promise<(string | Uint8Array | null)[]>;
+}
+
+/** A group that has passed a simulation. The sender signs all of it. */
+export interface UnsignedGroup {
+  transactions: Transaction[];
+  /** The same transactions, as the argument of `signTxns`. */
+  walletTransactions: WalletTransaction[];
+  /** The sum of the transactions' fees, in microALGO. */
+  networkFee: bigint;
+}
+
+export function unsignedGroup(transactions: Transaction[], authAddr: string | undefined): UnsignedGroup {
+  const encode = (one: Transaction) => ({ txn: bytesToBase64(one.toByte()), ...(authAddr && { authAddr }) });
+  return { transactions, walletTransactions: transactions.map(encode), networkFee: networkFeeOf(transactions) };
+}
+
+/** Has the wallet sign, and verifies that it returns the same transactions. */
+export async function sign(group: UnsignedGroup, wallet: AlgorandWallet): Promise<Uint8Array[]> {
+  if (typeof wallet?.signTxns !== 'function')
+    throw new MallardError('no-wallet', 'There is no Algorand wallet.', 'Pass an object with ARC-1’s `signTxns`.');
+  const returned = await wallet.signTxns(group.walletTransactions).catch((cause) => {
+    if (cause instanceof MallardError) throw cause;
+    if (cause?.code === USER_REJECTED)
+      throw new MallardError('rejected', 'The request was rejected in the wallet.', 'Nothing was sent.', { cause });
+    // Some wallets submit a group themselves, and then report an error.
+    throw unknownOutcome(`The wallet says: ${cause?.message ?? 'no reason'}`, { cause });
+  });
+  return group.transactions.map((transaction, i) => {
+    const item = returned?.[i];
+    const signed = typeof item === 'string' ? base64ToBytes(item) : item;
+    if (signed && decodeSignedTransaction(signed).txn.txID() === transaction.txID()) return signed;
+    const remedy = 'The group was not submitted. Use another wallet or account.';
+    throw new MallardError('refused', 'The wallet has changed a transaction, or has not signed it.', remedy);
+  });
+}

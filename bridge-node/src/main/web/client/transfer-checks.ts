@@ -1,0 +1,44 @@
+import { MallardError } from './errors.js';
+import { isEvm } from './families.js';
+import { type CheckedTransfer, readAddress, readAlgorandAddress } from './input.js';
+import { findToken, roundDown, smallestAmount } from './tokens.js';
+import type { Deployment, Quote } from './types.js';
+
+/** The least call gas with which the EVM TokenBridge passes on `data`. */
+const CALL_GAS_MIN = 20_000;
+
+/** Throws the first warning that blocks. */
+export function checkWarnings(quote: Quote, toContract = true): Quote {
+  const found = quote.warnings.find(
+    ({ code, isFatal }) => isFatal || (!toContract && code === 'recipient-is-a-contract'),
+  );
+  if (!found) return quote;
+  throw new MallardError(found.code === 'balance' ? 'balance' : 'refused', found.text, found.remedy);
+}
+
+/**
+ * Checks that the recipient belongs to the destination's family, and rounds the amount down to the destination's
+ * decimals. Towards Algorand, the call data carries the recipient's 32 bytes.
+ */
+export function fitToDestination(deployment: Deployment, transfer: CheckedTransfer): CheckedTransfer {
+  const { from, to, token, recipientText } = transfer;
+  if (isEvm(deployment.chains.find(({ id }) => id === to))) {
+    if (recipientText !== undefined) readAddress('recipient', recipientText);
+    return transfer;
+  }
+  if (transfer.callGas !== 0 || transfer.callData !== '0x')
+    throw new MallardError('refused', 'A transfer to Algorand cannot have a call.', 'Leave out `call`.');
+  const { publicKey } = readAlgorandAddress('recipient', recipientText);
+  const amount = roundDown(transfer.amount, smallestAmount(findToken(deployment, from, token), from, to));
+  return { ...transfer, amount, callGas: CALL_GAS_MIN, callData: publicKey };
+}
+
+/** Refuses a quote that rounds otherwise than the client. Older nodes name no amount. */
+export function checkAmount(quote: Quote, amount: bigint): void {
+  if (BigInt(quote.amount ?? amount) === amount) return;
+  throw new MallardError(
+    'node-refused',
+    `The node quotes an amount of ${quote.amount}, but the token’s decimals give ${amount}.`,
+    'Connect again to load the current tokens, or use another node.',
+  );
+}
