@@ -25,6 +25,7 @@ async function buildPage() {
     entryPoints: { page: path.join(here, 'page/main.tsx'), style: path.join(here, 'page/style.css') },
     outdir: page,
     bundle: true,
+    splitting: true,
     minify: true,
     format: 'esm',
     target: 'es2022',

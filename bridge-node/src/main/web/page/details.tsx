@@ -60,7 +60,7 @@ export function Details({ message, details, error }: { message: Shown } & Detail
   const hex = (value: string | false | undefined, chain: number) => value && <Hex value={value} chain={chain} />;
   // Without a call, only the source chain says who has sent a transfer.
   const sender = transfer ? (transfer.hasCall ? transfer.sender : details?.transferSender) : message.sender;
-  const nativeSender = details?.display?.sender ?? display?.sender;
+  const nativeSender = transfer ? transfer.display?.sender : (details?.display?.sender ?? display?.sender);
   // Only EVM chains have gas.
   const deliveryCost = !destinationFamily && details?.delivery;
   const isOfGateway = isSame(message.sender, chainOf(deployment, source)?.gateway ?? '');
@@ -71,8 +71,8 @@ export function Details({ message, details, error }: { message: Shown } & Detail
     ['Message', message.id],
     ['Amount', transfer && token && `${amountOf(transfer.amount, token.decimals, true)} ${symbolOf(deployment, token)}`],
     [sourceFamily && !nativeSender && !message.isSystem ? 'From (hashed)' : 'From', hex(nativeSender ?? sender, source)],
-    ['Refund to', hex(transfer?.refundTo, source)],
-    ['To', hex(transfer?.recipient ?? display?.recipient ?? message.recipient, destination)],
+    ['Refund to', hex(sourceFamily ? transfer?.display?.refundTo : transfer?.refundTo, source)],
+    ['To', hex(transfer?.display?.recipient ?? transfer?.recipient ?? display?.recipient ?? message.recipient, destination)],
     ['Sending application', hex(application(0), source)],
     ['Receiving application', hex(application(1), destination)],
     ['Deadline', message.deadlineAt && clock(Date.parse(message.deadlineAt))],

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { zeroAddress } from 'viem';
-import type { Deployment, EscrowCover } from '../client/index.js';
+import type { Deployment, EscrowCover, NativeToken } from '../client/index.js';
 import { nativeTokenOf } from '../client/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
@@ -73,9 +73,14 @@ function Connection({ cover, deployment }: { cover: EscrowCover; deployment: Dep
   );
 }
 
+/** Stake has 18 decimals on every chain, also where the native token has fewer. */
+function stakeOf(units: string, token: NativeToken): string {
+  return coinsOf(units, { ...token, decimals: 18 });
+}
+
 function slashableOf({ slashableStake, remote, basis }: EscrowCover, deployment: Deployment): string {
   if (slashableStake === undefined) return basis === 'unknown' ? 'Unknown' : 'No quorum';
-  return slashableStake === '0' ? 'Nothing' : coinsOf(slashableStake, nativeTokenOf(deployment, remote));
+  return slashableStake === '0' ? 'Nothing' : stakeOf(slashableStake, nativeTokenOf(deployment, remote));
 }
 
 function Comparison({ cover, deployment }: { cover: EscrowCover; deployment: Deployment }): JSX.Element {
@@ -89,7 +94,7 @@ function Comparison({ cover, deployment }: { cover: EscrowCover; deployment: Dep
   return (
     <div class={comparison.isCovered ? 'notice' : 'notice waits'}>
       <strong>
-        {`The locked ${own.symbol} is worth ${coinsOf(comparison.escrowValue, other)} on ${there}: `}
+        {`The locked ${own.symbol} is worth ${stakeOf(comparison.escrowValue, other)} on ${there}: `}
         {comparison.isCovered ? 'within the slashable stake.' : 'more than the slashable stake.'}
       </strong>
       <p>

@@ -1,6 +1,8 @@
-import { maxUint256, parseUnits } from 'viem';
+import { getAddress, maxUint256, parseUnits, zeroAddress } from 'viem';
+import { ALGORAND_ADDRESS_LENGTH, parseAlgorandAddress } from '../client/algorand-address.js';
 import type { Chain, Deployment, NativeToken, Token } from '../client/index.js';
-import { trim } from '../client/input.js';
+import { parseAddress, trim } from '../client/input.js';
+import { assetOn } from '../client/tokens.js';
 import { addressOn, count, symbolOf } from './format.js';
 
 /** The transfer form's state, which the URL holds. */
@@ -34,7 +36,9 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
       (one) =>
         mayCross(one, from, to) &&
         (!wanted ||
-          [symbolOf(deployment, one), one.symbol, addressOn(one, from)].some((name) => name?.toLowerCase() === wanted)),
+          [symbolOf(deployment, one), one.symbol, addressOn(one, from), assetOn(one, from)?.id].some(
+            (name) => name?.toLowerCase() === wanted,
+          )),
     );
   const way = isIncomplete && !wanted ? ways[0] : (ways.find(tokenOn) ?? ways[0]);
   const [from = 0, to = 0] = way ?? chains.map(({ id }) => id);
@@ -58,8 +62,20 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
 }
 
 /** A token crosses between its home and one other chain at a time. */
-export function crosses({ home, at }: Token, from: number, to: number): boolean {
-  return (home.chain === from || home.chain === to) && [from, to].every((id) => at.some(({ chain }) => chain === id));
+export function crosses(token: Token, from: number, to: number): boolean {
+  return [from, to].includes(token.home.chain) && [from, to].every((id) => addressOn(token, id));
+}
+
+/** Parses a recipient in its chain's notation. `isTyped` says that the text has an address's length. */
+export function readRecipient(text: string, isAlgorand: boolean) {
+  const typed = trim(text);
+  if (isAlgorand) {
+    const { account, problem } = parseAlgorandAddress(typed);
+    const isTyped = typed.length >= ALGORAND_ADDRESS_LENGTH || typed.startsWith('0x');
+    return { address: account?.address, problem, isTyped };
+  }
+  const { address, problem } = parseAddress(typed);
+  return { address: address && getAddress(address), problem, isTyped: typed.length >= zeroAddress.length };
 }
 
 /** An amount in the token's smallest unit, or why the text is none. Nothing is rounded. */

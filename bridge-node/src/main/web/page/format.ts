@@ -1,9 +1,10 @@
-import { type Address, formatUnits, isAddress, isHash, zeroAddress } from 'viem';
+import { formatUnits, isAddress, isHash, zeroAddress } from 'viem';
 import { algorandKindOf, isEvm } from '../client/families.js';
 import type { Chain, Deployment, Message, NativeToken, Token } from '../client/index.js';
 import { isSame, nativeTokenOf } from '../client/index.js';
 
 export { endsOf } from '../client/message.js';
+export { addressOn } from '../client/tokens.js';
 
 /** 1,234.5678: exact for people; to the last unit only if asked. */
 export function amountOf(units: bigint | string, decimals: number, isWhole = false): string {
@@ -67,9 +68,9 @@ export function chainOf({ chains }: Deployment, id: number): Chain | undefined {
   return chains.find((chain) => chain.id === id);
 }
 
-/** The chains that have a token bridge. */
+/** The chains that have a token bridge. A node that supports Algorand's names that network's genesis hash. */
 export function tokenChainsOf({ chains }: Deployment): Chain[] {
-  return chains.filter(({ bridge }) => bridge !== zeroAddress);
+  return chains.filter(({ bridge, genesisHash }) => bridge !== zeroAddress || genesisHash);
 }
 
 /** Whether the bridge is known to have no two chains between which tokens cross. */
@@ -109,10 +110,6 @@ export function explorerUrl(deployment: Deployment, chain: number, value: string
   const kind = isEvm(chainOf(deployment, chain)) ? hexKind : algorandKindOf(value);
   if (!base || !kind || !/^https?:\/\//i.test(base)) return undefined;
   return base.replace(/\/*(?=[?#]|$)/, `/${kind}/${value}`);
-}
-
-export function addressOn({ at }: Token, id: number): Address | undefined {
-  return at.find(({ chain }) => chain === id)?.address;
 }
 
 export function tokenOf({ tokens }: Deployment, { transfer }: Message): Token | undefined {

@@ -1,6 +1,7 @@
 import { render } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { isEvm } from '../client/families.js';
+import { AlgorandDialogs } from './algorand/wallet-choice.js';
 import { bridge, isAway, readDeployment } from './bridge.js';
 import { useCell } from './cell.js';
 import { Escrow } from './escrow.js';
@@ -44,7 +45,7 @@ function Page() {
             </a>
           ))}
         </nav>
-        {(!hidden.length || deployment.chains.some(isEvm)) && <WalletButton />}
+        {(deployment.chains.length === 0 || deployment.chains.some(isEvm)) && <WalletButton />}
       </header>
       <div role="status" class="away">
         {useCell(isAway) && (
@@ -54,6 +55,7 @@ function Page() {
           </p>
         )}
       </div>
+      <AlgorandDialogs />
       <GovernanceBanner />
       <main ref={main} tabIndex={-1}>
         {view === 'explorer' ? (

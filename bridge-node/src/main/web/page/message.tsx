@@ -3,6 +3,8 @@ import { type Address, type Hex as HexText, isHash, zeroAddress } from 'viem';
 import { isSame, type Mallard, type MallardError, type Message, type MessageDetails } from '../client/index.js';
 import { parseAddress } from '../client/input.js';
 import { sleep } from '../client/message.js';
+import { smallestAmount } from '../client/tokens.js';
+import { Release } from './algorand/actions.js';
 import { bridge, isAway, toError } from './bridge.js';
 import { useCell } from './cell.js';
 import { Details, useDetails } from './details.js';
@@ -141,12 +143,18 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
 
 function Known({ delivered, now }: { delivered: Message; now: number }) {
   const { deployment } = useCell(bridge);
+  const { query } = useCell(route);
   const detailed = useDetails(delivered);
   const message = withGatewayOutcome(deployment, delivered, detailed.details);
   const [source, destination] = endsOf(message);
   const { mood, headline, text, steps } = storyOf(deployment, message);
   return (
     <article class="message">
+      {query.has('earlier') && (
+        <Notice mood="waits" title="This is your earlier transfer.">
+          It had already been sent, so no second one was sent now.
+        </Notice>
+      )}
       <p class="over">
         {nameOf(deployment, source)} <span aria-label="to">→</span> {nameOf(deployment, destination)}
       </p>
@@ -202,7 +210,7 @@ function TimeLeft({ message, now }: { message: Message; now: number }) {
     const known = tokenOf(mallard.deployment, message);
     const token = known && addressOn(known, from);
     if (!token) return;
-    void mallard.quote({ from, to, token, amount: 1n }).then(
+    void mallard.quote({ from, to, token, amount: smallestAmount(known, from, to) }).then(
       (quote) => setSeconds(quote.seconds),
       () => undefined,
     );
@@ -228,10 +236,12 @@ function Help({ message, now }: { message: Message; now: number }) {
   const left = (waits?.untilMillis ?? 0) - now;
   if (left > 0)
     return <p class="soft help">{`It can be paid out in ${duration(left)}. You need not stay: it waits for you.`}</p>;
+  const chain = deployment.chains.find(({ id }) => id === waits?.chain);
+  if (chain?.family === 'algorand') return <Release chain={chain} message={message} />;
   if (waits)
     return <Ask key="release" label="Pay out now" done="Paid out" act={(mallard) => mallard.release(message)} />;
   if (message.untakenAnswer && message.sourceFamily)
-    return <p class="soft help">Call the Inbox’s retry with that chain’s own tools: this page has no wallet for it.</p>;
+    return <p class="soft help">Call the Inbox’s retry with that chain’s own tools: this page cannot build that call.</p>;
   if (message.untakenAnswer)
     return <Ask key="retry" label="Bring it again" done="Brought" act={(mallard) => mallard.retry(message)} />;
   const destination = endsOf(message)[1];

@@ -1,14 +1,21 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type Address, formatUnits, getAddress, zeroAddress } from 'viem';
-import type { Deployment, NativeToken, Overdue, Quote, QuoteWarning, SendStep } from '../client/index.js';
-import { MallardError, nativeTokenOf } from '../client/index.js';
-import { parseAddress, trim } from '../client/input.js';
+import { formatUnits } from 'viem';
+import { isEvm } from '../client/families.js';
+import type { Chain, Deployment, NativeToken, Overdue, Quote, QuoteWarning, SendStep } from '../client/index.js';
+import { isSame, MallardError, nativeTokenOf } from '../client/index.js';
+import { assetOn, decimalsOn, roundDown, smallestAmount } from '../client/tokens.js';
+import { EarlierTransfer, OptIn } from './algorand/actions.js';
+import { openAlgorand, sendFromAlgorand, signerOf } from './algorand/sending.js';
+import { SmartAccountWarning } from './algorand/smart-account.js';
+import { AlgorandWalletRow, chooseAlgorandWallet } from './algorand/wallet-choice.js';
+import { algorandConnection } from './algorand/wallets.js';
 import { bridge, deploymentError, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
-import { crosses, type Fields, readAmount, readFields } from './fields.js';
+import { crosses, type Fields, readAmount, readFields, readRecipient } from './fields.js';
 import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, shorten, tokenChainsOf } from './format.js';
-import { isOwn, noteSent } from './own.js';
-import { Account, MessageList, Notice, Trouble, Waiting } from './parts.js';
+import { noteSent } from './own.js';
+import { Account, Notice, Trouble, Waiting } from './parts.js';
+import { Recent } from './recent.js';
 import { noteQuery, replaceRoute, route } from './route.js';
 import { chooseWallet } from './wallet-button.js';
 import { connected } from './wallets.js';
@@ -18,7 +25,10 @@ const QUOTE_MILLIS = 6_000;
 const TYPING_MILLIS = 250;
 /** Nobody sends what he has had in view for less than that. */
 const LOOK_MILLIS = 1_000;
-const RECENT_MAX = 8;
+/** Warnings that mean nothing until an amount is typed. */
+const AMOUNT_WARNINGS = ['balance', 'recipient-below-minimum'];
+
+type Step = SendStep | 'asking' | 'submitting';
 
 /** What became of the transaction that was sent last, for the view that follows it. */
 export const sendingError = new Cell<{ sentAs: string; error: MallardError } | undefined>(undefined);
@@ -47,28 +57,39 @@ function Form({ deployment }: { deployment: Deployment }) {
   const { query, changes } = useCell(route);
   const fields = readFields(deployment, query);
   const [isAskedWhom, setAskedWhom] = useState(!!fields.recipient);
-  const [step, setStep] = useState<SendStep | 'asking'>();
+  const [step, setStep] = useState<Step>();
   const [error, setError] = useState<MallardError>();
   const [isChecked, setChecked] = useState(false);
   const wallet = useCell(connected);
   const { from, to, token, amount, recipient, unknown } = fields;
-  const isOther = isAskedWhom || !!recipient;
+  const algorand = useCell(algorandConnection);
+  const [fromAlgorand, toAlgorand] = [from, to].map((id) => deployment.chains.find((one) => one.id === id && !isEvm(one)));
+  const algorandEnd = fromAlgorand ?? toAlgorand;
+  const [account, accountThere] = [fromAlgorand, toAlgorand].map((end) => (end ? algorand : wallet)?.account);
+  const lacksAccountThere = !!algorandEnd && !accountThere;
+  const isOther = isAskedWhom || !!recipient || lacksAccountThere;
   const { isSeen, isChanged } = useLook(changes, !!(amount || recipient));
-  const names = token && namesOf(deployment, token);
+  const [names, namesThere] = [from, to].map(
+    (id) => token && { ...namesOf(deployment, token), decimals: decimalsOn(token, id) },
+  );
   const { units, problem } = readAmount(amount, names);
-  const { address: other, problem: recipientProblem } = isOther ? parseAddress(recipient) : {};
-  const isRecipientWrong = !!recipientProblem;
+  const smallest = smallestAmount(token, from, to);
+  const { address: other, problem: recipientProblem, isTyped } = readRecipient(recipient, !!toAlgorand);
+  const isRecipientWrong = isOther && !other;
   // Not while it is being typed.
-  const isRecipientBlamed = isRecipientWrong && (isChecked || trim(recipient).length >= zeroAddress.length);
+  const isRecipientBlamed = isRecipientWrong && (isChecked || isTyped);
+  // Between EVM chains, the recipient is the sender by default.
+  const payee = isOther ? other : algorandEnd && accountThere;
   const address = token && addressOn(token, from);
   const request = address && {
     from,
     to,
     token: address,
-    amount: units ?? 1n,
-    ...(other && { recipient: other }),
+    amount: units ?? smallest,
+    ...(payee && { recipient: payee }),
   };
-  const { quote, quoteError } = useQuote(request, wallet?.account);
+  const algorandRequest = { sender: account ?? '', to, asset: BigInt(address ?? 0), recipient: payee ?? '' };
+  const { quote, quoteError, refreshQuote } = useQuote(request, account);
   const late = useOverdue().find(({ stream }) => stream === `${from}-${to}`);
   const isIncomplete = deployment.isComplete === false;
   /** Whether that was said. */
@@ -94,8 +115,8 @@ function Form({ deployment }: { deployment: Deployment }) {
   };
   const submit = async (event: Event) => {
     event.preventDefault();
-    setChecked(true);
-    if (!wallet) return chooseWallet();
+    setChecked(!!account || !algorandEnd);
+    if (!account) return chooseWalletFor(fromAlgorand);
     if (!request || !units || isRecipientWrong) return document.getElementById(units ? 'recipient' : 'amount')?.focus();
     setError(undefined);
     setStep('asking');
@@ -105,12 +126,16 @@ function Form({ deployment }: { deployment: Deployment }) {
       if (next.step !== 'sent') return;
       sentAs = next.transaction;
       sendingError.value = undefined;
-      location.hash = `#/message/${next.transaction}?from=${request.from}&account=${wallet.account}`;
+      location.hash = `#/message/${next.transaction}?from=${request.from}&account=${account}`;
     };
     try {
-      const message = await bridge.value.withWallet(wallet.wallet.provider).transfer(request, { onStep, toContract });
+      if (fromAlgorand && algorand) {
+        const signer = signerOf(algorand, fromAlgorand, (now) => setStep(now === 'signing' ? { step: 'confirm' } : now));
+        return await sendFromAlgorand(fromAlgorand, { ...algorandRequest, amount: units }, signer, toContract);
+      }
+      const message = await bridge.value.withWallet(wallet?.wallet.provider).transfer(request, { onStep, toContract });
       const { id, transaction = '' } = message;
-      noteSent(wallet.account, id, transaction);
+      noteSent(account, id, transaction);
       if (route.value.view === 'message' && route.value.name === sentAs)
         replaceRoute(`#/message/${id}?tx=${transaction}`);
     } catch (thrown) {
@@ -121,24 +146,38 @@ function Form({ deployment }: { deployment: Deployment }) {
     }
   };
   const takeMax = async () => {
-    if (!wallet || !request || !token) return;
+    if (!account || !request || !names) return;
+    if (algorandEnd && !payee)
+      return setError(new MallardError('refused', 'The recipient is missing.', 'Name it first, then press Max.'));
     setStep('asking');
     try {
-      const most = await bridge.value.withWallet(wallet.wallet.provider).maxAmount(request);
+      const most = fromAlgorand
+        ? await (await openAlgorand(fromAlgorand)).maxAmount(algorandRequest)
+        : await bridge.value.withWallet(wallet?.wallet.provider).maxAmount(request);
       if (most === 0n)
         throw new MallardError('balance', 'Your balance does not cover the fee and gas.', 'Fund the account first.');
-      if (route.value.changes === changes) change({ amount: formatUnits(most, token.decimals) });
+      if (route.value.changes === changes) change({ amount: formatUnits(most, names.decimals) });
     } catch (thrown) {
       setError(toError(thrown));
     } finally {
       setStep(undefined);
     }
   };
+  const toggleRecipient = () => {
+    setAskedWhom(!isOther);
+    change({ recipient: '' });
+    if (lacksAccountThere) chooseWalletFor(toAlgorand);
+  };
 
   const there = nameOf(deployment, to);
-  const what = `${amount && units ? amountOf(units, token?.decimals ?? 18, true) : ''} ${names?.symbol ?? ''}`.trim();
-  const quoted = (quote?.warnings ?? []).filter(({ code }) => units || code !== 'balance');
+  const rounded = units && names ? amountOf(roundDown(units, smallest), names.decimals, true) : '';
+  const what = `${rounded} ${names?.symbol ?? ''}`.trim();
+  const quoted = (quote?.warnings ?? []).filter(
+    ({ code }) => (units || !AMOUNT_WARNINGS.includes(code)) && (payee || code !== 'recipient-incomplete'),
+  );
   const warnings = withOverdue(deployment, quoted, late);
+  const ownOptIn = payee === accountThere && warnings.find(({ code }) => code === 'recipient-not-opted-in');
+  const assetThere = token && assetOn(token, to)?.id;
   const isStopped = !!units && warnings.some(({ isFatal }) => isFatal);
   const fieldError = isChecked && problem;
   return (
@@ -212,6 +251,7 @@ function Form({ deployment }: { deployment: Deployment }) {
           </p>
         </div>
         <dl class="facts">
+          {algorandEnd && <AlgorandWalletRow chain={algorandEnd} />}
           <div>
             <dt>Goes to</dt>
             <dd>
@@ -220,7 +260,7 @@ function Form({ deployment }: { deployment: Deployment }) {
                   id="recipient"
                   class="recipient"
                   aria-label={`Account on ${there}`}
-                  placeholder="0x…"
+                  placeholder={toAlgorand ? 'Algorand address' : '0x…'}
                   autocomplete="off"
                   spellcheck={false}
                   value={recipient}
@@ -228,27 +268,27 @@ function Form({ deployment }: { deployment: Deployment }) {
                   onInput={(e) => (setAskedWhom(true), change({ recipient: e.currentTarget.value }))}
                 />
               ) : (
-                <span>{wallet ? `You, ${shorten(wallet.account)}` : 'You'}</span>
+                <span>{accountThere ? `You, ${shorten(accountThere)}` : 'You'}</span>
               )}
-              <button type="button" class="link" onClick={() => (setAskedWhom(!isOther), change({ recipient: '' }))}>
+              <button type="button" class="link" onClick={toggleRecipient}>
                 {isOther ? 'To me' : 'Somebody else'}
               </button>
-              {other && <Account value={getAddress(other)} />}
+              {other && <Account value={other} />}
             </dd>
           </div>
           <div>
             <dt>Arrives as</dt>
             <dd>
-              {token && names
-                ? tellArrival(names, token.home.chain === to, there, quote?.balanceThere, other ? 'it has' : 'you have')
+              {token && namesThere
+                ? tellArrival(namesThere, token.home.chain === to, there, quote?.balanceThere, other ? 'it has' : 'you have')
                 : '–'}
+              {assetThere && assetThere !== '0' && <small class="soft">Asset {assetThere}</small>}
             </dd>
           </div>
           <div>
             <dt>Costs</dt>
             <dd>
-              {quote?.fee ? `${coinsOf(quote.fee, nativeTokenOf(deployment, from))} and gas` : quote ? '–' : '…'}
-              {quote?.fee && <small class="soft">Your wallet adds a reserve. Excess fee is returned at once.</small>}
+              <Costs quote={quote} coin={nativeTokenOf(deployment, from)} hasGas={!fromAlgorand} />
             </dd>
           </div>
           <div>
@@ -277,14 +317,23 @@ function Form({ deployment }: { deployment: Deployment }) {
           Look at the amount and at who gets it before you send.
         </Notice>
       )}
-      {warnings.map(({ code, text, remedy, isFatal }) => (
-        <Notice key={code} mood={isFatal ? 'bad' : 'waits'} title={text}>
-          {remedy}
-        </Notice>
-      ))}
+      {warnings
+        .filter((warning) => warning !== ownOptIn)
+        .map(({ code, text, remedy, isFatal }) => (
+          <Notice key={code} mood={isFatal ? 'bad' : 'waits'} title={text}>
+            {remedy}
+          </Notice>
+        ))}
+      {ownOptIn && toAlgorand && assetThere && names && (
+        <OptIn chain={toAlgorand} asset={assetThere} symbol={names.symbol} onDone={refreshQuote} />
+      )}
+      {fromAlgorand && quote && !toContract && wallet && isSame(payee ?? '', wallet.account) && (
+        <SmartAccountWarning own={wallet} there={there} />
+      )}
+      {fromAlgorand && account && !step && <EarlierTransfer chain={fromAlgorand} account={account} />}
       {(error ?? quoteError) && <Trouble error={(error ?? quoteError) as MallardError} what="Transfer" />}
-      <button class="main" disabled={!!step || isStopped || !token || (!!wallet && !isSeen)}>
-        {step ? tellStep(step, names) : wallet ? `Send ${what}` : 'Connect a wallet'}
+      <button class="main" disabled={!!step || isStopped || !token || (!!account && !isSeen)}>
+        {step ? tellStep(step, names) : account ? `Send ${what}` : 'Connect a wallet'}
       </button>
       {step && (
         <p role="status" class="soft hint">
@@ -292,6 +341,23 @@ function Form({ deployment }: { deployment: Deployment }) {
         </p>
       )}
     </form>
+  );
+}
+
+function chooseWalletFor(algorandChain: Chain | undefined): void {
+  if (algorandChain) chooseAlgorandWallet(algorandChain);
+  else chooseWallet();
+}
+
+function Costs({ quote, coin, hasGas }: { quote: Quote | undefined; coin: NativeToken; hasGas: boolean }) {
+  if (!quote?.fee) return <>{quote ? '–' : '…'}</>;
+  const { fee, storageDeposit } = quote;
+  return (
+    <>
+      {`${coinsOf(fee, coin)} and ${hasGas ? 'gas' : 'the network fee'}`}
+      {storageDeposit && <small class="soft">Includes {coinsOf(storageDeposit, coin)} for permanent storage.</small>}
+      <small class="soft">Your wallet adds a reserve. Excess fee is returned at once.</small>
+    </>
   );
 }
 
@@ -321,8 +387,9 @@ function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
   return seconds ? roughly(seconds) : 'some seconds after its block is final';
 }
 
-function tellStep(step: SendStep | 'asking', token: NativeToken | undefined): string {
+function tellStep(step: Step, token: NativeToken | undefined): string {
   if (step === 'asking') return 'Checking…';
+  if (step === 'submitting') return 'Sending…';
   if (step.isReset) return step.step === 'allow' ? 'Reset the allowance in your wallet' : 'Resetting…';
   return {
     allow: `Allow ${token?.symbol} in your wallet`,
@@ -332,8 +399,9 @@ function tellStep(step: SendStep | 'asking', token: NativeToken | undefined): st
   }[step.step];
 }
 
-function tellMore(step: SendStep | 'asking', what: string): string {
+function tellMore(step: Step, what: string): string {
   if (step === 'asking') return 'If your wallet asks to change its chain, say yes.';
+  if (step === 'submitting') return 'That takes a block.';
   if (step.isReset) return 'This token needs its old allowance set to zero first. Then your wallet asks twice more.';
   return {
     allow: `Approve exactly ${what} for the bridge. Then your wallet asks for the transfer.`,
@@ -387,7 +455,7 @@ function tellArrival(token: NativeToken, isHome: boolean, there: string, balance
 }
 
 /** Asks anew when the request changes, and from time to time. */
-function useQuote(request: Parameters<typeof bridge.value.quote>[0] | undefined, account: Address | undefined) {
+function useQuote(request: Parameters<typeof bridge.value.quote>[0] | undefined, account: string | undefined) {
   const key = request && JSON.stringify({ ...request, amount: `${request.amount}`, account });
   const [settled, setSettled] = useState(key);
   useEffect(() => {
@@ -396,8 +464,10 @@ function useQuote(request: Parameters<typeof bridge.value.quote>[0] | undefined,
   }, [key]);
   const mallard = useCell(bridge);
   const ask = async (signal: AbortSignal) => (request ? mallard.quote(request, account, signal) : undefined);
-  const { value, error } = useAnswer(ask, [settled, mallard], QUOTE_MILLIS);
-  return { quote: value, quoteError: error?.kind === 'node-away' ? undefined : error };
+  const [refreshes, setRefreshes] = useState(0);
+  const { value, error } = useAnswer(ask, [settled, mallard, refreshes], QUOTE_MILLIS);
+  const refreshQuote = () => setRefreshes(refreshes + 1);
+  return { quote: value, quoteError: error?.kind === 'node-away' ? undefined : error, refreshQuote };
 }
 
 /** Polls the node's status for overdue messages, unless it needs an API token that the page does not have. */
@@ -410,36 +480,4 @@ function useOverdue(): Overdue[] {
     if (error?.status === 401) setRefused(mallard);
   }, [error]);
   return value ?? [];
-}
-
-/** The account's transfers, in both directions. */
-function Recent() {
-  const wallet = useCell(connected);
-  const mallard = useCell(bridge);
-  const account = wallet?.account;
-  const ask = async (signal: AbortSignal) => {
-    if (!wallet) return { own: [], hasMore: false };
-    const { transfers } = await mallard.transferPage(wallet.account, { limit: 50 }, signal);
-    const areOwn = await Promise.all(transfers.map((one) => isOwn(mallard.deployment, one, wallet)));
-    const own = transfers.filter((_, i) => areOwn[i]).slice(0, RECENT_MAX);
-    return { own, hasMore: own.length < transfers.length };
-  };
-  const { value, error } = useAnswer(ask, [account, mallard], 4_000);
-  return (
-    <aside aria-labelledby="recent">
-      <h2 id="recent">Your transfers</h2>
-      {!account ? (
-        <p class="soft">Connect a wallet to see what you have sent and received.</p>
-      ) : value?.own.length ? (
-        <MessageList messages={value.own} label="Your transfers" />
-      ) : value ? (
-        <p class="soft">Nothing yet. What you send or receive shows up here.</p>
-      ) : error ? (
-        <p class="soft">{error.message}</p>
-      ) : (
-        <Waiting label="Looking for your transfers" />
-      )}
-      {account && value?.hasMore && <a href={`#/explorer/${account}`}>All messages of your account</a>}
-    </aside>
-  );
 }

@@ -98,8 +98,14 @@ function tell(
 }
 
 /** @param refusal why they come back; empty for tokens on their way there */
-function tellWaiting({ why, untilMillis }: Waits, chain: string, refusal: string): Omit<Story, 'steps'> {
+function tellWaiting({ why, untilMillis, isUnpayable }: Waits, chain: string, refusal: string): Omit<Story, 'steps'> {
   const mood = 'waits';
+  if (isUnpayable) {
+    const text =
+      `${refusal} ${chain} could not pay the refund: its owner must be opted in, funded and not frozen, and the ` +
+      'escrow must cover it. It stays claimable.';
+    return { mood, headline: 'The refund waits', text };
+  }
   if (untilMillis && untilMillis <= Date.now()) {
     const text = `${refusal} Anybody may press the button. The tokens go to their owner on ${chain}.`;
     return { mood, headline: 'Ready to be paid out', text };
@@ -115,9 +121,10 @@ function tellWaiting({ why, untilMillis }: Waits, chain: string, refusal: string
   };
 }
 
-export function reasonOf({ error, reason, destinationFamily }: Message): string {
+export function reasonOf({ error, reason, destinationFamily, transfer }: Message): string {
   // Algorand's Inbox gives its own reasons in the same form as a recipient.
-  const author = destinationFamily === 'algorand' ? 'The Inbox or the recipient' : 'The recipient';
+  const onAlgorand = transfer ? 'The bridge' : 'The Inbox or the recipient';
+  const author = destinationFamily === 'algorand' ? onAlgorand : 'The recipient';
   // Whoever wrote the recipient chooses these words. They are plain ASCII, so that they can't end the quotes.
   if (error?.name === 'Error') return `${author} says: “${error.text.replace(/^it says: /, '')}”.`;
   return sentence(error?.text ?? reason ?? 'Its recipient gave no reason');

@@ -7,10 +7,10 @@ import { chromium as playwright } from 'playwright-core';
 const web = path.resolve(import.meta.dirname, '../../../../target/web');
 
 /** The client as it is published; a dapp installs viem beside it. */
-export async function importClient() {
+export async function importClient(entry = 'index.js') {
   const modules = path.join(web, 'node_modules');
   if (!fs.existsSync(modules)) fs.symlinkSync(path.resolve(import.meta.dirname, '../node_modules'), modules);
-  return import(path.join(web, 'client/index.js'));
+  return import(path.join(web, 'client', entry));
 }
 
 /** How this file ends if the system lacks what a browser needs. */

@@ -48,7 +48,13 @@ public final class ApiServer implements AutoCloseable {
    */
   public ApiServer(
       NodeConfig.Api config, NodeView view, Supplier<String> metrics, BridgeGuide guide) {
-    this(config, ApiLimits.defaults(), view, metrics, guide, WebUi.read(WebUi.FOLDER));
+    this(
+        config,
+        ApiLimits.defaults(),
+        view,
+        metrics,
+        guide,
+        WebUi.read(WebUi.FOLDER, guide.browserRpcs()));
   }
 
   /** Creates the server with custom limits and web UI files, for tests. */

@@ -4,6 +4,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
@@ -16,6 +17,14 @@ import org.apache.tuweni.bytes.Bytes;
 public interface BridgeGuide extends AutoCloseable {
   /** Returns the chains that this guide can read, without blocking. */
   List<RsmId> chains();
+
+  /**
+   * Returns the public RPCs that the web UI calls itself, because their chains' wallets only sign.
+   * Does not block.
+   */
+  default List<URI> browserRpcs() {
+    return List.of();
+  }
 
   /** Returns the bridge's contracts and tokens. */
   BridgeDirectory deployment();

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 /** A REST server for a fake node on a free port, together with an HTTP client for it. */
 final class RestFixture implements AutoCloseable {
   private static final int SECONDS_MAX = 20;
-  private static final String WEB_UI_FOLDER = "dev/mallard/testpage/";
+  static final String WEB_UI_FOLDER = "dev/mallard/testpage/";
 
   private final FakeNodeView view = new FakeNodeView();
   private final Vertx vertx = Vertx.vertx();
@@ -49,7 +49,12 @@ final class RestFixture implements AutoCloseable {
   RestFixture(ApiLimits limits, NodeConfig.Api config, BridgeGuide guide) throws IOException {
     server =
         new ApiServer(
-            config, limits, view, () -> "mallard_up 1\n", guide, WebUi.read(WEB_UI_FOLDER));
+            config,
+            limits,
+            view,
+            () -> "mallard_up 1\n",
+            guide,
+            WebUi.read(WEB_UI_FOLDER, guide.browserRpcs()));
     port = server.start();
   }
 

@@ -13,8 +13,10 @@ import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -95,17 +97,34 @@ final class WebUiTest {
 
   @Test
   void aNodeWithoutTheWebUiReturnsNotFoundWithARemedy() throws IOException {
-    WebUi none = WebUi.read("dev/mallard/nowhere/");
-    Request root =
-        new Request(
-            Client.of(InetAddress.getLoopbackAddress()),
-            HttpMethod.GET,
-            "/",
-            Map.of(),
-            MultiMap.caseInsensitiveMultiMap());
-    Response response = none.response(root);
+    WebUi none = WebUi.read("dev/mallard/nowhere/", List.of());
+    Response response = none.response(rootRequest());
     assertEquals(404, response.status());
     assertTrue(response.body().toString().contains("/openapi.yaml"));
     assertFalse(none.has("/assets/app.js"));
+  }
+
+  @Test
+  void theWebUiMayConnectToTheOriginsOfItsRpcs() {
+    List<URI> rpcs =
+        List.of(
+            URI.create("https://algod.example/a;script-src?b"),
+            URI.create("http://127.0.0.1:4001"));
+    assertEquals(
+        "default-src 'self'; connect-src 'self' https://algod.example http://127.0.0.1:4001;"
+            + " img-src 'self' data:; style-src 'self'; frame-ancestors 'none'",
+        WebUi.read(RestFixture.WEB_UI_FOLDER, rpcs)
+            .response(rootRequest())
+            .headers()
+            .get("Content-Security-Policy"));
+  }
+
+  private static Request rootRequest() {
+    return new Request(
+        Client.of(InetAddress.getLoopbackAddress()),
+        HttpMethod.GET,
+        "/",
+        Map.of(),
+        MultiMap.caseInsensitiveMultiMap());
   }
 }

@@ -23,6 +23,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,11 @@ final class AlgorandGuide implements FamilyGuide {
   public Revert explain(Bytes data) {
     return new Revert(
         "Error", "it says: " + Printable.of(new String(data.toArray(), StandardCharsets.US_ASCII)));
+  }
+
+  @Override
+  public List<URI> browserRpcs() {
+    return files.stream().map(AlgorandChainFile::publicRpc).toList();
   }
 
   @Override

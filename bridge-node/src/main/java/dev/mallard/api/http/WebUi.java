@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -34,15 +35,11 @@ public final class WebUi {
   private static final String GZIP_SUFFIX = ".gz";
 
   /**
-   * The HTTP headers sent with every file of the web UI. They let the UI communicate only with this
-   * node and the user's wallet, and stop a site that opened the UI from later replacing it with
-   * another page.
+   * The HTTP headers sent with every file of the web UI, beside its content security policy. They
+   * stop a site that opened the UI from later replacing it with another page.
    */
   private static final Map<String, String> HEADERS =
       Map.of(
-          "Content-Security-Policy",
-              "default-src 'self'; connect-src 'self'; img-src 'self' data:; style-src 'self';"
-                  + " frame-ancestors 'none'",
           "Cross-Origin-Opener-Policy", "same-origin-allow-popups",
           "X-Content-Type-Options", "nosniff",
           "Referrer-Policy", "no-referrer",
@@ -68,20 +65,41 @@ public final class WebUi {
   private record StaticFile(
       String tag, Response uncompressed, Response gzipped, Response notModified) {}
 
-  private WebUi(Map<String, byte[]> contents) {
+  private WebUi(Map<String, byte[]> contents, String policy) {
     contents.forEach((name, bytes) -> {
       if (!name.endsWith(GZIP_SUFFIX)) {
         files.put(
             name.equals(INDEX) ? "/" : "/" + name,
-            prepareFile(name, bytes, contents.getOrDefault(name + GZIP_SUFFIX, bytes)));
+            prepareFile(name, bytes, contents.getOrDefault(name + GZIP_SUFFIX, bytes), policy));
       }
     });
   }
 
-  private static StaticFile prepareFile(String name, byte[] bytes, byte[] gzipped) {
+  /** Returns the policy that lets the UI connect only to this node and to the RPCs' origins. */
+  private static String securityPolicy(List<URI> rpcs) {
+    String origins =
+        rpcs.stream()
+            .filter(rpc -> rpc.getHost() != null)
+            .map(rpc ->
+                " "
+                    + rpc.getScheme()
+                    + "://"
+                    + rpc.getHost()
+                    + (rpc.getPort() < 0 ? "" : ":" + rpc.getPort()))
+            .distinct()
+            .collect(Collectors.joining());
+    return "default-src 'self'; connect-src 'self'"
+        + origins
+        + "; img-src 'self' data:; style-src 'self'; frame-ancestors 'none'";
+  }
+
+  private static StaticFile prepareFile(String name, byte[] bytes, byte[] gzipped, String policy) {
     byte[] digest = PayloadHash.SHA_256.digest(Bytes.wrap(bytes)).toBytes();
     String tag = "\"" + HexFormat.of().formatHex(digest, 0, 16) + "\"";
-    Response notModified = Response.empty(304).with(Map.of("ETag", "W/" + tag)).with(HEADERS);
+    Response notModified =
+        Response.empty(304)
+            .with(Map.of("ETag", "W/" + tag, "Content-Security-Policy", policy))
+            .with(HEADERS);
     Response uncompressed = fileResponse(name, bytes).with(notModified.headers());
     return new StaticFile(
         tag,
@@ -108,8 +126,9 @@ public final class WebUi {
    * has no files.
    *
    * @param folder the folder's name, ending with a slash
+   * @param rpcs the RPCs that the UI may call
    */
-  public static WebUi read(String folder) {
+  public static WebUi read(String folder, List<URI> rpcs) {
     URL index = WebUi.class.getClassLoader().getResource(folder + INDEX);
     try {
       return new WebUi(
@@ -117,7 +136,8 @@ public final class WebUi {
               ? Map.of()
               : index.openConnection() instanceof JarURLConnection jar
                   ? inJar(jar, folder)
-                  : inFolder(Path.of(index.toURI()).resolveSibling(".").normalize()));
+                  : inFolder(Path.of(index.toURI()).resolveSibling(".").normalize()),
+          securityPolicy(rpcs));
     } catch (IOException | URISyntaxException broken) {
       throw new IllegalStateException("the web UI in " + index + " cannot be read", broken);
     }

@@ -11,6 +11,7 @@ import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -90,6 +91,11 @@ public record CombinedGuide(List<RsmId> chains, List<FamilyGuide> families) impl
     return isText && chains.contains(destination)
         ? guideOf(destination).explain(data)
         : explain(data);
+  }
+
+  @Override
+  public List<URI> browserRpcs() {
+    return families.stream().flatMap(guide -> guide.browserRpcs().stream()).toList();
   }
 
   @Override

@@ -45,15 +45,21 @@ final class AlgorandTokenBridge implements AutoCloseable {
   /** The started nodes: Algorand's, then the EVM chain's. */
   final List<NodeApi> nodes = new ArrayList<>();
 
-  private final List<NodeConfig> configs = new ArrayList<>();
+  final List<NodeConfig> configs = new ArrayList<>();
+
   private final List<Runnable> closers = new ArrayList<>();
 
   /** Connects the chains with further options for {@code connect}. No node runs yet. */
   AlgorandTokenBridge(Path folder, String... options) throws IOException {
+    this(folder, AlgorandSetupChain.startAlgod(folder.resolve("algod")), options);
+  }
+
+  /** Uses the given algod, and closes it at the end. */
+  AlgorandTokenBridge(Path folder, DevAlgod algod, String... options) throws IOException {
+    this.algod = algod;
     this.folder = folder;
     boolean isReady = false;
     try {
-      algod = AlgorandSetupChain.startAlgod(folder.resolve("algod"));
       closers.add(algod::close);
       evm = new SetupChain(folder, EVM.value(), 0);
       closers.add(evm::close);

@@ -112,6 +112,18 @@ public final class DevAlgod implements AutoCloseable {
     return start(folder, false, _ -> {});
   }
 
+  /** Starts an algod that also serves requests without an API token, as a public one does. */
+  public static DevAlgod startPublic(Path folder) throws IOException {
+    return start(
+        folder,
+        true,
+        data -> {
+          Path config = data.resolve("config.json");
+          Files.writeString(data.resolve("algod.token"), "a".repeat(64));
+          JSON.writeValue(config, ((ObjectNode) JSON.readTree(config)).put("DisableAPIAuth", true));
+        });
+  }
+
   static DevAlgod start(Path folder, boolean isDevMode, Setup setup) throws IOException {
     DevAlgod algod = new DevAlgod(folder, isDevMode, setup);
     try {

@@ -1,0 +1,100 @@
+// The Algorand wallets that need no connection to a third party from this page.
+import { parseAlgorandAddress } from '../../client/algorand-address.js';
+import type { AlgorandWallet, WalletTransaction } from '../../client/algorand/index.js';
+import { type Chain, MallardError } from '../../client/index.js';
+import { Cell } from '../cell.js';
+import { readStored, store } from './storage.js';
+
+const STORAGE_KEY = 'mallard-algorand-wallet';
+/** Lute's code for a window that the user has closed. */
+const LUTE_CLOSED = 4100;
+
+export interface WalletAdapter {
+  id: string;
+  name: string;
+  accounts(chain: Chain): Promise<string[]>;
+  sign(chain: Chain, transactions: WalletTransaction[]): ReturnType<AlgorandWallet['signTxns']>;
+}
+
+export interface Connection {
+  wallet: WalletAdapter;
+  account: string;
+}
+
+/** A wallet with ARC-6's `enable` and ARC-1's `signTxns`. */
+interface InjectedWallet extends AlgorandWallet {
+  enable(network: object): Promise<{ genesisHash?: string; accounts: string[] }>;
+}
+
+const injections = globalThis as { algorand?: InjectedWallet; lute?: unknown };
+
+/** Set while Lute's window waits for a click, without which browsers block it. */
+export const popupRequest = new Cell<{ open(): void; cancel(): void } | undefined>(undefined);
+
+const injected: WalletAdapter = {
+  id: 'injected',
+  name: 'Browser wallet',
+  accounts: async (chain) => (await enable(chain)).accounts,
+  sign: async (chain, transactions) => (await enable(chain)).wallet.signTxns(transactions),
+};
+
+const lute: WalletAdapter = {
+  id: 'lute',
+  name: 'Lute',
+  accounts: async ({ genesisId = '' }) => (await loadLute()).connect(genesisId),
+  async sign(_, transactions) {
+    const client = await loadLute();
+    const rejected = new MallardError('rejected', 'The request was cancelled.', 'Try again when you are ready.');
+    if (!injections.lute) {
+      await new Promise<void>((open, reject) => {
+        popupRequest.value = { open, cancel: () => reject(rejected) };
+      }).finally(() => (popupRequest.value = undefined));
+    }
+    return client.signTxns(transactions).catch((error) => Promise.reject(error?.code === LUTE_CLOSED ? rejected : error));
+  },
+};
+
+export const algorandConnection = new Cell(restore());
+
+/** Lute is always available: without its extension, it opens as a web wallet. */
+export function availableWallets(): WalletAdapter[] {
+  return injections.algorand ? [injected, lute] : [lute];
+}
+
+export function setConnection(connection: Connection | undefined): void {
+  store(STORAGE_KEY, connection && `${connection.wallet.id} ${connection.account}`);
+  algorandConnection.value = connection;
+}
+
+function restore(): Connection | undefined {
+  const [id, account = ''] = readStored(STORAGE_KEY)?.split(' ') ?? [];
+  const wallet = [injected, lute].find((one) => one.id === id);
+  return wallet && parseAlgorandAddress(account).account && { wallet, account };
+}
+
+async function enable({ name, genesisId, genesisHash }: Chain) {
+  const wallet = injections.algorand;
+  if (!wallet) throw new MallardError('no-wallet', 'The Algorand wallet is missing.', 'Enable it, or choose another.');
+  const enabled = await wallet.enable({ genesisID: genesisId, genesisHash }).catch((cause) => {
+    throw notConnected(cause);
+  });
+  if ((enabled.genesisHash ?? genesisHash) !== genesisHash)
+    throw new MallardError('wrong-chain', `The wallet is on another network than ${name}.`, 'Switch its network.');
+  return { wallet, accounts: enabled.accounts };
+}
+
+export function notConnected(cause: unknown): MallardError {
+  if (cause instanceof MallardError) return cause;
+  const text = `The wallet did not connect: ${(cause as Error | undefined)?.message ?? 'no reason'}`;
+  return new MallardError('no-wallet', text, 'Check that it knows this network, and try again.', { cause });
+}
+
+/** Handles a failed `import()`. An upgrade of the node renames the page's files. */
+export function notLoaded(cause: unknown): never {
+  throw new MallardError('node-refused', 'A part of this page could not be loaded.', 'Reload the page.', { cause });
+}
+
+async function loadLute() {
+  const { default: LuteConnect } = await import('lute-connect').catch(notLoaded);
+  return new LuteConnect('Mallard');
+}

@@ -1,0 +1,46 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.testnet.localnet.process.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the test scripts in {@code bridge-node/src/main/web}. */
+final class BrowserTests {
+  private static final int MINUTES_MAX = 9;
+
+  private final Path web = Checkout.find("bridge-node/src/main/web").orElseThrow();
+  private final Path log;
+
+  /** Installs the browser if necessary, and checks that it starts. */
+  BrowserTests(Path temp) throws IOException, InterruptedException {
+    log = temp.resolve("log");
+    if (!Files.exists(web.resolve("node_modules/playwright-core"))) {
+      run(Map.of(), "npm", "ci", "--ignore-scripts");
+    }
+    run(Map.of(), "node", "test/browser.mjs");
+  }
+
+  /** Runs a command, asserts that it succeeds, and returns its output. */
+  String run(Map<String, String> environment, String... command)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(web.toFile());
+    builder.redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().putAll(environment);
+    Process process = builder.start();
+    try {
+      boolean hasEnded = process.waitFor(MINUTES_MAX, TimeUnit.MINUTES);
+      String output = Files.readString(log).strip();
+      assertTrue(hasEnded, output);
+      assertEquals(0, process.exitValue(), output);
+      return output;
+    } finally {
+      process.destroy();
+    }
+  }
+}
