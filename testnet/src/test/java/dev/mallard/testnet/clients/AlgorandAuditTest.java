@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.message.EventSearch;
+import dev.mallard.bundle.BundleHeaderHash;
+import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -24,6 +26,8 @@ import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.AuditReport.InFlight;
 import dev.mallard.family.audit.StreamCheck;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -231,6 +235,37 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     assertTrue(
         algo.escrow().compareTo(tokens.reader.route(ALGO, EVM).orElseThrow().available()) < 0,
         "so was the last");
+  }
+
+  @Test
+  void theLastCertificateOnAlgorandMustNameTheEvmChainsBlock() throws IOException {
+    acceptWithHashOfBlock(0);
+    assertFalse(cli.expect(0, AUDIT).contains("not checked for a reorg"));
+    acceptWithHashOfBlock(-1);
+    cli.expect(1, AUDIT, "names another block");
+    prune();
+    cli.expect(0, AUDIT, "were not checked for a reorg", "--node");
+  }
+
+  /** Certifies a new transfer with the hash of the block at an offset from its own. */
+  private void acceptWithHashOfBlock(int offset) throws IOException {
+    long index = toAlgorand(ETHER, 1, Fate.ARRIVES).index();
+    SentSearch.Sent sent = bridge.evm.sent().getLast();
+    Hash32 block =
+        Hash32.fromHex(bridge.evm.chain().chain().block(sent.block() + offset).getHash());
+    bridge.accept(
+        sent.entry(),
+        BundleHeaderHash.of(
+            new BundleHeader(
+                sent.stream(),
+                index,
+                new Epoch(1),
+                sent.block(),
+                block,
+                index,
+                index,
+                bridge.source().acc(),
+                sent.acc())));
   }
 
   private static OutboxEntry withAmount(OutboxEntry transfer, BigInteger amount) {

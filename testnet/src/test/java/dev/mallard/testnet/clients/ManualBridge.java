@@ -222,6 +222,11 @@ final class ManualBridge {
   }
 
   void accept(OutboxEntry entry) throws IOException {
+    accept(entry, Hash32.ZERO);
+  }
+
+  /** Has Algorand accept an entry, with the hash of a bundle header in its certificate. */
+  void accept(OutboxEntry entry, Hash32 header) throws IOException {
     SourceBox state = source();
     ChainFile file = evm.chain().file();
     StakeTable table = algorand.reader().trustedTable(EVM, state).orElseThrow().table();
@@ -229,7 +234,7 @@ final class ManualBridge {
         apps.inbox()
             .accept(
                 admin,
-                certify(file, algorand.file(), entry, state.acc(), state.epoch()),
+                certify(file, algorand.file(), entry, state.acc(), state.epoch(), header),
                 table,
                 file.outbox()));
   }
@@ -267,12 +272,22 @@ final class ManualBridge {
 
   private static Delivery certify(
       ChainDescriptor from, ChainDescriptor to, OutboxEntry entry, Hash32 before, long epoch) {
+    return certify(from, to, entry, before, epoch, Hash32.ZERO);
+  }
+
+  private static Delivery certify(
+      ChainDescriptor from,
+      ChainDescriptor to,
+      OutboxEntry entry,
+      Hash32 before,
+      long epoch,
+      Hash32 header) {
     StreamId stream = new StreamId(from.id(), to.id());
     long index = entry.index();
     Hash32 acc = new KeccakAccumulator().extend(stream, before, entry);
     byte[] text =
         new AttestationText(to.id(), to.inbox(), Optional.of(from.outbox()))
-            .of(stream, new Epoch(epoch), index, index, acc, Hash32.ZERO);
+            .of(stream, new Epoch(epoch), index, index, acc, header);
     return new Delivery(
         stream,
         index - 1,
@@ -280,7 +295,7 @@ final class ManualBridge {
         List.of(entry),
         new Epoch(epoch),
         index,
-        Hash32.ZERO,
+        header,
         Bytes.of(1),
         KEY.sign(text).compact());
   }
