@@ -1,5 +1,6 @@
 package dev.mallard.testnet.clients;
 
+import dev.mallard.stake.BridgeAddress;
 import static dev.mallard.stake.BridgeAddress.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -116,7 +117,42 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
   }
 
   @Test
-  void deliversABacklogAndAnOldPendingEntryDespiteAFalseNode() throws IOException {
+void aClaimedRefundThatIsCancelledTooIsClaimedAgain() throws IOException {
+optIn(holder, tokens.wrappedEther);
+MessageId toAlgorand = sendEther();
+MessageId toEvm = tokens.sendToEvm(holder, 0, ALGO, EVM_HOLDER);
+long algo = holder.spendable();
+tokens.limitOnAlgorand(ManualTokens.ETHER, true);
+tokens.limitOnAlgorand(ManualTokens.ALGO, true);
+tokens.limitOnEvm(tokens.wrappedAlgo, true);
+tokens.limitOnEvm(ZERO, true);
+deliverNext(deliver(0, toEvm));
+tokens.cancelLastOnEvm();
+cancelOnAlgorand(toAlgorand);
+deliverNext(claim(toEvm));
+claim(toEvm, "The refund is a delayed payout");
+claim(toAlgorand, "The refund is a delayed payout");
+tokens.cancelLastOnEvm();
+cancelOnAlgorand(toEvm);
+tokens.limitOnAlgorand(ManualTokens.ALGO, false);
+
+deliverNext(claim(toEvm, "There is no open claim"));
+deliverNext(claim(toEvm, "done: confirm a refund to chain 4160"));
+deliverNext(claim(toAlgorand, "a claim opens on chain 4160"));
+bridge.run(List.of(bridge.apps.inbox().pause(bridge.admin, ManualBridge.EVM)));
+claim(toAlgorand, "is blocked: the bridge is paused");
+bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
+deliverNext(claim(toAlgorand, "done: confirm a refund to chain 31337"));
+bridge.advanceTime(Duration.ofDays(7));
+BridgeAddress other = BridgeAddress.fromHex("0x" + "42".repeat(20));
+cli.expect(0, "release 3 --at 31337 --to " + other.toHex() + asHolder);
+
+assertAllRefunded();
+assertEquals(algo + ALGO, holder.spendable());
+assertEquals(ETHER, bridge.evm.chain().balance(ZERO, other));
+}
+
+@Test void deliversABacklogAndAnOldPendingEntryDespiteAFalseNode() throws IOException {
     optIn(holder, tokens.wrappedEther);
     MessageId old =
         tokens.sendToAlgorand(1, ZERO, ETHER, EVM_HOLDER, Bytes.repeat((byte) 1, 5_000));
