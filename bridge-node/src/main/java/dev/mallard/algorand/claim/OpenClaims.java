@@ -232,7 +232,10 @@ final class OpenClaims {
     for (AppEvent event : EventDecoder.events(claimant.chain().apps(), result)) {
       if (event instanceof AppEvent.Sent sent) {
         lines.add(ClaimText.deliverNext(new MessageId(outgoing, sent.entry().index())));
-        lines.add(ClaimText.thenRefund(streams.remote()));
+        lines.add(
+            AnswerPayload.of(sent.entry()).isPresent()
+                ? ClaimText.thenRefund(streams.remote())
+                : ClaimText.thenClaim(streams.remote()));
       }
     }
     return lines;

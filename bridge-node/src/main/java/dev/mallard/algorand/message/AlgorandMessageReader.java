@@ -2,7 +2,6 @@ package dev.mallard.algorand.message;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
@@ -37,14 +36,6 @@ public record AlgorandMessageReader(AlgorandChain chain) implements MessageReade
       return new Lookup.NotYet<>();
     }
     return new EventSearch(chain).sent(id, near, (location, _) -> location);
-  }
-
-  @Override
-  public Lookup<OutboxEntry> entry(MessageId id, Optional<Instant> near) throws IOException {
-    if (id.index() > sentTo(id.stream().destination())) {
-      return new Lookup.NotYet<>();
-    }
-    return new EventSearch(chain).sent(id, near, (_, sent) -> sent.entry());
   }
 
   @Override

@@ -258,12 +258,6 @@ public final class BridgeOptions extends CommandSupport {
     return List.of(descriptor(id.stream().source()), descriptor(id.stream().destination()));
   }
 
-  /** Returns {@link #ends} for a command that supports only EVM chains. */
-  public List<ChainFile> of(MessageId id) throws IOException {
-    var _ = chains(id.stream().source().value(), id.stream().destination().value());
-    return List.of(named(id.stream().source()), named(id.stream().destination()));
-  }
-
   /** Returns the file of a chain that a message ID refers to, and fails if there is none. */
   public ChainFile named(RsmId id) throws IOException {
     requireEvm(id.value());

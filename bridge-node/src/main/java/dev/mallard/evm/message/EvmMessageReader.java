@@ -3,13 +3,11 @@ package dev.mallard.evm.message;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.family.message.Arrival;
@@ -55,16 +53,6 @@ public record EvmMessageReader(DeployedChain deployment) implements MessageReade
                 BigInteger.valueOf(id.index()))
             .newest();
     return sent.isEmpty() ? missingLog() : new Lookup.Found<>(locationOf(sent.get()));
-  }
-
-  @Override
-  public Lookup<OutboxEntry> entry(MessageId id, Optional<Instant> near) throws IOException {
-    if (id.index() > sentTo(id.stream().destination())) {
-      return new Lookup.NotYet<>();
-    }
-    Optional<SentSearch.Sent> sent =
-        new SentSearch(deployment, number(id.stream().destination())).at(id.index());
-    return sent.isEmpty() ? missingLog() : new Lookup.Found<>(sent.get().entry());
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.mallard.family.message;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Instant;
@@ -24,9 +23,6 @@ public interface MessageReader extends AutoCloseable {
    * @param near where a chain without a log index begins its search; by default its newest block
    */
   Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException;
-
-  /** Finds an entry that this chain has sent. It uses {@code near} as {@link #departure} does. */
-  Lookup<OutboxEntry> entry(MessageId id, Optional<Instant> near) throws IOException;
 
   /** Finds the outcome of an incoming message. It uses {@code near} as {@link #departure} does. */
   Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException;

@@ -106,17 +106,23 @@ final class ClaimCommandTest extends HolderTestBase {
         .write(file);
     String third = " --chain " + file;
     pause(v2.b, v2.a, true);
-    String id = v2.transfer("--amount 1" + third);
+    String id = v2.transfer("--from 71 --to 72 --amount 1" + third);
     v2.deliver(id + third).expect(0, "executed");
     cancelLast(v2.b);
     v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
     v2.run("claim" + third).expect(1, id + " is refunded", "chain 9 was not checked");
     v2.run("release" + third).expect(1, "chain 9: algod at ");
     v2.run("retry " + id + third).expect(0, "nothing to retry");
-    for (String command : List.of("audit", "token list", "price", "recover status")) {
+    for (String command : List.of("audit", "price")) {
       TestCli.assertContains(
-          TestCli.run(v2.readOnlyCommand((command + third).split(" "))), "it skips that chain");
+          TestCli.output(v2.readOnlyCommand((command + third).split(" "))),
+          "there are 3 chains: name two files");
     }
+    TestCli.assertContains(
+        TestCli.runFailing(v2.readOnlyCommand(("token list" + third).split(" "))), "algod at ");
+    TestCli.assertContains(
+        TestCli.run(v2.readOnlyCommand(("recover status" + third).split(" "))),
+        "it skips that chain");
     TestCli.assertContains(
         TestCli.run(v2.readOnlyCommand(("message " + id + third).split(" "))), id + ": executed");
   }

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.stake.BridgeAddress;
 import static dev.mallard.stake.BridgeAddress.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -11,6 +10,7 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -117,42 +117,45 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
   }
 
   @Test
-void aClaimedRefundThatIsCancelledTooIsClaimedAgain() throws IOException {
-optIn(holder, tokens.wrappedEther);
-MessageId toAlgorand = sendEther();
-MessageId toEvm = tokens.sendToEvm(holder, 0, ALGO, EVM_HOLDER);
-long algo = holder.spendable();
-tokens.limitOnAlgorand(ManualTokens.ETHER, true);
-tokens.limitOnAlgorand(ManualTokens.ALGO, true);
-tokens.limitOnEvm(tokens.wrappedAlgo, true);
-tokens.limitOnEvm(ZERO, true);
-deliverNext(deliver(0, toEvm));
-tokens.cancelLastOnEvm();
-cancelOnAlgorand(toAlgorand);
-deliverNext(claim(toEvm));
-claim(toEvm, "The refund is a delayed payout");
-claim(toAlgorand, "The refund is a delayed payout");
-tokens.cancelLastOnEvm();
-cancelOnAlgorand(toEvm);
-tokens.limitOnAlgorand(ManualTokens.ALGO, false);
+  void aClaimedRefundThatIsCancelledTooIsClaimedAgain() throws IOException {
+    optIn(holder, tokens.wrappedEther);
+    MessageId toAlgorand = sendEther();
+    MessageId toEvm = tokens.sendToEvm(holder, 0, ALGO, EVM_HOLDER);
+    long algo = holder.spendable();
+    tokens.limitOnAlgorand(ManualTokens.ETHER, true);
+    tokens.limitOnAlgorand(ManualTokens.ALGO, true);
+    tokens.limitOnEvm(tokens.wrappedAlgo, true);
+    tokens.limitOnEvm(ZERO, true);
+    deliverNext(deliver(0, toEvm));
+    tokens.cancelLastOnEvm();
+    cancelOnAlgorand(toAlgorand);
+    deliverNext(claim(toEvm));
+    claim(toEvm, "The refund is a delayed payout");
+    claim(toAlgorand, "The refund is a delayed payout");
+    tokens.cancelLastOnEvm();
+    cancelOnAlgorand(toEvm);
+    tokens.limitOnAlgorand(ManualTokens.ALGO, false);
 
-deliverNext(claim(toEvm, "There is no open claim"));
-deliverNext(claim(toEvm, "done: confirm a refund to chain 4160"));
-deliverNext(claim(toAlgorand, "a claim opens on chain 4160"));
-bridge.run(List.of(bridge.apps.inbox().pause(bridge.admin, ManualBridge.EVM)));
-claim(toAlgorand, "is blocked: the bridge is paused");
-bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
-deliverNext(claim(toAlgorand, "done: confirm a refund to chain 31337"));
-bridge.advanceTime(Duration.ofDays(7));
-BridgeAddress other = BridgeAddress.fromHex("0x" + "42".repeat(20));
-cli.expect(0, "release 3 --at 31337 --to " + other.toHex() + asHolder);
+    deliverNext(claim(toEvm, "There is no open claim"));
+    deliverNext(claim(toEvm, "done: confirm a refund to chain 4160"));
+    claim(toEvm, toEvm + " is refunded");
+    deliverNext(claim(toAlgorand, "a claim opens on chain 4160"));
+    bridge.run(List.of(bridge.apps.inbox().pause(bridge.admin, ManualBridge.EVM)));
+    claim(toAlgorand, "is blocked: the bridge is paused");
+    bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
+    deliverNext(claim(toAlgorand, "done: confirm a refund", "a claim opens on chain 31337"));
+    claim(toAlgorand, "The refund is a delayed payout");
+    bridge.advanceTime(Duration.ofDays(7));
+    BridgeAddress other = BridgeAddress.fromHex("0x" + "42".repeat(20));
+    cli.expect(0, "release 3 --at 31337 --to " + other.toHex() + asHolder);
 
-assertAllRefunded();
-assertEquals(algo + ALGO, holder.spendable());
-assertEquals(ETHER, bridge.evm.chain().balance(ZERO, other));
-}
+    assertAllRefunded();
+    assertEquals(algo + ALGO, holder.spendable());
+    assertEquals(ETHER, bridge.evm.chain().balance(ZERO, other));
+  }
 
-@Test void deliversABacklogAndAnOldPendingEntryDespiteAFalseNode() throws IOException {
+  @Test
+  void deliversABacklogAndAnOldPendingEntryDespiteAFalseNode() throws IOException {
     optIn(holder, tokens.wrappedEther);
     MessageId old =
         tokens.sendToAlgorand(1, ZERO, ETHER, EVM_HOLDER, Bytes.repeat((byte) 1, 5_000));
