@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.deploy.RegistryRules;
@@ -21,6 +24,8 @@ import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.HeldSet;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -162,6 +167,44 @@ final class AlgorandConnectTest {
     TestCli.run((bind + real).split(" ", -1));
 
     assertContains(TestCli.run(connect()), "create the wrapped token", CONNECTED);
+  }
+
+  @Test
+  void anAdministratorWithoutAnEvmAccountTakesAlgorandsSteps() throws Exception {
+    evm.deploy(2);
+    algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 3);
+    algorand.register(2);
+    Ed25519Key key = new Ed25519Key(Wallet.testKey(3));
+    Path password = Files.writeString(folder.resolve("own.password"), "open sesame");
+    Path keystore =
+        Files.writeString(
+            folder.resolve("own.json"),
+            BridgeKeystore.encrypt(key, password, 1 << 4, new SecureRandom()));
+    algorand.send(
+        List.of(
+            Transaction.pay(algorand.admin.signer(), algorand.admin.address(), 0)
+                .withRekeyTo(AlgorandWallet.signerOf(key).address())));
+    String account = "--account=" + algorand.admin.address();
+    String[] onAlgorand = connect(evm.path, algorand.path, keystore.toString(), RATE, account);
+
+    TestCli.runFailing(onAlgorand);
+    TestCli.run(connect(RATE));
+    assertContains(TestCli.run(onAlgorand), "for 32 slots");
+    assertContains(TestCli.run(connect(RATE)), CONNECTED);
+
+    String token = TokenFixtures.deploy(folder, evm.client, "Tether");
+    assertContains(
+        TestCli.run(
+            "token",
+            "add",
+            token,
+            "--yes",
+            "--key=" + keystore,
+            account,
+            "--chain=" + evm.path,
+            "--chain=" + algorand.path),
+        "done: create the wrapped token",
+        "Still to do on chain 31441");
   }
 
   @Test

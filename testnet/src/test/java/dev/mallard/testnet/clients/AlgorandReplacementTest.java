@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.audit.GovernanceSource;
@@ -84,7 +85,8 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     asAdmin(
         1,
         "council propose TokenBridge.bindPeer 4160 " + evm.file().bridge().toHex(),
-        "only EVM chains");
+        "the on-chain state requires `TokenBridge.bindPeer 4160 "
+            + ShortAddresses.ofApplication(bridge.algorand.tokens().client().id()).toHex());
 
     decide("Inbox.renewTable", 3);
     bridge.deliverToEvm();
