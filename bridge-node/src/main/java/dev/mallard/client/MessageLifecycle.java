@@ -50,6 +50,7 @@ public final class MessageLifecycle {
   private boolean receiptWanted;
   private boolean isReportedDelayed;
   private boolean isPaid;
+  private boolean isCancelled;
   private Optional<String> untakenAnswer = Optional.empty();
 
   MessageLifecycle(String id) {
@@ -128,8 +129,14 @@ public final class MessageLifecycle {
     }
     JsonNode transfer = message.path("transfer");
     if (!transfer.isMissingNode()) {
-      fields.put("transfer", transferText(transfer));
-      values.put("transfer", transfer);
+      if (transfer.path("display").size()
+          >= values.getOrDefault("transfer", transfer).path("display").size()) {
+        fields.put("transfer", transferText(transfer));
+        values.put("transfer", transfer);
+      }
+      // Between EVM chains, the released state of a cancelled payout is the message's outcome.
+      isCancelled |=
+          message.has("display") && "Cancelled".equals(message.at("/error/name").asString(""));
       boolean isWaiting = transfer.has("waits");
       isReportedDelayed |= isWaiting;
       isPaid |= !isWaiting && isExecutedAtDestination(message);
@@ -162,16 +169,31 @@ public final class MessageLifecycle {
     return isReportedDelayed && !isPaid;
   }
 
-  private static String transferText(JsonNode transfer) {
+  /** Describes a REST {@code Transfer} in one line. */
+  public static String transferText(JsonNode transfer) {
     JsonNode token = transfer.path("token");
+    String owner = account(transfer, "refundTo");
+    String sender = account(transfer, "sender");
     return String.format(
         Locale.ROOT,
-        "%s units of %s of chain %d, from %s to %s",
+        "%s units of %s of chain %d, from %s to %s%s",
         transfer.path("amount").asString(""),
-        token.path("homeToken").asString(""),
+        token.has("asset")
+            ? "asset " + Printable.of(token.path("asset").asString(""))
+            : token.path("homeToken").asString(""),
         token.path("homeChain").asLong(0),
-        transfer.path("sender").asString(""),
-        transfer.path("recipient").asString(""));
+        sender,
+        account(transfer, "recipient"),
+        transfer.has("display") && !owner.equals(sender) ? "; a refund goes to " + owner : "");
+  }
+
+  private static String account(JsonNode transfer, String role) {
+    String address = transfer.path(role).asString("");
+    String plain =
+        transfer.has("ticket") && transfer.path("ticket").equals(transfer.path(role))
+            ? "ticket " + address
+            : address;
+    return Printable.of(transfer.path("display").path(role).asString(plain));
   }
 
   /**
@@ -180,6 +202,9 @@ public final class MessageLifecycle {
    * reached.
    */
   String state() {
+    if (isCancelled) {
+      return "failed";
+    }
     if (isDelayed()) {
       return "delayed";
     }

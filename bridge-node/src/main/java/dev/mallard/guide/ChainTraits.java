@@ -69,6 +69,11 @@ public interface ChainTraits {
     return true;
   }
 
+  /** Returns a token's id, if the chain numbers its assets. */
+  default Optional<String> assetId(BridgeAddress token) {
+    return Optional.empty();
+  }
+
   /** Returns the configuration key that lists the chain's nodes. */
   default String rpcKey() {
     return "chain.rpc-urls";

@@ -58,7 +58,7 @@ public final class ContractServices {
   }
 
   /** Returns a reader for each chain whose TokenBridge keeps records of transfers. */
-  public Map<RsmId, TransferFeed> transfers(NodeConfig config, List<ChainDescriptor> files) {
+  Map<RsmId, TransferFeed> transfers(NodeConfig config, List<ChainDescriptor> files) {
     Map<RsmId, TransferFeed> all = new HashMap<>();
     feeds.values().forEach(family -> all.putAll(family.transfers(config, files)));
     return all;

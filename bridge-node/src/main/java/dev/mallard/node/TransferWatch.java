@@ -5,6 +5,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.family.node.TransferFeed;
 import dev.mallard.limit.BoundedMap;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -145,20 +146,27 @@ final class TransferWatch implements AutoCloseable {
     for (Map.Entry<Long, TransferDelay> open :
         index.delayed(stream, /* isFinal= */ true).entrySet()) {
       long number = open.getKey();
-      Optional<MessageRecord> message =
-          index.find(stream, number).filter(found -> found.transfer().isPresent());
-      List<EntryFact> facts = index.facts(stream, number);
-      if (message.isPresent() && !facts.isEmpty()) {
-        feed.delay(message.get(), Instant.ofEpochSecond(facts.getFirst().seconds()))
-            // Nodes must report the same time, however they learned of the end.
-            .map(now -> now.isOpen() ? now : open.getValue().ended(now.state()))
-            .filter(now -> !now.equals(open.getValue()))
-            .ifPresent(now -> {
-              index.onDelay(stream, number, now, /* isFinal= */ false);
-              index.onDelay(stream, number, now, /* isFinal= */ true);
-            });
-      }
+      stateOf(new MessageId(stream, number))
+          // Nodes must report the same time, however they learned of the end.
+          .map(now -> now.isOpen() ? now : open.getValue().ended(now.state()))
+          .filter(now -> !now.equals(open.getValue()))
+          .ifPresent(now -> {
+            index.onDelay(stream, number, now, /* isFinal= */ false);
+            index.onDelay(stream, number, now, /* isFinal= */ true);
+          });
     }
+  }
+
+  private Optional<TransferDelay> stateOf(MessageId id) throws IOException {
+    if (id.stream().source().equals(chain)) {
+      Optional<BridgeAddress> ticket =
+          index.find(id.stream(), id.index()).flatMap(MessageRecord::ticket);
+      return ticket.isEmpty() ? Optional.empty() : feed.refund(id, ticket.get());
+    }
+    List<EntryFact> execution = index.facts(id.stream(), id.index());
+    return execution.isEmpty()
+        ? Optional.empty()
+        : feed.arrival(id, Instant.ofEpochSecond(execution.getFirst().seconds()));
   }
 
   /** Stops without waiting for a read in progress. */

@@ -576,7 +576,7 @@ components:
           description: |
             The basis of `slashableStake`, which can be above zero only with `bonds`. That field is absent with
             `no_trusted_set`, where no quorum exists, and with `unknown`, where the node lacks the remote chain's chain
-            file.
+            file, or Algorand no longer stores the trusted set.
         slashableStake:
           type: string
           pattern: "^[0-9]{1,78}$"
@@ -916,7 +916,7 @@ components:
         display:
           title: DetailsDisplay
           type: object
-          description: Present if an Algorand account sent the message.
+          description: Present if an Algorand account sent the message or its tokens.
           required: [sender]
           properties:
             sender: { type: string, description: The account's address. }
@@ -965,6 +965,7 @@ components:
           properties:
             homeChain: { type: integer, description: The token's origin chain. }
             homeToken: { type: string, description: The token's address on its origin chain; the zero address for the native token. }
+            asset: { type: string, pattern: "^[0-9]{1,20}$", description: "If its origin is Algorand, the asset id; 0 for ALGO." }
         amount: { type: string, description: In the token's smallest unit on its origin chain. }
         sender:
           type: string

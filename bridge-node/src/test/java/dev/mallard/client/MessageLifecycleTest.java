@@ -43,6 +43,23 @@ final class MessageLifecycleTest {
   }
 
   @Test
+  void aTransferKeepsTheAccountsThatAnyNodeKnows() {
+    String report =
+        """
+        {"stages": [{"stage": "executed", "millis": 1}], "outcome": "executed", "display": {},
+         "error": {"name": "Cancelled"}, "transfer": {"amount": "5", "token": {"homeChain": 1, "asset": "9"},
+         "ticket": "0x01", "sender": "0x01", "refundTo": "0x01", "recipient": "0x02"}}
+        """;
+    add("a", report.replace("\"amount", "\"display\": {\"refundTo\": \"BOB\"}, \"amount"));
+    add("b", report);
+
+    assertEquals(
+        "5 units of asset 9 of chain 1, from ticket 0x01 to 0x02; a refund goes to BOB",
+        lifecycle.field("transfer").orElseThrow());
+    assertEquals("failed", lifecycle.state());
+  }
+
+  @Test
   void heldAndQuackedAreNotExecuted() {
     add(
         "a",

@@ -86,7 +86,12 @@ final class TransferWatchTest {
     }
 
     @Override
-    public Optional<TransferDelay> delay(MessageRecord message, Instant since) {
+    public Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<TransferDelay> arrival(MessageId id, Instant since) {
       return delay;
     }
   }

@@ -56,6 +56,12 @@ public final class AlgorandNodeFeeds implements NodeFeeds {
     return feeds;
   }
 
+  @Override
+  public Optional<TransferFeed> transfers(ChainDescriptor file) {
+    return Optional.of(
+        new AlgorandTransferFeed(List.of(new ChainAccess((AlgorandChainFile) file))));
+  }
+
   /** Returns the known algods of each Algorand network that a node serves, its own first. */
   private static Map<RsmId, List<ChainAccess>> networks(
       NodeConfig config, List<ChainDescriptor> files) {

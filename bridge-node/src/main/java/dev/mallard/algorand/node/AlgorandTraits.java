@@ -2,6 +2,7 @@ package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.message.AlgorandMessages;
+import dev.mallard.algorand.token.AlgorandTokenView;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
@@ -57,6 +58,11 @@ final class AlgorandTraits implements ChainTraits {
   @Override
   public Optional<BridgeAddress> payoutName(MessageId incoming) {
     return Optional.of(Tickets.ofArrival(incoming.stream().source(), incoming.index()));
+  }
+
+  @Override
+  public Optional<String> assetId(BridgeAddress token) {
+    return AlgorandTokenView.assetOf(token).stream().mapToObj(Long::toString).findFirst();
   }
 
   @Override

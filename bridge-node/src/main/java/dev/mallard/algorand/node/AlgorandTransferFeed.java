@@ -13,7 +13,6 @@ import dev.mallard.family.node.TransferFeed;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,15 +55,8 @@ record AlgorandTransferFeed(List<ChainAccess> algods) implements TransferFeed {
   }
 
   @Override
-  public Optional<TransferDelay> delay(MessageRecord message, Instant since) throws IOException {
-    MessageId id = new MessageId(message.stream(), message.index());
-    return ChainAccess.readAny(
-        algods,
-        access ->
-            access.chain().id().equals(id.stream().destination())
-                ? arrival(access, id, since)
-                : sent(access.chain().tokens(), id, message.ticket().orElseThrow())
-                    .flatMap(AlgorandTransferFeed::refund));
+  public Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
+    return ChainAccess.readAny(algods, access -> arrival(access, id, since));
   }
 
   /**
@@ -91,7 +83,13 @@ record AlgorandTransferFeed(List<ChainAccess> algods) implements TransferFeed {
         .map(_ -> PayoutDelays.of(id.index(), false, 0).ended(TransferDelay.State.RELEASED));
   }
 
-  private static Optional<TransferDelay> refund(TransferBox box) {
+  @Override
+  public Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) throws IOException {
+    return ChainAccess.readAny(algods, access -> sent(access.chain().tokens(), id, ticket))
+        .flatMap(AlgorandTransferFeed::refundOf);
+  }
+
+  private static Optional<TransferDelay> refundOf(TransferBox box) {
     TransferDelay delay = PayoutDelays.of(box.index(), true, box.readyAt());
     return switch (box.state()) {
       case SENT ->

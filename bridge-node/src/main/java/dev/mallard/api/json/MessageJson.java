@@ -78,7 +78,7 @@ public record MessageJson(
         message
             .transfer()
             .map(sent ->
-                TransferJson.of(sent, message.accounts(), source, destination)
+                TransferJson.of(sent, message.accounts(), message.stream(), view.traits())
                     .withDelay(message, view.traits()));
     return new MessageJson(
         message.id(),

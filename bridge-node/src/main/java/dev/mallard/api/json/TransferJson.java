@@ -8,6 +8,7 @@ import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.TransferAccounts;
 import java.math.BigInteger;
@@ -25,7 +26,7 @@ public record TransferJson(
     Optional<Delay> waits,
     Optional<BridgeAddress> ticket,
     Optional<Display> display) {
-  record Token(long homeChain, BridgeAddress homeToken) {}
+  record Token(long homeChain, BridgeAddress homeToken, Optional<String> asset) {}
 
   record Delay(
       RsmId chain,
@@ -40,10 +41,10 @@ public record TransferJson(
 
   /** Describes a transfer without its delay. */
   public static TransferJson of(
-      TokenTransfer transfer,
-      TransferAccounts accounts,
-      ChainTraits source,
-      ChainTraits destination) {
+      TokenTransfer transfer, TransferAccounts accounts, StreamId stream, BridgeTraits traits) {
+    ChainTraits source = traits.of(stream.source());
+    ChainTraits destination = traits.of(stream.destination());
+    ChainTraits origin = transfer.homeChain() == stream.source().value() ? source : destination;
     Optional<String> sender = source.longAccount(accounts.sender());
     Optional<String> owner = source.longAccount(accounts.refundTo());
     Optional<String> recipient =
@@ -55,7 +56,7 @@ public record TransferJson(
                     .parseAddress(text)
                     .equals(Optional.of(transfer.recipient())));
     return new TransferJson(
-        new Token(transfer.homeChain(), transfer.homeToken()),
+        new Token(transfer.homeChain(), transfer.homeToken(), origin.assetId(transfer.homeToken())),
         transfer.amount(),
         sender.flatMap(source.notation()::parseAddress).orElse(transfer.sender()),
         transfer.recipient(),

@@ -74,7 +74,7 @@ public final class ClaimChains implements AutoCloseable {
   }
 
   /** Returns a stream's entries, from whichever of its chains has them. */
-  EntryLog log(StreamId stream) throws IOException {
+  public EntryLog log(StreamId stream) throws IOException {
     ClaimChain source = get(stream.source());
     EntryLog originals = source.sentTo(stream.destination());
     Optional<EntryLog> copies =

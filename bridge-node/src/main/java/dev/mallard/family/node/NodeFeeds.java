@@ -44,6 +44,11 @@ public interface NodeFeeds {
     return Map.of();
   }
 
+  /** Returns such a reader for one of this family's chains, without sending a request. */
+  default Optional<TransferFeed> transfers(ChainDescriptor file) {
+    return Optional.empty();
+  }
+
   /** Reads a remote chain's validator registry. Blocks. */
   Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
 

@@ -4,7 +4,6 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
-import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.TransferAccounts;
 import java.io.IOException;
 import java.time.Instant;
@@ -25,10 +24,16 @@ public interface TransferFeed {
       throws IOException;
 
   /**
-   * Returns the present state of a payout or refund that was delayed on this chain, or empty if the
-   * chain does not show it.
+   * Returns the present state of an incoming transfer's delayed payout, or empty if the chain does
+   * not show it.
    *
-   * @param since the time of the block that delayed it, or an earlier one
+   * @param since the time of the block that delayed it
    */
-  Optional<TransferDelay> delay(MessageRecord message, Instant since) throws IOException;
+  Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException;
+
+  /**
+   * Returns the state of an outgoing transfer's refund, or empty if it has had none. A paid refund
+   * counts as released.
+   */
+  Optional<TransferDelay> refund(MessageId id, BridgeAddress ticket) throws IOException;
 }

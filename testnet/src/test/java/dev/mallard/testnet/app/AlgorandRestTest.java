@@ -116,7 +116,9 @@ final class AlgorandRestTest {
           Set.of("algorand", "evm"),
           Set.copyOf(deployment.path("chains").findValuesAsString("family")));
       assertTrue(deployment.path("isComplete").asBoolean());
-      assertEquals("{\"connections\":[],\"isComplete\":true}", node.read("/v1/escrow").toString());
+      JsonNode escrow = node.read("/v1/escrow");
+      assertTrue(escrow.path("isComplete").asBoolean());
+      assertEquals(List.of("bonds", "bonds"), escrow.findValuesAsString("basis"));
       await(() -> node.read("/v1/status").at("/coverage/state").asString().equals("independent"));
       assertFalse((deployment + node.statusText().orElseThrow()).contains(algod.token()));
     }
@@ -301,6 +303,11 @@ final class AlgorandRestTest {
           expected,
           notices.stream().map(Governance.Notice::kind).sorted().toList(),
           notices::toString);
+      notices.stream()
+          .filter(notice -> notice.kind() != Kind.EXPIRY)
+          .forEach(notice ->
+              assertTrue(
+                  notice.text().matches(".*(wrapped tokens|deposits|payouts).*"), notice::text));
     }
   }
 

@@ -3,11 +3,16 @@ package dev.mallard.testnet.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
@@ -89,6 +94,35 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
     cli.expect(
         0, "message 4160-31337-1", ": executed", "it was sent, but", "has pruned the blocks");
     cli.expect(0, "message 31337-4160-1", ": arrived", "has pruned the blocks");
+  }
+
+  @Test
+  void aTransferIsShownAfterItsBlockIsPruned() throws IOException {
+    ManualTokens tokens = new ManualTokens(bridge);
+    AlgorandWallet holder = tokens.fund(3);
+    tokens.limitOnEvm(tokens.wrappedAlgo, true);
+    tokens.limitOnAlgorand(ManualTokens.ETHER, true);
+    holder.execute(bridge.apps, List.of(Transaction.optIn(holder.signer(), tokens.wrappedEther)));
+    MessageId out = tokens.sendToEvm(holder, 0, 5_000_000, FolderCli.key(3).address());
+    bridge.deliverToEvm();
+    cli.expect(0, "message " + out, out + ": delayed", "mallard release " + out);
+    tokens.cancelLastOnEvm();
+    MessageId in =
+        tokens.sendToAlgorand(0, BridgeAddress.ZERO, BigInteger.TEN.pow(18), holder.address());
+    bridge.deliverToAlgorand();
+    cli.expect(0, "deliver " + in + bridge.asAdmin);
+    bridge.pruneBlocks();
+
+    cli.expect(0, "message " + in, in + ": delayed", "has pruned", "to " + holder.address());
+    cli.expect(
+        0,
+        "message " + out,
+        out + ": failed",
+        "has pruned",
+        "5000000 units of asset 0 of chain 4160, from " + holder.address(),
+        "mallard claim " + out);
+    cli.expect(0, "claim " + out + bridge.asAdmin);
+    assertEquals("paid", json("message " + out).path("refund").asString());
   }
 
   private JsonNode json(String command) {

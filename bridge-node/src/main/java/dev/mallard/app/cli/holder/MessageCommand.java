@@ -164,7 +164,13 @@ public final class MessageCommand extends BaseCommand {
           executed.isPresent()
               ? Settlement.NONE
               : Settlement.withClaim(id, trace.pending(), Optional.of(source), to.messages());
-      TraceReport report = new TraceReport(id, trace, from.notation(), to.notation());
+      TraceReport report =
+          new TraceReport(
+              id,
+              trace,
+              from.notation(),
+              to.notation(),
+              new TransferTrace(id, trace, source, destination).read());
       show(id, report.lines(), report.toJson(), gateway, settlement);
       return true;
     }

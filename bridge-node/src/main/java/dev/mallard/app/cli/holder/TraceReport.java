@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.holder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.family.message.Arrival;
@@ -17,7 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Presents what the chains show of a message, in the notations of its source and destination. */
-record TraceReport(MessageId id, MessageTrace trace, Notation source, Notation destination) {
+record TraceReport(
+    MessageId id,
+    MessageTrace trace,
+    Notation source,
+    Notation destination,
+    TransferTrace.Fields tokens) {
   /**
    * The fields of the {@code --json} report. Transactions are in hex.
    *
@@ -32,14 +38,15 @@ record TraceReport(MessageId id, MessageTrace trace, Notation source, Notation d
       Optional<String> deliveryTransaction,
       Optional<String> reason,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> display,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> unavailable) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> unavailable,
+      @JsonUnwrapped TransferTrace.Fields tokens) {}
 
   record Stage(String stage, Instant at, long block) {}
 
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     String state = state().orElse("in flight");
-    lines.add("message " + id + ": " + state);
+    lines.add("message " + id + ": " + tokens.state().orElse(state));
     trace
         .departure()
         .found()
@@ -56,6 +63,7 @@ record TraceReport(MessageId id, MessageTrace trace, Notation source, Notation d
         .ifPresent(
             why -> lines.add("  it may have been executed, or have failed or expired: " + why));
     reason().ifPresent(reason -> lines.add("  reason: " + reason));
+    lines.addAll(tokens.lines(id));
     return lines;
   }
 
@@ -78,14 +86,15 @@ record TraceReport(MessageId id, MessageTrace trace, Notation source, Notation d
     trace.departure().obstacle().ifPresent(why -> unavailable.put("sent", why));
     trace.arrival().obstacle().ifPresent(why -> unavailable.put("executed", why));
     return new Fields(
-        state().orElse("sent"),
+        tokens.state().or(this::state).orElse("sent"),
         stages,
         trace.departure().found().map(ChainLocation::transaction),
         outcome(),
         delivery().map(ChainLocation::transaction),
         reason(),
         display,
-        unavailable);
+        unavailable,
+        tokens);
   }
 
   private Optional<String> state() {

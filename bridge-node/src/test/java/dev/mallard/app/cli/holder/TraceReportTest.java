@@ -66,6 +66,26 @@ final class TraceReportTest {
         ID,
         new MessageTrace(departure, Optional.empty(), arrival),
         Notation.HEX,
-        new AlgorandNotation());
+        new AlgorandNotation(),
+        TransferTrace.Fields.NONE);
+  }
+
+  @Test
+  void aWaitingOrCancelledPayoutIsNeverShownAsExecuted() {
+    MessageId id = MessageId.parse("1-2-3").orElseThrow();
+    assertEquals(Optional.empty(), tokens("paid", Optional.empty()).state());
+    assertEquals(Optional.of("delayed"), tokens("delayed", Optional.empty()).state());
+    assertEquals(Optional.of("failed"), tokens("cancelled", Optional.of("paid")).state());
+    assertEquals(
+        List.of("  payout: cancelled; see `mallard claim 1-2-3`"),
+        tokens("cancelled", Optional.empty()).lines(id));
+    assertEquals(
+        List.of("  payout: cancelled", "  refund: delayed; see `mallard release 1-2-3`"),
+        tokens("cancelled", Optional.of("delayed")).lines(id));
+  }
+
+  private static TransferTrace.Fields tokens(String payout, Optional<String> refund) {
+    return new TransferTrace.Fields(
+        Optional.empty(), Optional.of(payout), refund, Optional.empty());
   }
 }

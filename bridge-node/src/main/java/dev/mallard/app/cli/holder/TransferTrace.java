@@ -1,0 +1,190 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.api.json.Json;
+import dev.mallard.api.json.TransferJson;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.client.MessageLifecycle;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.claim.ClaimChain;
+import dev.mallard.family.claim.ClaimChains;
+import dev.mallard.family.claim.LoggedEntry;
+import dev.mallard.family.claim.SentTransfer;
+import dev.mallard.family.message.Arrival;
+import dev.mallard.family.message.Lookup;
+import dev.mallard.family.message.MessageTrace;
+import dev.mallard.family.node.NodeFeeds;
+import dev.mallard.family.node.TransferFeed;
+import dev.mallard.family.transfer.PayoutStatus;
+import dev.mallard.family.transfer.TransferClient;
+import dev.mallard.guide.BridgeTraits;
+import dev.mallard.stake.Hash32;
+import dev.mallard.store.index.TransferAccounts;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads a message's token transfer from its two chains. */
+record TransferTrace(
+    MessageId id, MessageTrace trace, ChainDescriptor source, ChainDescriptor destination) {
+  /**
+   * The fields of the {@code --json} report. A payout or refund is absent unless a chain shows it.
+   *
+   * @param transferError why the other fields may be incomplete
+   */
+  record Fields(
+      Optional<TransferJson> transfer,
+      Optional<String> payout,
+      Optional<String> refund,
+      Optional<String> transferError) {
+    static final Fields NONE =
+        new Fields(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** Returns the message's state, if it differs from its outcome. */
+    Optional<String> state() {
+      if (payout.equals(Optional.of(CANCELLED))) {
+        return Optional.of("failed");
+      }
+      return refund.or(() -> payout).filter(DELAYED::equals);
+    }
+
+    List<String> lines(MessageId id) {
+      List<String> lines = new ArrayList<>();
+      transfer.ifPresent(sent ->
+          lines.add(
+              "  transfer: "
+                  + MessageLifecycle.transferText(JsonMapper.shared().readTree(Json.write(sent)))));
+      payout.ifPresent(
+          state -> lines.add("  payout: " + state + (refund.isEmpty() ? advice(state, id) : "")));
+      refund.ifPresent(state -> lines.add("  refund: " + state + advice(state, id)));
+      transferError.ifPresent(error -> lines.add("  " + error));
+      return lines;
+    }
+  }
+
+  private static final String PAID = "paid";
+  private static final String DELAYED = "delayed";
+  private static final String CANCELLED = "cancelled";
+
+  private static String advice(String state, MessageId id) {
+    return state.equals(PAID)
+        ? ""
+        : "; see `mallard " + (state.equals(DELAYED) ? "release " : "claim ") + id + "`";
+  }
+
+  /** Reads nothing unless one of the chains keeps records of transfers. */
+  Fields read() {
+    if (records(source).isEmpty() && records(destination).isEmpty()) {
+      return Fields.NONE;
+    }
+
+    Optional<TransferJson> transfer = Optional.empty();
+    Optional<String> refund = Optional.empty();
+    try (ClaimChains chains =
+        Families.claimChains(List.of(source, destination), Optional.empty())) {
+      LoggedEntry entry = chains.log(id.stream()).at(id.index());
+      Optional<SentTransfer> sent = chains.get(source.id()).transferIn(entry);
+      if (sent.isEmpty()) {
+        return Fields.NONE;
+      }
+      transfer = Optional.of(describe(entry.entry()));
+      refund = refund(chains, sent.get());
+      return new Fields(transfer, payout(chains, sent.get()), refund, Optional.empty());
+    } catch (IOException unreadable) {
+      return new Fields(
+          transfer,
+          Optional.empty(),
+          refund,
+          Optional.of(
+              "could not check "
+                  + (transfer.isEmpty() ? "whether it carries tokens: " : "its payout: ")
+                  + unreadable.getMessage()));
+    }
+  }
+
+  private TransferJson describe(OutboxEntry entry) throws IOException {
+    TokenTransfer transfer = TokenTransfer.read(entry.payload()).orElseThrow();
+    Optional<TransferFeed> records = records(source);
+    Optional<Hash32> sentIn =
+        trace.departure().found().map(mark -> Hash32.fromHex(mark.transaction()));
+    Optional<TransferAccounts> accounts =
+        records.isEmpty()
+            ? Optional.empty()
+            : records.get().accounts(id, transfer.refundTo(), sentIn);
+    BridgeTraits traits =
+        new BridgeTraits(
+            Map.of(
+                source.id(),
+                feeds(source).traits(),
+                destination.id(),
+                feeds(destination).traits()));
+    return TransferJson.of(
+        transfer,
+        accounts
+            .orElse(TransferAccounts.NONE)
+            .withRecipient(TransferAccounts.of(entry).recipient()),
+        id.stream(),
+        traits);
+  }
+
+  private Optional<String> payout(ClaimChains chains, SentTransfer sent) throws IOException {
+    if (trace.arrival().obstacle().isPresent()) {
+      return waiting(chains.get(destination.id()), sent);
+    }
+    Optional<Arrival> executed = execution();
+    if (executed.isEmpty()) {
+      return Optional.empty();
+    }
+    try (TransferClient client = Families.of(destination).transfers().open(destination)) {
+      PayoutStatus status = client.payout(id, executed.get().mark());
+      return Optional.of(
+          switch (status.state()) {
+            case PAID -> PAID;
+            case DELAYED -> DELAYED;
+            case CANCELLED -> CANCELLED;
+            case UNKNOWN ->
+                throw new IOException("it was released or cancelled, but " + status.why());
+          });
+    }
+  }
+
+  private Optional<String> refund(ClaimChains chains, SentTransfer sent) throws IOException {
+    Optional<TransferFeed> records = records(source);
+    if (records.isEmpty()) {
+      // An arrival of the reverse stream can have the same index and owner.
+      boolean mayHaveFailed = execution().isEmpty() && !(trace.arrival() instanceof Lookup.NotYet);
+      return mayHaveFailed ? waiting(chains.get(source.id()), sent) : Optional.empty();
+    }
+    return records
+        .get()
+        .refund(id, sent.refundTo())
+        .map(refund ->
+            switch (refund.state()) {
+              case RELEASED -> PAID;
+              case LIMIT, PAUSE -> DELAYED;
+              case CANCELLED -> CANCELLED;
+            });
+  }
+
+  private Optional<Arrival> execution() {
+    return trace.arrival().found().filter(arrival -> arrival.outcome() == Outcome.EXECUTED);
+  }
+
+  private Optional<String> waiting(ClaimChain chain, SentTransfer sent) throws IOException {
+    return chain.payouts().of(id, () -> sent).stream().findAny().map(_ -> DELAYED);
+  }
+
+  private static Optional<TransferFeed> records(ChainDescriptor chain) {
+    return feeds(chain).transfers(chain);
+  }
+
+  private static NodeFeeds feeds(ChainDescriptor chain) {
+    return Families.of(chain).nodeFeeds();
+  }
+}
