@@ -134,9 +134,7 @@ public final class MessageLifecycle {
         fields.put("transfer", transferText(transfer));
         values.put("transfer", transfer);
       }
-      // Between EVM chains, the released state of a cancelled payout is the message's outcome.
-      isCancelled |=
-          message.has("display") && "Cancelled".equals(message.at("/error/name").asString(""));
+      isCancelled |= "Cancelled".equals(message.at("/error/name").asString(""));
       boolean isWaiting = transfer.has("waits");
       isReportedDelayed |= isWaiting;
       isPaid |= !isWaiting && isExecutedAtDestination(message);
@@ -166,7 +164,12 @@ public final class MessageLifecycle {
   }
 
   private boolean isDelayed() {
-    return isReportedDelayed && !isPaid;
+    return isReportedDelayed && !isPaid && !isPayoutCancelled();
+  }
+
+  /** A payout's cancellation is final, whereas a cancelled refund can be delayed again. */
+  private boolean isPayoutCancelled() {
+    return isCancelled && "executed".equals(fields.get("outcome"));
   }
 
   /** Describes a REST {@code Transfer} in one line. */
@@ -197,12 +200,12 @@ public final class MessageLifecycle {
   }
 
   /**
-   * Returns "delayed" while a payout is delayed; otherwise the outcome of the message's execution,
-   * such as "expired", if it is known; otherwise the last lifecycle stage that the message has
-   * reached.
+   * Returns "failed" if the payout was cancelled, and "delayed" while it is delayed; otherwise the
+   * outcome of the message's execution, such as "expired", if it is known; otherwise the last
+   * lifecycle stage that the message has reached.
    */
   String state() {
-    if (isCancelled) {
+    if (isPayoutCancelled()) {
       return "failed";
     }
     if (isDelayed()) {
@@ -267,19 +270,18 @@ public final class MessageLifecycle {
     lines.addAll(table.lines());
     fields.forEach(
         (name, value) -> lines.add("  " + name + ": " + display.getOrDefault(name, value)));
-    // The command retries only on EVM chains, for which nodes name no family.
-    String retry =
-        !fields.containsKey("sourceFamily")
-            ? "`mallard retry " + id + "`"
-            : "the method `retry` of the source's Inbox";
     untakenAnswer.ifPresent(answer ->
         lines.add(
             "  its response failed in the sending contract: once that is fixed, any account may"
                 + " retry "
                 + answer
-                + " with "
-                + retry));
+                + " with `mallard retry "
+                + id
+                + "`"));
     summary().waitsOn().forEach(wait -> lines.add("  waits: " + wait));
+    if (isCancelled && !isDelayed()) {
+      lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");
+    }
     return lines;
   }
 }

@@ -32,14 +32,14 @@ final class MessageLifecycleTest {
   }
 
   @Test
-  void anAnswerThatAlgorandKeepsIsLeftToItsInbox() {
+  void anAnswerThatAlgorandKeepsIsRetriedWithTheCommand() {
     add(
         "a",
         """
         {"stages": [{"stage": "sent", "millis": 1}], "untakenAnswer": "2-1-3", "sourceFamily": "algorand"}
         """);
     String text = lifecycle.lines().toString();
-    assertTrue(text.contains("retry 2-1-3 with the method `retry`"), text);
+    assertTrue(text.contains("retry 2-1-3 with `mallard retry 1-2-7`"), text);
   }
 
   @Test
@@ -107,6 +107,35 @@ final class MessageLifecycleTest {
     assertEquals("delayed", lifecycle.state());
     add("b", transfer("held", ""));
     assertEquals("executed", lifecycle.state());
+  }
+
+  private static String cancelled(String outcome) {
+    return """
+    {"outcome": "OUTCOME", "error": {"name": "Cancelled"}, "transfer": {},
+     "stages": [{"stage": "receipt", "millis": 9}]}
+    """
+        .replace("OUTCOME", outcome);
+  }
+
+  @Test
+  void aCancelledPayoutHasFailedThoughANodeStillShowsItsDelay() {
+    add("a", cancelled("executed"));
+    add("b", transfer("finalized", "\"waits\":{\"chain\":2}"));
+
+    List<String> lines = lifecycle.lines();
+    assertEquals("message 1-2-7: failed", lines.getFirst());
+    assertEquals("  if it is not refunded yet, see `mallard claim 1-2-7`", lines.getLast());
+    assertTrue(lifecycle.isSettled());
+  }
+
+  @Test
+  void aCancelledRefundKeepsTheOutcomeAndCanWaitAgain() {
+    add("a", cancelled("expired"));
+    assertEquals("expired", lifecycle.state());
+
+    add("b", "{\"outcome\":\"expired\",\"transfer\":{\"waits\":{\"chain\":1}}}");
+    assertEquals("delayed", lifecycle.state());
+    assertFalse(lifecycle.lines().toString().contains("mallard claim"));
   }
 
   @Test
