@@ -107,9 +107,7 @@ final class TransferWatch implements AutoCloseable {
           checkDelays(stream);
         }
       }
-      for (MessageRecord message : take()) {
-        lookUp(message);
-      }
+      lookUpOldest();
       return true;
     } catch (IOException | RuntimeException failed) {
       LOG.debug("chain {}: its transfer records could not be read: {}", chain, failed.getMessage());
@@ -124,10 +122,24 @@ final class TransferWatch implements AutoCloseable {
     }
   }
 
-  private synchronized List<MessageRecord> take() {
-    List<MessageRecord> taken = wanted.values().stream().limit(LOOKUPS_PER_POLL).toList();
-    taken.forEach(message -> wanted.remove(new MessageId(message.stream(), message.index())));
-    return taken;
+  private synchronized Optional<MessageRecord> take() {
+    return wanted.keySet().stream().findFirst().map(wanted::remove);
+  }
+
+  /** A failed lookup goes to the end of the queue, so that it cannot hold up the others. */
+  private void lookUpOldest() throws IOException {
+    for (int i = 0; i < LOOKUPS_PER_POLL; i++) {
+      Optional<MessageRecord> message = take();
+      if (message.isEmpty()) {
+        return;
+      }
+      try {
+        lookUp(message.get());
+      } catch (IOException failed) {
+        offer(message.get());
+        throw failed;
+      }
+    }
   }
 
   private void lookUp(MessageRecord message) throws IOException {

@@ -66,6 +66,7 @@ final class TransferWatchTest {
 
   private static final class Records implements TransferFeed {
     boolean isAway;
+    long unreadable;
     int lookups;
     Bytes sender = ALICE.bytes();
     Optional<TransferDelay> delay = Optional.empty();
@@ -80,7 +81,10 @@ final class TransferWatchTest {
 
     @Override
     public Optional<TransferAccounts> accounts(
-        MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) {
+        MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
+      if (id.index() == unreadable) {
+        throw new IOException("unreadable");
+      }
       lookups++;
       return Optional.of(new TransferAccounts(sender, Bytes.EMPTY, ALICE.bytes()));
     }
@@ -162,6 +166,51 @@ final class TransferWatchTest {
     assertEquals(ALICE.bytes(), find(IN, 1).accounts().recipient());
     assertTrue(watch.poll());
     assertEquals(1, records.lookups);
+  }
+
+  @Test
+  void provenTransfersShowAfterARestartWithoutAlgod() throws IOException {
+    TransferDelay delay = PayoutDelays.of(2, true, 99);
+    send(1, ShortAddresses.ofApplication(9));
+    send(2, APPLICATION);
+    index.onDelay(OUT, 2, delay, false);
+    assertTrue(watch.poll());
+    send(3, APPLICATION);
+    assertTrue(watch.poll());
+    close();
+    open();
+
+    assertEquals(Optional.of(delay), find(OUT, 2).status().delay());
+    assertEquals(List.of(OUT + "-3", OUT + "-2"), transfers(9));
+  }
+
+  @Test
+  void aFailedLookupIsRepeatedAfterTheOthers() {
+    assertTrue(watch.poll());
+    send(1, APPLICATION);
+    send(2, APPLICATION);
+    records.unreadable = 1;
+    assertFalse(watch.poll());
+    assertFalse(watch.poll());
+    assertEquals(1, records.lookups);
+
+    records.unreadable = 0;
+    assertTrue(watch.poll());
+    assertEquals(2, records.lookups);
+  }
+
+  @Test
+  void aShortSenderIsNotTakenForATicket() throws IOException {
+    Bytes name = bytes(SHORT).slice(0, 12);
+    index.onEntries(
+        IN,
+        1,
+        1,
+        List.of(new OutboxEntry(1, name, name, 0, 0, 0, BigInteger.ZERO, name)),
+        List.of());
+    send(1, SHORT);
+
+    assertEquals(List.of(OUT + "-1"), search(Role.SENDER));
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.mallard.store.index;
 
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.stake.BridgeAddress;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
@@ -22,10 +21,14 @@ public record MessageParty(Bytes account, Role role) {
 
   /** Returns whether the account has this role in the given message. */
   public boolean matches(MessageRecord message) {
-    return (role != Role.RECIPIENT
-            && !Collections.disjoint(
-                senders(message), List.of(account, TransferAccounts.prefix(account))))
+    return (role != Role.RECIPIENT && isSenderOf(message))
         || (role != Role.SENDER && recipients(message).contains(account));
+  }
+
+  private boolean isSenderOf(MessageRecord message) {
+    List<Bytes> senders = senders(message);
+    return senders.contains(account)
+        || (message.ticket().isPresent() && senders.contains(TransferAccounts.prefix(account)));
   }
 
   /** The sender of a transfer with a ticket is known by the prefix of its address. */

@@ -83,7 +83,9 @@ final class MessageSearch {
       scanned++;
       last = number;
       Optional<MessageRecord> match =
-          stored.map(row -> bridges.confirmed(row.message())).filter(query::matchesFields);
+          stored.isEmpty()
+              ? Optional.empty()
+              : Optional.of(confirmed(stored.get().message(), stages)).filter(query::matchesFields);
       if (match.isPresent()) {
         MessageRecord message = withStages(match.get(), stages);
         if (query.matchesFilter(message)) {
@@ -102,10 +104,24 @@ final class MessageSearch {
 
   Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
     Optional<IndexColumns.StoredMessage> stored = readMessage(StoreKeys.numbered(stream, index));
+    StageTable stages = new StageTable(database);
     return stored.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            withStages(bridges.confirmed(stored.get().message()), new StageTable(database)));
+        : Optional.of(withStages(confirmed(stored.get().message(), stages), stages));
+  }
+
+  /**
+   * Removes the transfer from a message whose application may not be the TokenBridge. While that is
+   * unknown, as after a restart, a stored delay or refund owner proves the transfer.
+   */
+  private MessageRecord confirmed(MessageRecord stored, StageTable stages) throws StoreException {
+    if (stored.ticket().isEmpty() || bridges.isSenderOf(stored)) {
+      return stored;
+    }
+    MessageRecord known = withStages(stored, stages);
+    return known.status().delay().isPresent() || !known.accounts().refundTo().isEmpty()
+        ? stored
+        : stored.withTransfer(Optional.empty(), TransferAccounts.NONE);
   }
 
   /**

@@ -111,7 +111,8 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   }
 
   private void reportTicket(MessageRecord message) {
-    if (tokenBridges.confirmed(message).ticket().isPresent()
+    if (message.ticket().isPresent()
+        && tokenBridges.isSenderOf(message)
         && message.accounts().sender().isEmpty()) {
       ticketListener.accept(message);
     }

@@ -4,7 +4,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.tuweni.bytes.Bytes;
@@ -39,13 +38,8 @@ final class TokenBridges {
         : bridge.equals(sender);
   }
 
-  /**
-   * Returns a stored message without its transfer, if its application is not known to be the
-   * TokenBridge.
-   */
-  MessageRecord confirmed(MessageRecord stored) {
-    return stored.ticket().isEmpty() || stored.sender().equals(of(stored.stream()))
-        ? stored
-        : stored.withTransfer(Optional.empty(), TransferAccounts.NONE);
+  /** Returns whether a message's sender is known to be its chain's TokenBridge. */
+  boolean isSenderOf(MessageRecord message) {
+    return message.sender().equals(of(message.stream()));
   }
 }
