@@ -180,7 +180,9 @@ def test_the_price_range_moves_twofold_in_30_days(link, steps, beyond, centre):
         set_price(link, price)
     with aborts("outside its range"):
         set_price(link, beyond, after=26 * DAY - 1)
+    assert not link.stream().is_range_moved
     set_price(link, beyond, after=1)
+    assert link.stream().is_range_moved
     assert (link.stream().price_centre, link.stream().price_centre_moved_at) == (centre, link.chain.now)
     assert link.sent_payloads()[-1] == evm.DISTURBANCE
 

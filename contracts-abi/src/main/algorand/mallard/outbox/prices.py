@@ -101,4 +101,5 @@ class Prices(Backlog):
         highest = 2 * larger(centre, UInt64(PRICE_SMALL // PRICE_TIMES_MAX))
         self.streams[destination].price_centre = smaller(larger(self.streams[destination].price, centre // 2), highest)
         self.streams[destination].price_centre_moved_at = Global.latest_timestamp
+        self.streams[destination].is_range_moved = True
         self._disturb(destination)

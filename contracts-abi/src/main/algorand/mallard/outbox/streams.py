@@ -75,6 +75,8 @@ class Stream(Struct, kw_only=True):
     segment_ends: SegmentEnds
     # When the Inbox stops trusting the other chain's validator set.
     table_end: UInt64
+    # Whether `price_centre_moved_at` is the time of a move, and not of the first price.
+    is_range_moved: bool
     # Whether the TokenBridge has bound a peer there, and the lowest price since the price is bounded.
     has_tokens: bool
     lowest_price: UInt64

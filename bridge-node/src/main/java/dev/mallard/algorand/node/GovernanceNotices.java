@@ -1,6 +1,7 @@
 package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.price.AlgorandPriceView;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
@@ -78,6 +79,7 @@ public final class GovernanceNotices {
                     + " are paused until "
                     + end))
         .ifPresent(notices::add);
+    notices.addAll(AlgorandPriceView.notices(chain, remote, state.outgoing(), state.blockTime()));
     return notices;
   }
 

@@ -23,6 +23,8 @@ import dev.mallard.family.price.PriceCall;
 import dev.mallard.family.price.PriceRange;
 import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.price.PriceView;
+import dev.mallard.family.price.RangeNotice;
+import dev.mallard.guide.Governance.Notice;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -58,26 +60,41 @@ public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) imple
   public Optional<PriceView.Terms> terms(RsmId destination) throws IOException {
     Optional<StreamBox> stream = stream(destination);
     Instant now = deployment.time();
-    return stream.map(box -> termsOf(box, now));
+    return stream.map(box -> termsOf(deployment.id(), destination, box, now));
   }
 
-  static PriceView.Terms termsOf(StreamBox box, Instant now) {
+  /** Returns a warning if the stream's price range has moved in the last 30 days. */
+  public static List<Notice> notices(RsmId source, RsmId destination, StreamBox box, Instant now) {
+    Instant movedAt = Instant.ofEpochSecond(box.priceCentreMovedAt());
+    if (!box.isRangeMoved() || !movedAt.plus(PriceBounds.RANGE_INTERVAL).isAfter(now)) {
+      return List.of();
+    }
+    return List.of(
+        new RangeNotice(source, destination, rangeOf(box), movedAt).moved(box.hasTokens()));
+  }
+
+  private static PriceRange rangeOf(StreamBox box) {
+    return new PriceRange(
+        new Price(AlgorandPrices.weiPerGas(box.priceCentre()), box.messageGas()),
+        AlgorandPrices.RULES);
+  }
+
+  static PriceView.Terms termsOf(RsmId source, RsmId destination, StreamBox box, Instant now) {
     long quietSince =
         Math.max(box.priceCentreMovedAt(), Math.max(box.disturbedUntil(), box.pausedUntil()));
-    Price centre = new Price(AlgorandPrices.weiPerGas(box.priceCentre()), box.messageGas());
     PriceSchedule.Stage whileEmpty =
         box.hasTokens() ? PriceSchedule.Stage.BOUND : PriceSchedule.Stage.UNBOUND;
     return new PriceView.Terms(
         now,
         new Price(AlgorandPrices.weiPerGas(box.price()), box.messageGas()),
         new PriceBounds(
-            new PriceRange(centre, AlgorandPrices.RULES),
+            rangeOf(box),
             Instant.ofEpochSecond(box.priceSetAt()),
             Optional.of(Instant.ofEpochSecond(quietSince))),
         box.count() == 0 ? whileEmpty : PriceSchedule.Stage.STARTED,
         box.messageGas(),
         BYTE_GAS,
-        List.of());
+        notices(source, destination, box, now));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.price.PriceBounds;
 import dev.mallard.family.price.PriceRange;
+import dev.mallard.family.price.RangeNotice;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
 import dev.mallard.stake.RsmId;
@@ -34,10 +35,6 @@ public final class PriceNotices {
 
   /** How long a result is cached after the RPC failed to return a log. */
   private static final Duration RETRY = Duration.ofMinutes(10);
-
-  private static final String HOLDER_ADVICE =
-      "; repeated moves can make leaving unaffordable, so holders who do not trust the"
-          + " administrator should return wrapped tokens to their origin chain";
 
   private final Map<RsmId, Result> results = new HashMap<>();
 
@@ -108,10 +105,9 @@ public final class PriceNotices {
       List<Price> set = history.setAt(recent.get());
       isCertain = !set.isEmpty();
       if (!set.contains(bounds.range().centre())) {
-        String text =
-            rangeText(stream, bounds.range(), recent.get(), isCertain)
-                + (isCertain && !source.isMessagesOnly(destination) ? HOLDER_ADVICE : "");
-        notices.add(new Notice(Kind.PRICE_RANGE, Optional.of(remote), Optional.empty(), text));
+        RangeNotice notice = new RangeNotice(source.id(), remote, bounds.range(), recent.get());
+        notices.add(
+            isCertain ? notice.moved(!source.isMessagesOnly(destination)) : notice.setOrMoved());
       }
     }
     try {
@@ -128,17 +124,5 @@ public final class PriceNotices {
     }
     return new Result(
         bounds, now.plus(isCertain ? REFRESH : RETRY), isCertain, List.copyOf(notices));
-  }
-
-  private static String rangeText(
-      String stream, PriceRange range, Instant time, boolean isCertain) {
-    PriceRange.Interval wei = range.weiPerGas();
-    return ("the price range of " + stream)
-        + (isCertain
-            ? " moved at " + time
-            : " was first set or moved at "
-                + time
-                + " (the RPC lacks the log needed to distinguish the two)")
-        + (", and is now " + wei.min() + " to " + wei.max() + " wei per gas");
   }
 }

@@ -43,6 +43,7 @@ final class TestStreams {
         Bytes.EMPTY,
         trustedUntil,
         false,
+        false,
         price / 2,
         Hash32.ZERO,
         0);

@@ -8,16 +8,21 @@ import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.family.price.Price;
 import dev.mallard.family.price.PriceSchedule;
 import dev.mallard.family.price.PriceView;
+import dev.mallard.guide.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class AlgorandPriceViewTest {
+  private static final RsmId SOURCE = new RsmId(1);
+  private static final RsmId DESTINATION = new RsmId(2);
   private static final long DAY = Duration.ofDays(1).toSeconds();
   private static final long PRICE = 200_000;
   private static final long GAS = 600_000;
@@ -33,41 +38,8 @@ final class AlgorandPriceViewTest {
   })
   void tokensEntriesAndDisturbancesDelayTheSteps(
       long count, boolean hasTokens, long pausedUntil, long disturbedUntil, String days) {
-    StreamBox box =
-        new StreamBox(
-            count,
-            Hash32.ZERO,
-            0,
-            1,
-            1,
-            BridgeAddress.ZERO,
-            BridgeAddress.ZERO,
-            BundleLimits.V1,
-            pausedUntil * DAY,
-            0,
-            false,
-            false,
-            0,
-            disturbedUntil * DAY,
-            PRICE,
-            GAS,
-            0,
-            PRICE,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            0,
-            Bytes.EMPTY,
-            0,
-            hasTokens,
-            PRICE,
-            Hash32.ZERO,
-            0);
-    PriceView.Terms terms = AlgorandPriceView.termsOf(box, Instant.EPOCH);
+    StreamBox box = stream(count, hasTokens, pausedUntil, disturbedUntil, false);
+    PriceView.Terms terms = AlgorandPriceView.termsOf(SOURCE, DESTINATION, box, Instant.EPOCH);
     Price wanted = new Price(AlgorandPrices.weiPerGas(20 * PRICE), GAS);
 
     PriceSchedule schedule =
@@ -78,5 +50,58 @@ final class AlgorandPriceViewTest {
         schedule.steps().stream()
             .map(step -> Long.toString(step.notBefore().getEpochSecond() / DAY))
             .collect(Collectors.joining(" ")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 0, false", "true, 0, true", "true, 29, true", "true, 30, false"})
+  void aMoveOfTheRangeIsReportedFor30Days(boolean isRangeMoved, long day, boolean isReported) {
+    PriceView.Terms terms =
+        AlgorandPriceView.termsOf(
+            SOURCE,
+            DESTINATION,
+            stream(1, true, 0, 0, isRangeMoved),
+            Instant.ofEpochSecond(day * DAY));
+
+    assertEquals(
+        isReported ? List.of(Governance.Kind.PRICE_RANGE) : List.of(),
+        terms.notices().stream().map(Governance.Notice::kind).toList());
+  }
+
+  private static StreamBox stream(
+      long count, boolean hasTokens, long pausedUntil, long disturbedUntil, boolean isRangeMoved) {
+    return new StreamBox(
+        count,
+        Hash32.ZERO,
+        0,
+        1,
+        1,
+        BridgeAddress.ZERO,
+        BridgeAddress.ZERO,
+        BundleLimits.V1,
+        pausedUntil * DAY,
+        0,
+        false,
+        false,
+        0,
+        disturbedUntil * DAY,
+        PRICE,
+        GAS,
+        0,
+        PRICE,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        Bytes.EMPTY,
+        0,
+        isRangeMoved,
+        hasTokens,
+        PRICE,
+        Hash32.ZERO,
+        0);
   }
 }

@@ -22,6 +22,8 @@ import org.apache.tuweni.bytes.Bytes;
  * @param segments how many complete segments of 500 messages lack a receipt
  * @param segmentEnds the last index of each of those, in 8 bytes, oldest first
  * @param tableEnd when the Inbox stops trusting the other chain's validator set
+ * @param isRangeMoved whether {@code priceCentreMovedAt} is the time of a move, and not of the
+ *     first price
  * @param hasTokens whether the TokenBridge has bound a peer there
  * @param lowestPrice the price of returning wrapped tokens under a notice
  * @param overflow the hash of the stack of kept entries that have no box, or zero
@@ -56,6 +58,7 @@ public record StreamBox(
     long segments,
     Bytes segmentEnds,
     long tableEnd,
+    boolean isRangeMoved,
     boolean hasTokens,
     long lowestPrice,
     Hash32 overflow,
@@ -65,7 +68,7 @@ public record StreamBox(
           "(uint64,byte[32],uint64,uint64,uint64,byte[20],byte[20],(uint64,uint64,uint64),"
               + "uint64,uint64,bool,bool"
               + ",uint64".repeat(14)
-              + ",byte[128],uint64,bool,uint64,byte[32],uint64)");
+              + ",byte[128],uint64,bool,bool,uint64,byte[32],uint64)");
 
   public static StreamBox decode(Bytes box) {
     AbiValues v = LAYOUT.decode(box);
@@ -100,8 +103,9 @@ public record StreamBox(
         v.bytes(26),
         v.uint64(27),
         v.bool(28),
-        v.uint64(29),
-        v.hash(30),
-        v.uint64(31));
+        v.bool(29),
+        v.uint64(30),
+        v.hash(31),
+        v.uint64(32));
   }
 }

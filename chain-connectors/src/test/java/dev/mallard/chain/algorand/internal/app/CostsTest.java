@@ -16,6 +16,7 @@ import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -145,6 +146,7 @@ class CostsTest {
     long asset = peer.tokens().token(ether).orElseThrow().asset();
     BigInteger amount = BigInteger.TEN.pow(18);
     System.out.printf(
+        Locale.ROOT,
         "first peer %d, ALGO %d, asset %d, slot or record %d%n",
         peerAndSlot - TokenClient.RECORD_DEPOSIT,
         withAlgo - peerAndSlot,
