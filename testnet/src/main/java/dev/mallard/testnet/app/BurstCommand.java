@@ -86,7 +86,7 @@ final class BurstCommand extends DevCommand {
     require(
         !isGiven("--transfers"),
         "a burst with Algorand sends messages: use --messages, not --transfers");
-    require(!kind.isPentUp, "--pent-up is for chains that transfer tokens: omit it with algorand");
+    require(!kind.isPentUp, "--pent-up is for networks of EVM chains: omit it with algorand");
     MessageBurst.Result result =
         MessageBurst.run(network, messages, kind.isBothWays, json::printText);
     result.directions().forEach(direction -> json.printText(direction.line()));

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
           + " that needs Go 1.26.",
       "With --chains cometbft,evm, it exchanges messages and receipts between CometBFT without"
           + " contracts and an EVM chain.",
-      "With --chains algorand,evm, it sends messages and receipts under the same faults; that needs algod and goal on the PATH.",
+      "With --chains algorand,evm, it sends tokens and messages under the same faults; that needs algod and goal on the PATH.",
       "Exits with 0 only if all checks pass."
     })
 final class DemoCommand extends DevCommand {
@@ -134,8 +134,7 @@ final class DemoCommand extends DevCommand {
 
   private void refuseTransferOptions(String family, String... options) {
     for (String option : options) {
-      require(
-          !isGiven(option), option + " is for chains that transfer tokens: omit it with " + family);
+      require(!isGiven(option), option + " is for networks of EVM chains: omit it with " + family);
     }
   }
 

@@ -56,7 +56,7 @@ final class StartOptions {
     if (families.contains(ChainFamily.ETCD)) {
       if (stakes != null) {
         throw new IllegalArgumentException(
-            "--stakes is for chains that transfer tokens: omit it with etcd");
+            "--stakes is for networks of EVM chains: omit it with etcd");
       }
       return NetworkPlan.ofMembers(folder, families, members == null ? 3 : members);
     }

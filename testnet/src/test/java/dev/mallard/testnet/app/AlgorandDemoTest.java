@@ -60,6 +60,8 @@ final class AlgorandDemoTest {
         report,
         "/messages/executed=16",
         "/messages/failed=5",
+        "/tokens/0/token='ALGO of chain 41001'",
+        "/tokens/3/token='T31338 of chain 31338'",
         "/killed=['node-41001-1','node-31338-0']",
         "/latencyRounds/0/stream='41001-31338'",
         "/latencyRounds/1/stream='31338-41001'");

@@ -94,7 +94,7 @@ final class MallardTestnetTest {
           testnet up --chains etcd --stakes 1/1    | omit it with etcd
           testnet up --chains etcd,etcd,evm        | only as etcd,etcd or etcd,evm
           demo --chains etcd --members 1           | the demo kills a member
-          demo --chains etcd,evm --seed 2          | --seed is for chains that transfer tokens
+          demo --chains etcd,evm --seed 2          | --seed is for networks of EVM chains
           demo --chains etcd,evm --app mirror      | --app requires
           demo --chains cometbft                   | cometbft is supported only as cometbft,evm
           demo --chains algorand,bft               | algorand is supported only with one other chain

@@ -31,7 +31,7 @@ public record AlgorandSender(BridgeReader chain, Signer account) {
       } catch (AlgodException.Rejected rejected) {
         if (attempt == ATTEMPTS_MAX) {
           throw new IOException(
-              "a message was refused: "
+              "a call was refused: "
                   + chain.apps().explain(algod, String.valueOf(rejected.getMessage())),
               rejected);
         }

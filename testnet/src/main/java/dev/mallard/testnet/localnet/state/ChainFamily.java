@@ -36,7 +36,7 @@ public enum ChainFamily {
    * A CometBFT chain with an application in place of contracts, and one chain node per validator.
    */
   COMETBFT(61_001, "CometBFT", "", ""),
-  /** An Algorand network of four algod nodes. Its applications carry messages, but no tokens. */
+  /** An Algorand network of four algod nodes. */
   ALGORAND(41_001, "Algorand", "Algo", "ALGO");
 
   /** The default value of {@code --chains}. */
