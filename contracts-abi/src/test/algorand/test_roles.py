@@ -21,7 +21,7 @@ GUARDED = [
     ("outbox", "inbox", NOT_BRIDGE, "end_notice receive_notice receive_disturbance note_pause"),
     ("outbox", "inbox", NOT_BRIDGE, "receive_receipt pay_validator note_table_end"),
     ("outbox", "tokens", NOT_BRIDGE, "send_transfer note_binding send_cancellation note_refused_transfer"),
-    ("tokens", "admin", NO_ROLE, "bind_peer register_home register_wrapped set_limit cancel"),
+    ("tokens", "admin", NO_ROLE, "bind_peer set_arrival_gas register_home register_wrapped set_limit cancel"),
     ("tokens", "inbox", "only the Inbox may call this", "on_message on_receipt"),
     ("outbox", "registry", NOT_BRIDGE, "begin_epoch announce"),
     ("inbox", "admin", NO_ROLE, "add_source renew_table"),

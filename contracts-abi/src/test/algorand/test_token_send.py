@@ -26,6 +26,20 @@ def test_the_sender_pays_exactly_the_quote(chain, asset):
     assert before - chain.balances[USER] == quote
 
 
+def test_the_arrival_gas_changes_within_its_bounds(bridge, asset):
+    quote, unbound = asset.app.quote(THERE, 450_000), bridge.connect(THERE + 1).remote
+    for gas in (149_999, 600_001):
+        with aborts("the arrival gas is out of range"):
+            asset.app.set_arrival_gas(THERE, gas, sender=ADMIN)
+        with aborts("the arrival gas is out of range"):
+            asset.app.bind_peer(PLENTY, unbound, REMOTE_SENDER, gas, sender=ADMIN)
+    with aborts("the peer is not bound"):
+        asset.app.set_arrival_gas(unbound, 600_000, sender=ADMIN)
+    asset.app.set_arrival_gas(THERE, 600_000, sender=ADMIN)
+    assert (asset.app.quote(THERE, 0), asset.send(1).gas_limit) == (quote, 600_000)
+    asset.assert_solvent()
+
+
 def test_only_a_plain_payment_of_the_caller_counts(token):
     other = Account(Bytes(OTHER))
     closing = "asset_close_to" if token.asset else "close_remainder_to"

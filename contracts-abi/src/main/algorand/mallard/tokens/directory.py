@@ -85,11 +85,19 @@ class Directory(BridgeApplication):
         self._require_admin()
         assert chain not in self.peers, "the peer is already bound"
         assert bridge.bytes != op.bzero(20), "the peer is missing"
-        assert ARRIVAL_GAS_MIN <= arrival_gas <= ARRIVAL_GAS_MAX, "the arrival gas is out of range"
         take(deposit, box_deposit(9 + size_of(Peer)) + (UInt64(0) if self.is_funded else Global.min_balance))
         self.is_funded = True
-        self.peers[chain] = Peer(bridge, arrival_gas, UInt64(0))
+        self.peers[chain] = Peer(bridge, UInt64(0), UInt64(0))
+        self.set_arrival_gas(chain, arrival_gas)
         arc4.abi_call(Outbox.note_binding, chain, app_id=self.outbox)
+
+    @arc4.abimethod
+    def set_arrival_gas(self, chain: UInt64, arrival_gas: UInt64) -> None:
+        """Set the gas of each transfer to a chain, whose costs can change. With too little, transfers are refunded."""
+        self._require_admin()
+        assert chain in self.peers, "the peer is not bound"
+        assert ARRIVAL_GAS_MIN <= arrival_gas <= ARRIVAL_GAS_MAX, "the arrival gas is out of range"
+        self.peers[chain].arrival_gas = arrival_gas
 
     @arc4.abimethod
     def register_home(self, deposit: gtxn.PaymentTransaction, asset: UInt64, chain: UInt64) -> None:

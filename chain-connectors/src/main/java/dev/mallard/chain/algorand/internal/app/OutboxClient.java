@@ -18,6 +18,12 @@ public record OutboxClient(long id) {
   /** The longest payload of a message in either direction. */
   public static final int PAYLOAD_BYTES_MAX = 3_000;
 
+  /**
+   * Others send while a message is being signed, so it may come to end a segment ([AVM-5]). It then
+   * appends up to two system entries.
+   */
+  public static final int SEND_SPARE_BUDGET = 1_700;
+
   static final String ATTESTATION = "(uint64,uint64,uint64,uint64,byte[32],byte[32])";
 
   public static final AbiMethod SEND =
@@ -126,16 +132,18 @@ public record OutboxClient(long id) {
    * Pays at least the quote, and gets the change back. {@link #SEND} decodes the message's index.
    */
   public List<Transaction> send(Signer sender, long microAlgos, Message message) {
-    return SEND.payAndCall(
-        sender,
-        id,
-        microAlgos,
-        message.destination(),
-        message.recipient(),
-        message.gasLimit(),
-        message.flags(),
-        message.deadline(),
-        message.payload());
+    List<Transaction> paidCall =
+        SEND.payAndCall(
+            sender,
+            id,
+            microAlgos,
+            message.destination(),
+            message.recipient(),
+            message.gasLimit(),
+            message.flags(),
+            message.deadline(),
+            message.payload());
+    return List.of(paidCall.getFirst(), paidCall.getLast().withSpareBudget(SEND_SPARE_BUDGET));
   }
 
   /** Returns a read-only call, whose result {@link #CONFIRMED_EPOCH} decodes. */

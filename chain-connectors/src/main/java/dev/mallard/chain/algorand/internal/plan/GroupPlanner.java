@@ -185,7 +185,7 @@ public final class GroupPlanner {
       draft.addReferences(simulation.undeclared());
       return true;
     }
-    long spare = group.transactions().stream().mapToLong(Transaction::spareBudget).sum();
+    long spare = group.transactions().stream().mapToLong(Transaction::spareBudget).max().orElse(0);
     long missing = simulation.budgetConsumed() + spare - simulation.budgetAdded();
     draft.addBudget(Math.ceilDiv(missing, BUDGET_PER_CALL), simulation.innerTransactions().size());
     return missing > 0;

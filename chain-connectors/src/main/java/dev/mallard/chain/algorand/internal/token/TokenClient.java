@@ -4,6 +4,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.EntryHeader;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -27,6 +28,8 @@ public record TokenClient(long id) {
       AbiMethod.of("register_wrapped(pay,uint64,byte[20],byte[],byte[],uint64,uint64)uint64");
   private static final AbiMethod BIND_PEER =
       AbiMethod.of("bind_peer(pay,uint64,byte[20],uint64)void");
+  private static final AbiMethod SET_ARRIVAL_GAS =
+      AbiMethod.of("set_arrival_gas(uint64,uint64)void");
   private static final AbiMethod ADD_SLOTS = AbiMethod.of("add_slots(pay,uint64,uint64)void");
   private static final AbiMethod REGISTER_HOME =
       AbiMethod.of("register_home(pay,uint64,uint64)void");
@@ -45,12 +48,6 @@ public record TokenClient(long id) {
       Transaction.ASSET_DEPOSIT
           + Deposits.box(1 + Origin.BYTES + TokenBox.LAYOUT.headSize())
           + Deposits.box(1 + Origin.BYTES + Long.BYTES + RouteBox.LAYOUT.headSize());
-
-  /**
-   * Others send while a transfer is being signed, so it may come to end a segment ([AVM-5]). It
-   * then appends up to two system entries.
-   */
-  private static final int SEND_SPARE_BUDGET = 1_700;
 
   /**
    * A transfer to send.
@@ -88,6 +85,11 @@ public record TokenClient(long id) {
   public List<Transaction> bindPeer(
       Signer admin, RsmId chain, BridgeAddress bridge, long arrivalGas) {
     return BIND_PEER.payAndCall(admin, id, PEER_DEPOSIT, chain, bridge, arrivalGas);
+  }
+
+  /** Sets the gas of each transfer to a chain: 150,000 to 600,000. */
+  public Transaction setArrivalGas(Signer admin, RsmId chain, long arrivalGas) {
+    return SET_ARRIVAL_GAS.call(admin, id, chain, arrivalGas);
   }
 
   /** Pays, permanently, for the storage of more delayed arrivals from a chain. */
@@ -151,7 +153,7 @@ public record TokenClient(long id) {
     return List.of(
         paidCall.getFirst(),
         deposit.withNote(Bytes.ofUnsignedLong(transfer.nonce())),
-        paidCall.getLast().withSpareBudget(SEND_SPARE_BUDGET));
+        paidCall.getLast().withSpareBudget(OutboxClient.SEND_SPARE_BUDGET));
   }
 
   /** Pays a waiting payout. Only its owner may name a receiver other than itself. */

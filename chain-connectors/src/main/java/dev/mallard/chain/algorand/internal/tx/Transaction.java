@@ -140,7 +140,7 @@ public final class Transaction {
 
   /**
    * Asks the planner for opcode budget beyond the simulated need, which can grow before the call
-   * runs.
+   * runs. A group's calls share the largest of their requests.
    */
   public Transaction withSpareBudget(int opcodes) {
     return new Transaction(sender, fields, references, balanceNeeded, opcodes);

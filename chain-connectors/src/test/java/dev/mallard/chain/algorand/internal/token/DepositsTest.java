@@ -174,6 +174,31 @@ class DepositsTest extends TokenFixture {
   }
 
   @Test
+  void anAssetThatIsFrozenByDefaultMovesOnlyBetweenUnfrozenAccounts() throws IOException {
+    MsgpackMap params =
+        MsgpackMap.EMPTY
+            .with("t", 10L)
+            .with("df", true)
+            .withFixedBytes("f", holder.address().bytes());
+    long id =
+        bridge
+            .run(
+                Transaction.ofFields(
+                    holder, MsgpackMap.EMPTY.with("type", "acfg").with("apar", params)))
+            .getFirst()
+            .createdAsset();
+    Origin origin = peer.registerHome(id);
+    bridge.assertRefused("frozen", sending(origin, 10));
+
+    new TestAsset(bridge.algod().client(), holder, id).freeze(client.address(), false);
+    send(origin, 10);
+    bridge.run(Transaction.optIn(other, id));
+
+    assertRejected("the recipient is frozen", arrival(origin, 10, other.address()));
+    assertArrives(origin, 10, holder.address());
+  }
+
+  @Test
   void aTransferThatCouldNotArriveOrBeRefundedIsRefused() throws IOException {
     bridge.assertRefused("the amount is zero", sending(usd, 0));
     for (Address refundTo : List.of(new Address(Bytes32.ZERO), client.address())) {
@@ -230,7 +255,8 @@ class DepositsTest extends TokenFixture {
 
   /** The message that fills a stream also appends two system entries, which cost more opcodes. */
   @Test
-  void aSignedTransferStaysValidIfItComesToFillTheStreamUnderANewLimit() throws IOException {
+  void aSignedTransferOrMessageStaysValidIfItComesToFillTheStreamUnderANewLimit()
+      throws IOException {
     assertArrives(ether, 10, holder.address());
     sendMessages(3_998);
     List<Plan.Ready> signed = new ArrayList<>();
@@ -238,6 +264,7 @@ class DepositsTest extends TokenFixture {
       signed.add(bridge.plan(sending(token, 10)));
       peer.setLimit(token, 1, 1);
     }
+    signed.add(bridge.plan(remote.sending(0, Bytes.EMPTY)));
     sendMessages(1);
 
     for (Plan.Ready plan : signed) {

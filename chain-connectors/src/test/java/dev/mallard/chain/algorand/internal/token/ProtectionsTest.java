@@ -285,6 +285,7 @@ class ProtectionsTest extends TokenFixture {
       for (List<Transaction> calls :
           List.of(
               client.bindPeer(caller, chain, TestPeer.ADDRESS, 150_000),
+              List.of(client.setArrivalGas(caller, chain, 600_000)),
               client.registerHome(caller, 0, chain),
               client.registerWrapped(
                   caller,
