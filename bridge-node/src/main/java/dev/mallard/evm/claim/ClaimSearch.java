@@ -121,8 +121,7 @@ final class ClaimSearch {
   private List<Hash32> subjectsOf(Sent sent) {
     OutboxEntry entry = sent.entry();
     if (entry.has(OutboxEntry.SYSTEM)) {
-      return AnswerPayload.of(entry).isPresent()
-              || entry.payload().get(0) == SentEntries.CANCELLATION
+      return AnswerPayload.of(entry).isPresent() || OutboxLog.logged(sent).cancelled().isPresent()
           ? List.of(sent.hash())
           : List.of();
     }

@@ -54,21 +54,16 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
       return InboxCalls.entry(entry);
     }
 
-    /**
-     * Returns the time, in epoch seconds, until which an Inbox stores this entry for a retry after
-     * a failed execution; zero if the Inbox does not store it.
-     */
-    public BigInteger keptUntil(Inbox inbox) throws IOException {
-      return SentSearch.keptUntil(inbox, stream.source(), entry);
-    }
-
     /** Returns the message ID by which users refer to the entry. */
     public MessageId id() {
       return new MessageId(stream, entry.index());
     }
   }
 
-  /** Returns {@link Sent#keptUntil} for an entry from a chain of any family. */
+  /**
+   * Returns the time, in epoch seconds, until which an Inbox stores an entry for a retry after a
+   * failed execution; zero if the Inbox does not store it.
+   */
   public static BigInteger keptUntil(Inbox inbox, RsmId source, OutboxEntry entry)
       throws IOException {
     // The Inbox's kept mapping is keyed by the hash of the ABI-encoded source id and entry.

@@ -5,11 +5,8 @@ import dev.mallard.stake.Hash32;
 import java.nio.ByteBuffer;
 import org.apache.tuweni.bytes.Bytes;
 
-/** How the EVM contracts identify cancellations and refunds among sent entries. */
+/** How the EVM contracts identify refunds among sent entries. */
 public final class SentEntries {
-  /** The first payload byte of a cancellation entry, as defined in SystemPayload.sol. */
-  public static final int CANCELLATION = 6;
-
   private SentEntries() {}
 
   /**
