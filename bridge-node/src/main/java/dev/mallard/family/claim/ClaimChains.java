@@ -36,9 +36,15 @@ public final class ClaimChains implements AutoCloseable {
     return chain;
   }
 
-  /** Returns a transfer, and fails if the ID names none. */
+  /** Returns a transfer with its recipient, and fails if the ID names none. */
   public SentTransfer transfer(MessageId id) throws IOException {
-    return findTransfer(id).orElseThrow(() -> noTransfer(id));
+    SentTransfer transfer = findTransfer(id).orElseThrow(() -> noTransfer(id));
+    if (transfer.recipient().isEmpty()) {
+      throw new IOException(
+          ("the recipient of " + id + " cannot be confirmed, so name its payout on chain ")
+              + (id.stream().destination() + " as `mallard release --list` does"));
+    }
+    return transfer;
   }
 
   static IOException noTransfer(MessageId id) {

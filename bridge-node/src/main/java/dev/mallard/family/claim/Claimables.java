@@ -33,7 +33,9 @@ public record Claimables(ClaimChains chains) {
     for (StreamId outgoing : streams(reachable)) {
       Payouts payouts = chains.get(outgoing.source()).payouts();
       found.addAll(claims(outgoing, Optional.empty()));
-      found.addAll(releases(payouts, payouts.own(outgoing.destination())));
+      for (Payout payout : payouts.own(outgoing.destination())) {
+        found.add(release(payouts, payout));
+      }
       found.addAll(deferredCancellations(outgoing.reverse()));
     }
     return found;
@@ -51,7 +53,11 @@ public record Claimables(ClaimChains chains) {
     for (StreamId outgoing : List.of(stream, stream.reverse())) {
       Payouts payouts = chains.get(outgoing.source()).payouts();
       found.addAll(claims(outgoing, transfer));
-      found.addAll(releases(payouts, payouts.of(id, transfer::orElseThrow)));
+      for (Payout payout : payouts.of(id, transfer::orElseThrow)) {
+        boolean isRefund = outgoing.equals(stream);
+        boolean paysRecipient = transfer.get().recipient().equals(Optional.of(payout.recipient()));
+        found.add(isRefund || paysRecipient ? release(payouts, payout) : unconfirmed(payout, id));
+      }
     }
     chains.get(stream.destination()).deferredCancellation(transfer.get()).ifPresent(found::add);
     return found;
@@ -95,16 +101,20 @@ public record Claimables(ClaimChains chains) {
     return chains.get(outgoing.source()).claims(streams, only);
   }
 
-  private static List<Claimable> releases(Payouts chain, List<Payout> payouts) throws IOException {
-    List<Claimable> found = new ArrayList<>();
-    for (Payout payout : payouts) {
-      Optional<String> obstacle = chain.obstacleForPayer(payout, Optional.empty());
-      found.add(
-          obstacle.isPresent()
-              ? new Claimable.Blocked(payout.describeObstacle(obstacle.get()))
-              : new Claimable.Due(chain.planRelease(List.of(payout), Optional.empty()), List::of));
-    }
-    return found;
+  private static Claimable release(Payouts chain, Payout payout) throws IOException {
+    Optional<String> obstacle = chain.obstacleForPayer(payout, Optional.empty());
+    return obstacle.isPresent()
+        ? new Claimable.Blocked(payout.describeObstacle(obstacle.get()))
+        : new Claimable.Due(chain.planRelease(List.of(payout), Optional.empty()), List::of);
+  }
+
+  /** A forged transfer has the index of a genuine one. */
+  private static Claimable unconfirmed(Payout payout, MessageId id) {
+    return new Claimable.Blocked(
+        ("Payout " + payout.name() + " on chain " + payout.chain() + " may be forged: it pays ")
+            + (payout.owner() + ", which is not confirmed as the recipient of " + id)
+            + (". If that account is right:  mallard release " + payout.name())
+            + (" --at " + payout.chain()));
   }
 
   /** Forged transfers are left out, because no holder is owed a refund for them. */
