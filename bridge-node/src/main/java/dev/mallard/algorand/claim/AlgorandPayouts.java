@@ -85,9 +85,13 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
   @Override
   public Plan planRelease(List<Payout> payouts, Optional<String> to) throws IOException {
     List<AlgorandPlan.Step> steps = new ArrayList<>();
+    // An unfunded refund goes last, because it ends the plan if the rate limit delays it.
+    List<AlgorandPlan.Step> last = new ArrayList<>();
     for (Payout payout : payouts) {
-      steps.add(step("release", payout, receiver(payout, to), () -> release(payout, to)));
+      List<AlgorandPlan.Step> part = isUnfunded(payout) ? last : steps;
+      part.add(step("release", payout, receiver(payout, to), () -> release(payout, to)));
     }
+    steps.addAll(last);
     return claimant.plan(steps);
   }
 
@@ -177,6 +181,14 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
         ShortAddresses.ofAccount(box.account()),
         box.account().toString(),
         box.readyAt() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(box.readyAt())));
+  }
+
+  private boolean isUnfunded(Payout payout) throws IOException {
+    return claimant
+        .tokens()
+        .payout(boxName(payout))
+        .filter(box -> box.state() == TransferBox.State.UNFUNDED_REFUND)
+        .isPresent();
   }
 
   private boolean isOwn(Payout payout) {

@@ -89,9 +89,9 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
     if (payout.asset() == 0) {
       Account account = algod().account(receiver);
       BigInteger missing =
-          BigInteger.valueOf(Math.max(account.minBalance(), Deposits.ACCOUNT) - account.amount())
-              .subtract(payout.amount());
-      return missing.signum() > 0
+          BigInteger.valueOf(Math.max(account.minBalance(), Deposits.ACCOUNT) - account.amount());
+      // The top-up must reach the minimum balance without the payout, or algod refuses it too.
+      return missing.compareTo(payout.amount()) > 0
           ? Optional.of(
               "would stay below its minimum balance: send it " + AlgorandChain.ALGO.exact(missing))
           : Optional.empty();
