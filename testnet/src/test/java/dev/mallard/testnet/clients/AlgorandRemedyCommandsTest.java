@@ -1,10 +1,15 @@
 package dev.mallard.testnet.clients;
 
 import static dev.mallard.stake.BridgeAddress.ZERO;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.mallard.algorand.message.EventSearch;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
@@ -16,7 +21,9 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -107,13 +114,112 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     tokens.limitOnAlgorand(ManualTokens.ALGO, false);
     Address empty = algod.newAccount(0).address();
 
-    cli.expect(
-        1,
-        "release " + id + " --to " + empty + asHolder,
-        "below its minimum balance: send it 0.06 ALGO");
-    cli.expect(0, "release " + id + asPayer, "0.04 ALGO");
-
+    String redirect = "release " + id + " --to " + empty + asHolder;
+    assertThrows(
+        IOException.class, () -> bridge.run(List.of(Transaction.pay(bridge.admin, empty, 60_000))));
+    cli.expect(1, redirect, "below its minimum balance: send it 0.1 ALGO");
+    bridge.run(List.of(Transaction.pay(bridge.admin, empty, 100_000)));
+    cli.expect(0, redirect, "0.04 ALGO");
+    assertEquals(140_000, algod.client().account(empty).amount());
     assertAllRefunded();
+  }
+
+  @Test
+  void anUnfundedRefundAndADestroyedAssetHoldUpNoOtherPayout() throws IOException {
+    MessageId forged = sendEther();
+    MessageId unfunded = sendFailing(0);
+    List<TestAsset> assets = new ArrayList<>();
+    for (String symbol : List.of("GONE", "USD")) {
+      TestAsset asset = TestAsset.create(algod.client(), bridge.admin, symbol);
+      tokens.register(asset.id(), symbol);
+      asset.give(holder.signer(), ALGO);
+      sendFailing(asset.id());
+      asset.freeze(holder.address(), true);
+      assets.add(asset);
+    }
+    assets.getFirst().clawBack(tokens.reader.client().address(), ALGO);
+    assets.getFirst().destroy();
+    long algo = holder.spendable();
+    forgeDelayedArrival();
+    bridge.deliverToEvm();
+    bridge.deliverToAlgorand();
+    claim(unfunded, "the escrow or reserve for chain 31337 is too low");
+    cancelOnAlgorand(forged);
+    assets.getLast().freeze(holder.address(), false);
+
+    cli.expect(1, "release" + asPayer, "has destroyed it", unfunded + " has its funds now");
+    assertEquals(ALGO, holding(holder, assets.getLast().id()));
+    bridge.advanceTime(Duration.ofDays(8));
+    cli.expect(0, "release" + asPayer, "done: release payout " + unfunded);
+    assertEquals(algo + ALGO, holder.spendable());
+  }
+
+  @Test
+  void aClaimReleasesNoForgedPayoutThatHasTheTransfersId() throws IOException {
+    MessageId toAlgorand = sendEther();
+    MessageId toEvm = tokens.sendToEvm(holder, 0, ALGO, EVM_HOLDER);
+    forgeDelayedArrival();
+    OutboxEntry genuine =
+        new EventSearch(bridge.algorand)
+            .sent(toEvm, Optional.empty(), (_, sent) -> sent.entry())
+            .found()
+            .orElseThrow();
+    tokens.limitOnEvm(tokens.wrappedAlgo, true);
+    bridge.deliverToEvm(
+        genuine.withPayload(
+            Bytes.concatenate(genuine.payload().slice(0, 80), Bytes.repeat((byte) 0x42, 20))));
+    bridge.advanceTime(Duration.ofDays(8));
+
+    assertAll(
+        () -> cli.expect(0, "claim " + toAlgorand + asHolder, "may be forged"),
+        () -> cli.expect(0, "claim " + toEvm + asHolder, "may be forged"));
+    cli.expect(1, "release " + toEvm + asHolder, "cannot be confirmed");
+    cli.expect(0, "release --list", "Payout " + toAlgorand, "Payout 1 on chain 31337");
+  }
+
+  /**
+   * Replaces the EVM chain's first transfer by one of 1 ALGO to the payer, which a limit delays.
+   */
+  private void forgeDelayedArrival() throws IOException {
+    Bytes thief = Bytes.wrap(ShortAddresses.ofAccount(payer.address()).toBytes());
+    Bytes amount = Bytes32.leftPad(Bytes.ofUnsignedLong(ALGO));
+    OutboxEntry forged =
+        bridge
+            .evm
+            .sent()
+            .getFirst()
+            .entry()
+            .withPayload(
+                Bytes.concatenate(
+                    ManualTokens.ALGO.bytes(),
+                    amount,
+                    thief,
+                    thief,
+                    thief,
+                    payer.address().bytes()));
+    tokens.limitOnAlgorand(ManualTokens.ALGO, true);
+    bridge.accept(forged);
+    bridge.execute(forged);
+  }
+
+  @Test
+  void deliversAcrossEpochsUntilTheValidatorSetExpires() throws IOException {
+    optIn(holder, tokens.wrappedEther);
+    MessageId last = sendEther();
+    for (int epoch = 2; epoch <= 3; epoch++) {
+      bridge.advanceTime(Duration.ofDays(2));
+      bridge.beginEpochs();
+      last = sendEther();
+    }
+
+    deliverNext(deliver(0, last, "is delivered: executed"));
+    assertEquals(3, bridge.source().epoch());
+    assertEquals(0, bridge.source().pending());
+    assertEquals(300_000_000, holding(holder, tokens.wrappedEther));
+
+    MessageId late = sendEther();
+    bridge.advanceTime(Duration.ofDays(60));
+    deliver(1, late, "the validator set of chain 31337 expired at 20");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.mallard.certify.Attestations;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.keys.BridgeKey;
@@ -27,7 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Serves each entry of a {@link ManualBridge} as a certified bundle of the first epoch. */
+/** Serves each entry of a {@link ManualBridge} as a certified bundle. */
 final class ManualNode extends FakeBundleNode {
   private final ManualBridge bridge;
   private final UnaryOperator<OutboxEntry> alter;
@@ -76,11 +77,17 @@ final class ManualNode extends FakeBundleNode {
     List<ChainDescriptor> files = List.of(bridge.algorand.file(), bridge.evm.chain().file());
     ChainDescriptor from = ChainDescriptor.find(files, stream.source()).orElseThrow();
     ChainDescriptor to = ChainDescriptor.find(files, stream.destination()).orElseThrow();
+    long updates =
+        entries.getOrDefault(stream, List.of()).stream()
+            .limit(index - 1)
+            .filter(TableUpdate::isIn)
+            .count();
+    Epoch epoch = new Epoch(1 + updates);
     BundleHeader header =
         new BundleHeader(
             stream,
             index,
-            Epoch.FIRST,
+            epoch,
             1,
             Hash32.ZERO,
             index,
@@ -90,7 +97,7 @@ final class ManualNode extends FakeBundleNode {
     Attestation attestation = Attestations.of(header);
     byte[] text =
         new AttestationText(to.id(), to.inbox(), Optional.of(from.outbox()))
-            .of(stream, Epoch.FIRST, index, index, header.accAfter(), attestation.header());
+            .of(stream, epoch, index, index, header.accAfter(), attestation.header());
     return new CertifiedBundle(
         header,
         EntriesCodec.encode(List.of(alter.apply(entry))),
