@@ -83,8 +83,9 @@ function tell(
     const text = transfer ? `It is on ${destination} now.` : `It was executed on ${destination}.`;
     return { mood: 'good', headline: 'Arrived', text };
   }
-  if (isBad && !transfer) {
-    const claim = `Its payload is too long for Algorand, so its sender is told only by a claim: mallard claim ${message.id}`;
+  if (isBad && (!transfer || message.isReportedByClaim)) {
+    const effect = transfer ? 'it is refunded' : 'its sender is told';
+    const claim = `Its payload is too long for Algorand, so ${effect} only by a claim: mallard claim ${message.id}`;
     const text = message.isReportedByClaim ? `${why} ${claim}` : why;
     return { mood: 'bad', headline: outcome === 'expired' ? 'Came too late' : `${destination} refused it`, text };
   }

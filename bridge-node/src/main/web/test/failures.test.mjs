@@ -268,6 +268,21 @@ test('a failure on Algorand does not blame the recipient, and names the claim th
   }
 });
 
+test('an oversized transfer to Algorand names its claim, and is not shown as refunded', async () => {
+  const error = { name: 'Error', text: 'it says: the payload is too long', data: '0x' };
+  const account = `0x${'7'.repeat(40)}`;
+  const token = { homeChain: 31338, homeToken: account };
+  const transfer = { token, amount: '1', sender: account, recipient: account, refundTo: account };
+  const stages = ['sent', 'executed', 'receipt'].map((stage) => ({ stage, millis: Date.now() }));
+  const page = await openPage(browser, node.url);
+  await showAlgorand(page, node.url, { state: 'failed', error, transfer, stages, isReportedByClaim: true });
+  await page.goto(`${node.url}/#/message/31338-31337-1`);
+  await page.getByText('“the payload is too long”').waitFor(PATIENCE);
+  const text = await page.locator('.state').innerText();
+  assert.match(text, /^Algorand refused it.*refunded only by a claim: mallard claim 31338-31337-1$/s);
+  await close(page);
+});
+
 test('the client addresses applications on Algorand, but does not sign there', async () => {
   const recipient = client.applicationAddress(1004);
   assert.equal(recipient, `0x${'3ec'.padStart(40, '0')}`);
