@@ -52,8 +52,9 @@ function merge(known: Deployment, next: Deployment): Deployment {
   if (chainsOf(known) !== chainsOf(next)) return next;
   if (known.isComplete === false && next.isComplete) return next;
   const tokens = new Map(known.tokens.map((token) => [keyOf(token), token]));
+  const chainCount = (token?: Token) => (token?.at.length ?? 0) + (token?.assets?.length ?? 0);
   for (const token of next.tokens)
-    if (token.at.length >= (tokens.get(keyOf(token))?.at.length ?? 0)) tokens.set(keyOf(token), token);
+    if (chainCount(token) >= chainCount(tokens.get(keyOf(token)))) tokens.set(keyOf(token), token);
   const base = next.isComplete === false && known.isComplete !== false ? known : next;
   return { ...base, tokens: [...tokens.values()] };
 }

@@ -171,3 +171,18 @@ test('the page keeps its nonce across a reload until it has shown the transfer',
   assert.equal(wallet.requests[2][2].payment.amount, 2_500_000n);
   await closePage(page);
 });
+
+test('an open form keeps its assets while the node cannot list them', async () => {
+  const page = await openForm(browser, fake.url, evmWallet, wallet, {});
+  await page.clock.install();
+  await fill(page, { from: EVM, amount: '1' });
+  await page.getByText(`Asset ${WRAPPED_ETHER}`).waitFor();
+  const [ether, algo] = mallard.deployment.tokens;
+  const json = { ...mallard.deployment, isComplete: false, tokens: [{ ...ether, assets: undefined }, algo] };
+  let polls = 0;
+  await page.route('**/v1/deployment', (route) => route.fulfill({ json }).then(() => polls++));
+  // The second poll shows that the page has handled the first response.
+  while (polls < 2) await page.clock.fastForward(15_000);
+  assert.equal(await page.getByRole('button', { name: /^Send/ }).innerText(), 'Send 1 ETH');
+  await closePage(page);
+});
