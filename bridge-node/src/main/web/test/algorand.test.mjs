@@ -186,3 +186,20 @@ test('an open form keeps its assets while the node cannot list them', async () =
   assert.equal(await page.getByRole('button', { name: /^Send/ }).innerText(), 'Send 1 ETH');
   await closePage(page);
 });
+
+test('the form recovers if Lute’s window is closed before it has loaded', async () => {
+  const page = await openForm(browser, fake.url, evmWallet, wallet, { from: ALGORAND, amount: '2.5' });
+  await connectAlgorandWallet(page, 'Lute');
+  await page.context().route('https://lute.app/sign', (route) => route.fulfill({ body: 'Loading' }), { times: 1 });
+  await press(page, 'Send 2.5 ALGO');
+  const [popup] = await Promise.all([page.waitForEvent('popup'), press(page, 'Open Lute')]);
+  await popup.close();
+  assert.ok(await page.getByRole('dialog').isVisible(), 'nothing can cancel the request');
+  await press(page, 'Close');
+  await page.getByText('The request was cancelled.').waitFor();
+  await press(page, 'Send 2.5 ALGO');
+  await press(page, 'Open Lute');
+  await page.waitForURL(`**/#/message/${FIRST}`);
+  assert.equal(wallet.requests.length, 1);
+  await closePage(page);
+});

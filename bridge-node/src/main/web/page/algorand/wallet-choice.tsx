@@ -36,11 +36,15 @@ export function AlgorandDialogs(): JSX.Element | null {
   if (!popup) return chain ? <WalletChoice chain={chain} /> : null;
   return (
     <Dialog title="Sign with Lute" onClose={popup.cancel}>
-      <p>Lute opens in a window of its own, at lute.app.</p>
+      <p role="status">
+        {popup.open
+          ? 'Lute opens in a window of its own, at lute.app.'
+          : 'If Lute shows no request, close its window and this dialog, allow pop-ups, and try again.'}
+      </p>
       <ul class="wallets">
         <li>
-          <button class="main" onClick={popup.open}>
-            Open Lute
+          <button class="main" disabled={!popup.open} onClick={popup.open}>
+            {popup.open ? 'Open Lute' : 'Confirm in Lute'}
           </button>
         </li>
       </ul>

@@ -28,8 +28,11 @@ interface InjectedWallet extends AlgorandWallet {
 
 const injections = globalThis as { algorand?: InjectedWallet; lute?: unknown };
 
-/** Set while Lute's window waits for a click, without which browsers block it. */
-export const popupRequest = new Cell<{ open(): void; cancel(): void } | undefined>(undefined);
+/**
+ * Set while Lute is asked to sign. Its window needs a click to `open`, or browsers block it. Only `cancel` ends the wait
+ * for a window that never loads, because lute-connect does not notice that.
+ */
+export const popupRequest = new Cell<{ open?(): void; cancel(): void } | undefined>(undefined);
 
 const injected: WalletAdapter = {
   id: 'injected',
@@ -45,12 +48,15 @@ const lute: WalletAdapter = {
   async sign(_, transactions) {
     const client = await loadLute();
     const rejected = new MallardError('rejected', 'The request was cancelled.', 'Try again when you are ready.');
-    if (!injections.lute) {
-      await new Promise<void>((open, reject) => {
-        popupRequest.value = { open, cancel: () => reject(rejected) };
-      }).finally(() => (popupRequest.value = undefined));
-    }
-    return client.signTxns(transactions).catch((error) => Promise.reject(error?.code === LUTE_CLOSED ? rejected : error));
+    return new Promise<(Uint8Array | null)[]>((resolve, reject) => {
+      const cancel = () => reject(rejected);
+      const open = () => {
+        popupRequest.value = { cancel };
+        client.signTxns(transactions).then(resolve, (error) => reject(error?.code === LUTE_CLOSED ? rejected : error));
+      };
+      if (injections.lute) open();
+      else popupRequest.value = { open, cancel };
+    }).finally(() => (popupRequest.value = undefined));
   },
 };
 
