@@ -117,6 +117,23 @@ test('a group that the wallet has changed or rejected is not submitted', async (
   assert.equal(fake.state.boxes.size, 0);
 });
 
+test('a wallet without ARC-1’s optional authAddr signs for a rekeyed account that it knows', async () => {
+  const authAddr = (fake.state.authAddr = `${signer.addr}`);
+  const signTxns = (group) =>
+    group[0].authAddr ? Promise.reject({ code: 4200 }) : wallet.signTxns(group.map(({ txn }) => ({ txn, authAddr })));
+  assert.equal((await algorand.transfer(OUTBOUND, { signTxns })).id, FIRST);
+});
+
+test('ARC-1’s refusals are no unknown outcome, also if they are thrown at once', async () => {
+  fake.state.authAddr = `${signer.addr}`;
+  for (const [code, kind] of Object.entries({ 4001: 'rejected', 4100: 'rejected', 4200: 'refused', 4201: 'refused' })) {
+    const signTxns = () => {
+      throw Object.assign(new Error('no'), { code: Number(code) });
+    };
+    await assert.rejects(algorand.transfer(OUTBOUND, { signTxns }), { kind });
+  }
+});
+
 test('lost requests, lost responses and retries send once', async () => {
   Object.assign(fake.state, { lostRequests: 1, losesResponses: true });
   for (let attempt = 0; attempt < 2; attempt++) assert.equal((await algorand.transfer(OUTBOUND, wallet)).id, FIRST);

@@ -2,8 +2,11 @@ import { base64ToBytes, bytesToBase64, decodeSignedTransaction, type Transaction
 import { MallardError, unknownOutcome } from '../errors.js';
 import { networkFeeOf } from './groups.js';
 
-/** ARC-1's code for a request that the user has rejected. */
+// ARC-1's error codes.
 const USER_REJECTED = 4001;
+const UNAUTHORIZED = 4100;
+const UNSUPPORTED = 4200;
+const TOO_MANY_TRANSACTIONS = 4201;
 
 /** ARC-1: a transaction in base64, and the signer of a rekeyed account. */
 export interface WalletTransaction {
@@ -34,13 +37,7 @@ export function unsignedGroup(transactions: Transaction[], authAddr: string | un
 export async function sign(group: UnsignedGroup, wallet: AlgorandWallet): Promise<Uint8Array[]> {
   if (typeof wallet?.signTxns !== 'function')
     throw new MallardError('no-wallet', 'There is no Algorand wallet.', 'Pass an object with ARC-1’s `signTxns`.');
-  const returned = await wallet.signTxns(group.walletTransactions).catch((cause) => {
-    if (cause instanceof MallardError) throw cause;
-    if (cause?.code === USER_REJECTED)
-      throw new MallardError('rejected', 'The request was rejected in the wallet.', 'Nothing was sent.', { cause });
-    // Some wallets submit a group themselves, and then report an error.
-    throw unknownOutcome(`The wallet says: ${cause?.message ?? 'no reason'}`, { cause });
-  });
+  const returned = await requestSignatures(wallet, group.walletTransactions);
   return group.transactions.map((transaction, i) => {
     const item = returned?.[i];
     const signed = typeof item === 'string' ? base64ToBytes(item) : item;
@@ -48,4 +45,28 @@ export async function sign(group: UnsignedGroup, wallet: AlgorandWallet): Promis
     const remedy = 'The group was not submitted. Use another wallet or account.';
     throw new MallardError('refused', 'The wallet has changed a transaction, or has not signed it.', remedy);
   });
+}
+
+async function requestSignatures(
+  wallet: AlgorandWallet,
+  transactions: WalletTransaction[],
+): ReturnType<AlgorandWallet['signTxns']> {
+  try {
+    return await wallet.signTxns(transactions);
+  } catch (cause) {
+    if (cause instanceof MallardError) throw cause;
+    const { code, message = 'no reason' } = (cause ?? {}) as { code?: number; message?: string };
+    // Support for `authAddr` is optional, and a wallet may know its account's signer without it.
+    if (code === UNSUPPORTED && transactions.some(({ authAddr }) => authAddr))
+      return requestSignatures(wallet, transactions.map(({ txn }) => ({ txn })));
+    const text = `The wallet says: ${message}`;
+    if (code === USER_REJECTED)
+      throw new MallardError('rejected', 'The request was rejected in the wallet.', 'Nothing was sent.', { cause });
+    if (code === UNAUTHORIZED)
+      throw new MallardError('rejected', text, 'Check that the wallet shares this account, and try again.', { cause });
+    if (code === UNSUPPORTED || code === TOO_MANY_TRANSACTIONS)
+      throw new MallardError('refused', text, 'Nothing was sent. Use another wallet.', { cause });
+    // Some wallets submit a group themselves, and then report an error.
+    throw unknownOutcome(text, { cause });
+  }
 }
