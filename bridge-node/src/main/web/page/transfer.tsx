@@ -154,6 +154,10 @@ function Form({ deployment }: { deployment: Deployment }) {
       const most = fromAlgorand
         ? await (await openAlgorand(fromAlgorand)).maxAmount(algorandRequest)
         : await bridge.value.withWallet(wallet?.wallet.provider).maxAmount(request);
+      if (most === 0n && BigInt(quote?.balance ?? 0) < smallest) {
+        const least = `${amountOf(smallest, names.decimals, true)} ${names.symbol}`;
+        throw new MallardError('balance', `Your balance is below ${least}.`, 'A smaller amount cannot cross.');
+      }
       if (most === 0n)
         throw new MallardError('balance', 'Your balance does not cover the fee and gas.', 'Fund the account first.');
       if (route.value.changes === changes) change({ amount: formatUnits(most, names.decimals) });

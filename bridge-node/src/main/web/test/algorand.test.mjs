@@ -220,3 +220,16 @@ test('the form recovers if Lute’s window is closed before it has loaded', asyn
   assert.equal(wallet.requests.length, 1);
   await closePage(page);
 });
+
+test('Max says so if only dust is left', async () => {
+  const token = `0x${'d0'.repeat(20)}`;
+  const place = { chain: EVM, address: token };
+  const duck = { ...mallard.deployment.tokens[0], symbol: 'DUCK', home: place, at: [place] };
+  Object.assign(fake.state, { isOptedIn: true, quote: { balance: '5' } });
+  const page = await openForm(browser, fake.url, evmWallet, wallet, {});
+  await page.route('**/v1/deployment', (route) => route.fulfill({ json: { ...mallard.deployment, tokens: [duck] } }));
+  await fill(page, { from: EVM, token, recipient: ADDRESS });
+  await press(page, 'Max');
+  assert.match(await page.locator('form').getByRole('alert').innerText(), /below 0\.00000001 DUCK/);
+  await closePage(page);
+});
