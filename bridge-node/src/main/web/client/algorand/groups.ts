@@ -20,8 +20,11 @@ const SEND = 'send(pay,txn,uint64,byte[],address,uint64,uint64,uint64)uint64';
 const RELEASE = 'release(byte[20],address)void';
 const PAD = 'pad(uint64)void';
 
-/** Inner calls that add opcode budget. It must suffice for every 500th message, which also requests a receipt. */
-const SEND_BUDGET_CALLS = 2;
+/**
+ * Inner calls that add opcode budget. It must also suffice under a rate limit, for a recipient on Algorand, and for the
+ * message that fills a stream, which appends two system entries.
+ */
+const SEND_BUDGET_CALLS = 4;
 /** The Outbox's quote, the change, and the payment and call to the Outbox. */
 const SEND_INNER_TRANSACTIONS = 4;
 const RELEASE_BUDGET_CALLS = 1;
