@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -160,8 +161,12 @@ final class AlgorandConnectTest {
         evm.outbox().setPrice(NUMBER, BigInteger.TEN.pow(9), evm.outbox().LONE_GAS().send()));
 
     String bind =
-        "council call --at 31441 --yes --key %s --chain %s --chain %s TokenBridge.bindPeer 4160 "
-            .formatted(evm.key, evm.path, algorand.path);
+        String.format(
+            Locale.ROOT,
+            "council call --at 31441 --yes --key %s --chain %s --chain %s TokenBridge.bindPeer 4160 ",
+            evm.key,
+            evm.path,
+            algorand.path);
     String real = algorand.view.tokenBridge().toHex();
     assertRefused(1, (bind + algorand.chain.file().inbox().toHex()).split(" ", -1), real);
     TestCli.run((bind + real).split(" ", -1));
