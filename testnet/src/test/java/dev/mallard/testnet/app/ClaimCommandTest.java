@@ -108,6 +108,7 @@ final class ClaimCommandTest extends HolderTestBase {
     pause(v2.b, v2.a, true);
     String id = v2.transfer("--from 71 --to 72 --amount 1" + third);
     v2.deliver(id + third).expect(0, "executed");
+    TestCli.assertContains(TestCli.run(v2.readOnlyCommand("message", id)), id + ": delayed");
     cancelLast(v2.b);
     v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
     v2.run("claim" + third).expect(1, id + " is refunded", "chain 9 was not checked");
@@ -124,7 +125,9 @@ final class ClaimCommandTest extends HolderTestBase {
         TestCli.run(v2.readOnlyCommand(("recover status" + third).split(" "))),
         "it skips that chain");
     TestCli.assertContains(
-        TestCli.run(v2.readOnlyCommand(("message " + id + third).split(" "))), id + ": executed");
+        TestCli.run(v2.readOnlyCommand(("message " + id + third).split(" "))),
+        id + ": failed",
+        "payout: cancelled");
   }
 
   @Test

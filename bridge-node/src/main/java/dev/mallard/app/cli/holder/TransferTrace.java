@@ -78,12 +78,8 @@ record TransferTrace(
         : "; see `mallard " + (state.equals(DELAYED) ? "release " : "claim ") + id + "`";
   }
 
-  /** Reads nothing unless one of the chains keeps records of transfers. */
+  /** Returns no fields if the message carries no tokens. */
   Fields read() {
-    if (records(source).isEmpty() && records(destination).isEmpty()) {
-      return Fields.NONE;
-    }
-
     Optional<TransferJson> transfer = Optional.empty();
     Optional<String> refund = Optional.empty();
     try (ClaimChains chains =
@@ -156,6 +152,10 @@ record TransferTrace(
 
   private Optional<String> refund(ClaimChains chains, SentTransfer sent) throws IOException {
     Optional<TransferFeed> records = records(source);
+    if (records.isEmpty() && records(destination).isEmpty()) {
+      // Between EVM chains, the state of a transfer that was not executed stays its outcome.
+      return Optional.empty();
+    }
     if (records.isEmpty()) {
       // An arrival of the reverse stream can have the same index and owner.
       boolean mayHaveFailed = execution().isEmpty() && !(trace.arrival() instanceof Lookup.NotYet);
