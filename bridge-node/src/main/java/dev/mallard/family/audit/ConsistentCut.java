@@ -36,9 +36,10 @@ record ConsistentCut(Snapshot first, Snapshot second) {
       for (int side = 0; side < 2; side++) {
         BigInteger needed = sides[1 - side].streams().accepted().count();
         if (!isStuck[side] && isBehind(sides[side].streams(), needed)) {
-          var _ = catchUp(chains[side], needed);
+          boolean isMissing = isBehind(catchUp(chains[side], needed), needed);
           sides[side] = chains[side].snapshot();
-          isStuck[side] = isBehind(sides[side].streams(), needed);
+          // Behind a load balancer, the snapshot may be older than the block that was just seen.
+          isStuck[side] = isMissing && isBehind(sides[side].streams(), needed);
           hasMoved = true;
         }
       }
