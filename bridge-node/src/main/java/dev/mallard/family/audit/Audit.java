@@ -72,8 +72,12 @@ public final class Audit {
                     + " has no free slot for a delayed payout, so transfers above a rate limit are refunded: see `mallard token slots`");
       }
     }
-    Solvency solvency = Solvency.check(cut, findings);
-    List<EscrowCover> covers = addExposure(cut, solvency.tokens());
+    Solvency solvency = Solvency.read(cut);
+    List<EscrowCover> covers = readCovers(cut, solvency.tokens());
+    solvency.check(findings);
+    Exposure.missingLimits(solvency.tokens())
+        .forEach(missing -> findings.warnings().add(missing.warning()));
+    covers.forEach(cover -> Exposure.warning(cover).ifPresent(findings.warnings()::add));
     Comparison.compareBindings(a.view(), b.view()).forEach(this::addFinding);
     if (!a.isCanonical() || !b.isCanonical()) {
       return Optional.empty();
@@ -89,17 +93,13 @@ public final class Audit {
             findings.warnings()));
   }
 
-  private List<EscrowCover> addExposure(ConsistentCut cut, List<AuditReport.Token> tokens)
+  private List<EscrowCover> readCovers(ConsistentCut cut, List<AuditReport.Token> tokens)
       throws IOException {
     Optional<BigDecimal> inverse =
         coinValue.map(rate -> BigDecimal.ONE.divide(rate, MathContext.DECIMAL128));
-    List<EscrowCover> covers =
-        List.of(
-            Exposure.cover(cut.first().stakes(), cut.second().stakes(), tokens, coinValue),
-            Exposure.cover(cut.second().stakes(), cut.first().stakes(), tokens, inverse));
-    Exposure.missingLimits(tokens).forEach(missing -> findings.warnings().add(missing.warning()));
-    covers.forEach(cover -> Exposure.warning(cover).ifPresent(findings.warnings()::add));
-    return covers;
+    return List.of(
+        Exposure.cover(cut.first().stakes(), cut.second().stakes(), tokens, coinValue),
+        Exposure.cover(cut.second().stakes(), cut.first().stakes(), tokens, inverse));
   }
 
   private void addFinding(Finding finding) {

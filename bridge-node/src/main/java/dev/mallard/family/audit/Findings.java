@@ -8,4 +8,10 @@ record Findings(List<String> mismatches, List<String> unverified, List<String> w
   Findings() {
     this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
   }
+
+  void addAll(Findings more) {
+    mismatches.addAll(more.mismatches);
+    unverified.addAll(more.unverified);
+    warnings.addAll(more.warnings);
+  }
 }

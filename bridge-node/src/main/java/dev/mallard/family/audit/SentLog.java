@@ -56,7 +56,10 @@ final class SentLog {
     for (Hash32 hash : undelivered.values()) {
       acc = KeccakAccumulator.extend(acc, hash);
     }
-    boolean isGenuine = accepted == 0 || (accepted <= sent && acc.equals(source.sent().acc()));
+    boolean isGenuine =
+        accepted == 0
+            ? destination.accepted().acc().equals(Hash32.ZERO)
+            : accepted <= sent && acc.equals(source.sent().acc());
     StreamId stream = source.outgoing();
     return new StreamProgress(
         stream.source(),
@@ -65,7 +68,7 @@ final class SentLog {
         accepted,
         destination.pending().size(),
         isGenuine,
-        isGenuine || hasUndelivered());
+        accepted == 0 || hasUndelivered());
   }
 
   void readUndelivered() throws IOException {

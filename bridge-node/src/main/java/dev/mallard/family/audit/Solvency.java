@@ -9,13 +9,15 @@ import java.util.List;
  * The streams and the tokens of a connection at a {@link ConsistentCut}, and what is wrong with
  * them.
  */
-record Solvency(List<StreamProgress> streams, List<AuditReport.Token> tokens) {
-  /** Runs the checks, and adds to the findings. */
-  static Solvency check(ConsistentCut cut, Findings findings) throws IOException {
+record Solvency(
+    ConsistentCut cut,
+    List<StreamProgress> streams,
+    List<AuditReport.Token> tokens,
+    Findings tokenFindings) {
+  /** Reads all that is needed of the state at the two blocks. */
+  static Solvency read(ConsistentCut cut) throws IOException {
     Obligations obligations = Obligations.read(cut);
-    List<StreamProgress> streams = obligations.streams();
-    checkStream(streams.getFirst(), cut.first().streams(), cut.second().streams(), findings);
-    checkStream(streams.getLast(), cut.second().streams(), cut.first().streams(), findings);
+    Findings findings = new Findings();
     List<AuditReport.Token> tokens = new ArrayList<>();
     tokens.addAll(new TokenAudit(cut.first(), cut.second(), obligations, findings).run());
     tokens.addAll(new TokenAudit(cut.second(), cut.first(), obligations, findings).run());
@@ -28,7 +30,17 @@ record Solvency(List<StreamProgress> streams, List<AuditReport.Token> tokens) {
     } else {
       findings.unverified().addAll(obligations.gaps());
     }
-    return new Solvency(streams, tokens);
+    return new Solvency(cut, obligations.streams(), tokens, findings);
+  }
+
+  /**
+   * Looks for reorgs, and adds all findings. The search may take longer than a node keeps a block's
+   * state, so it must follow every read of that state.
+   */
+  void check(Findings findings) {
+    checkStream(streams.getFirst(), cut.first().streams(), cut.second().streams(), findings);
+    checkStream(streams.getLast(), cut.second().streams(), cut.first().streams(), findings);
+    findings.addAll(tokenFindings);
   }
 
   private static void checkStream(

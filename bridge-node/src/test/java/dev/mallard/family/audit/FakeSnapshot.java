@@ -16,6 +16,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   Position accepted = Position.START;
   Optional<IssuerAction> issuerAction = Optional.empty();
   boolean isPruned;
+  boolean isReorgSearchSlow;
   long voidUntil;
 
   /** The escrow on chain 1, and the wrapped supply on the other chain. */
@@ -47,6 +49,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   private final StreamId outgoing;
   private final List<OutboxEntry> entries = new ArrayList<>();
   private final List<TokenEntry.Transfer> records = new ArrayList<>();
+  private boolean isStateDropped;
   private Position sent = Position.START;
 
   FakeSnapshot(long id, long remote) {
@@ -155,6 +158,7 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
 
   @Override
   public Lookup<StreamFault> findReorg(StreamState destination) {
+    isStateDropped = isReorgSearchSlow;
     return new Lookup.NotYet<>();
   }
 
@@ -174,7 +178,10 @@ final class FakeSnapshot implements AuditedChain.Snapshot, StreamState, TokenAcc
   }
 
   @Override
-  public Escrow escrow(BridgeAddress token) {
+  public Escrow escrow(BridgeAddress token) throws IOException {
+    if (isStateDropped) {
+      throw new IOException("missing trie node");
+    }
     return new Escrow(
         Optional.empty(),
         BigInteger.valueOf(amount),

@@ -125,13 +125,30 @@ final class SolvencyTest {
     assertFound(findings.mismatches(), "a shortfall of 100", "its wrapped token has the manager M");
   }
 
+  @Test
+  void balancesAreReadBeforeASlowSearchOutlastsTheirBlocksState() throws IOException {
+    origin.isReorgSearchSlow = true;
+    origin.transfer(3);
+    assertSolvent(InFlight.TRANSFERS, 3);
+  }
+
+  @Test
+  void anInboxWithoutEntriesMustHaveTheInitialAccumulator() throws IOException {
+    TokenEntry.Transfer transfer = remote.transfer(3);
+    origin.accepted = new Position(BigInteger.ZERO, transfer.hash());
+    check();
+    assertFound(findings.mismatches(), "are not those that chain 2 sent");
+  }
+
   private void deliver() {
     origin.accepted = remote.sent();
     remote.accepted = origin.sent();
   }
 
   private Solvency check() throws IOException {
-    return Solvency.check(new ConsistentCut(origin, remote), findings);
+    Solvency solvency = Solvency.read(new ConsistentCut(origin, remote));
+    solvency.check(findings);
+    return solvency;
   }
 
   private void assertSolvent(InFlight kind, long units) throws IOException {
