@@ -13,7 +13,6 @@ import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.evm.EvmNode;
@@ -275,18 +274,6 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
             payload.slice(0, 28),
             Bytes32.leftPad(Bytes.wrap(amount.toByteArray())),
             payload.slice(60)));
-  }
-
-  private void assertAfterPruning(Origin token, InFlight kind, long units) throws IOException {
-    prune();
-    assertInFlight(token, kind, units);
-  }
-
-  private void assertInFlight(Origin token, InFlight kind, long units) throws IOException {
-    AuditReport report = assertSolvent(kind.name());
-    assertEquals(amount(token, units), row(report, token).inFlight(kind));
-    assertEquals(amount(token, units), row(report, token).inFlightTotal());
-    assertFalse(report.warnings().toString().contains("archival"), report.warnings()::toString);
   }
 
   /** Settles the newest claim, which is for a transfer's cancelled refund. */

@@ -2,6 +2,8 @@ package dev.mallard.testnet.clients;
 
 import static dev.mallard.testnet.clients.ManualTokens.ALGO;
 import static dev.mallard.testnet.clients.ManualTokens.ETHER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandWallet;
@@ -14,6 +16,7 @@ import dev.mallard.evm.client.SentSearch;
 import dev.mallard.family.Families;
 import dev.mallard.family.audit.Audit;
 import dev.mallard.family.audit.AuditReport;
+import dev.mallard.family.audit.AuditReport.InFlight;
 import dev.mallard.family.audit.AuditReport.Token;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
@@ -82,7 +85,7 @@ abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
   /** Converts to the unit of the token's origin chain. */
   static BigInteger amount(Origin token, long units) {
     return BigInteger.valueOf(units * UNIT)
-        .multiply(BigInteger.TEN.pow(token.equals(ETHER) ? 10 : 0));
+        .multiply(BigInteger.TEN.pow(token.chain().equals(ManualBridge.EVM) ? 10 : 0));
   }
 
   void deliverAll() throws IOException {
@@ -134,6 +137,18 @@ abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
         report.isOk(),
         () -> step + ": " + report.mismatches() + report.unverified() + report.tokens());
     return report;
+  }
+
+  void assertAfterPruning(Origin token, InFlight kind, long units) throws IOException {
+    prune();
+    assertInFlight(token, kind, units);
+  }
+
+  void assertInFlight(Origin token, InFlight kind, long units) throws IOException {
+    AuditReport report = assertSolvent(kind.name());
+    assertEquals(amount(token, units), row(report, token).inFlight(kind));
+    assertEquals(amount(token, units), row(report, token).inFlightTotal());
+    assertFalse(report.warnings().toString().contains("archival"), report.warnings()::toString);
   }
 
   static Token row(AuditReport report, Origin token) {
