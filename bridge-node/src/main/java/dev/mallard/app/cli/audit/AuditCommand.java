@@ -80,6 +80,12 @@ public final class AuditCommand extends BaseCommand {
     } catch (IOException unreadable) {
       err().println("mallard: nothing was audited: " + unreadable.getMessage());
       return ExitCode.UNAVAILABLE;
+    } catch (OutOfMemoryError full) {
+      // The JVM would exit with 1, which reports a mismatch.
+      err()
+          .println(
+              "mallard: nothing was audited: the bridge's history needs a larger heap, such as MALLARD_JAVA_OPTIONS=-Xmx4g");
+      return ExitCode.UNAVAILABLE;
     }
     AuditText.lines(report, chainsWithoutStatus).forEach(json::printText);
     json.print(AuditJson.of(report, chainsWithoutStatus));
