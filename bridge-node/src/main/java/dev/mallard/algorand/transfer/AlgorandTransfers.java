@@ -31,6 +31,11 @@ public final class AlgorandTransfers implements Transfers {
   }
 
   @Override
+  public boolean canLogsLag() {
+    return false;
+  }
+
+  @Override
   public Party party(String text) {
     Address account = Address.parse(text);
     return new Party(text, ShortAddresses.ofAccount(account), account.bytes());

@@ -32,6 +32,11 @@ public final class EvmTransfers implements Transfers {
   }
 
   @Override
+  public boolean canLogsLag() {
+    return true;
+  }
+
+  @Override
   public Party party(String text) {
     BridgeAddress address = Eip55.parse(text);
     return new Party(address.toHex(), address, Bytes.wrap(address.toBytes()));

@@ -18,6 +18,11 @@ public interface Transfers {
   /** Returns whether an account must opt in to a token before it can hold it. */
   boolean needsOptIn();
 
+  /**
+   * Returns whether an RPC may show a delivery in its state before it returns the delivery's log.
+   */
+  boolean canLogsLag();
+
   /** Returns the forms of an account, given its canonical spelling. */
   Party party(String address);
 

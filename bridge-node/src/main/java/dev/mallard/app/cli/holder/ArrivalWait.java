@@ -77,13 +77,15 @@ final class ArrivalWait {
    */
   Result await(List<ChainDescriptor> chains, MessageId id) {
     String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
+    boolean canLogsLag = Families.of(chains.getLast()).transfers().canLogsLag();
     String status;
     boolean isErrorPrinted = false;
     do {
       status = inFlight;
       try (MessageReader reader = messages(chains.getLast())) {
         Lookup<Arrival> arrival = reader.arrival(id, Optional.empty());
-        while (arrival instanceof Lookup.NotYet && waiting.pause(inFlight)) {
+        while ((canLogsLag ? arrival.found().isEmpty() : arrival instanceof Lookup.NotYet)
+            && waiting.pause(arrival.obstacle().orElse(inFlight))) {
           arrival = reader.arrival(id, Optional.empty());
         }
         if (arrival.obstacle().isPresent()) {
