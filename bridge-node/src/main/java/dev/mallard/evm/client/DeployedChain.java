@@ -179,11 +179,6 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
         .filter(set -> set.capacity().signum() != 0);
   }
 
-  /** Returns whether a token on this chain is the wrapped form of a token of the given chain. */
-  public boolean isWrappedFrom(ChainFile origin, BridgeAddress token) throws IOException {
-    return callView(bridge.homeOf(token.toHex())).component1().equals(origin.number());
-  }
-
   /** Returns the number of entries that the Outbox has sent to a chain. */
   public long sentTo(DeployedChain destination) throws IOException {
     return callView(outbox.stream(destination.number())).component1().longValueExact();

@@ -87,16 +87,4 @@ public record ReplacementNotice(
         + chain
         + "`";
   }
-
-  /**
-   * Returns a sentence fragment for the user that says that the remote chain has announced it will
-   * replace its record of this chain's validator set.
-   */
-  public String describeRemote() {
-    return "the administrator of chain "
-        + remote
-        + " has announced a replacement of the validator set of chain "
-        + chain
-        + ", so the bridge accepts no deposits";
-  }
 }
