@@ -109,7 +109,7 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
 
     bridge.deliverToAlgorand();
     asAdmin(0, ANNOUNCE + ON_ALGORAND);
-    asAdmin(0, "pause --contract Outbox", "is paused for chain 4160", "it skips that chain");
+    asAdmin(0, "pause --contract Outbox", "is paused for chain 4160", "--contract skips it");
     bridge.deliverToAlgorand();
     bridge.advanceTime(Duration.ofHours(47));
     bridge.beginEpochs();
