@@ -112,6 +112,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     refused(OUT + "--recipient " + bridge.evm.chain().file().bridge(), "recipient-not-allowed");
     asUser(1, OUT + "--token 999999", "is not a token of this bridge");
     asUser(1, OUT + "--deadline 999999999999", "the deadline is out of range");
+    asUser(2, OUT + "--deadline " + Long.MAX_VALUE, "is too far in the future");
     new EvmNode(bridge.evm.chain().file().rpc())
         .order("anvil_setBalance", FolderCli.key(2).address().toHex(), "0xffffffffffffffff");
     cli.expect(1, IN + "--amount 1" + cli.keyOptions(2), "needs about 0.20");

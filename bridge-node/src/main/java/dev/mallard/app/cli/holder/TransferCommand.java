@@ -406,6 +406,9 @@ public final class TransferCommand extends BaseCommand {
         gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),
         "--gas " + gas + " is not a valid amount of gas");
     require(deadline >= 0, "--deadline " + deadline + " is in the past");
+    long now = System.currentTimeMillis() / MILLIS_PER_SECOND;
+    require(
+        deadline <= Long.MAX_VALUE - now, "--deadline " + deadline + " is too far in the future");
     return new TransferOrder(
         chains.getFirst(),
         chains.getLast(),
@@ -413,7 +416,7 @@ public final class TransferCommand extends BaseCommand {
         units,
         account,
         receiver,
-        deadline == 0 ? 0 : System.currentTimeMillis() / MILLIS_PER_SECOND + deadline,
+        deadline == 0 ? 0 : now + deadline,
         gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
         call);
   }
