@@ -269,7 +269,7 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
       throw new IOException(
           "account "
               + bond.get().owner()
-              + " has registered this bridge key: give its key with --key");
+              + " has registered this bridge key: give its key with --key, and --account if it is rekeyed");
     }
     return bond;
   }

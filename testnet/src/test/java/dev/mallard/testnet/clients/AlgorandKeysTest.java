@@ -7,15 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.Families;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -121,5 +125,61 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     assertEquals(2, bridge.algorand.tokens().tickets(Bytes.EMPTY).size());
     assertTrue(algod.client().holding(OWN, wrapped).isPresent());
     assertTrue(algod.client().holding(bridge.admin.address(), wrapped).isPresent());
+  }
+
+  @Test
+  void aRekeyedAdministratorAddsAnAssetWhoseHolderRedirectsARefund() throws IOException {
+    ManualTokens tokens = new ManualTokens(bridge);
+    Signer issuer = algod.newAccount(10 * ALGO);
+    TestAsset asset = TestAsset.create(algod.client(), issuer, "USD");
+    String add = "token add " + asset.id() + " --no-limit";
+    String asAdmin = AS_OWN + " --account " + bridge.admin.address();
+    rekey(bridge.admin, OWN);
+    for (String side : List.of(asAdmin, bridge.asAdmin, asAdmin)) {
+      cli.expect(0, add + side);
+    }
+    // The fixture delivers with the administrator's own key.
+    rekey(AlgorandWallet.signerOf(KEY).signingFor(bridge.admin.address()), bridge.admin.address());
+
+    AlgorandWallet holder = bridge.algorand.wallet(KEY);
+    asset.give(holder.signer(), ALGO);
+    BigInteger before = asset.balance(issuer.address());
+    MessageId id = tokens.sendToEvm(holder, asset.id(), ALGO, bridge.evm.chain().file().bridge());
+    asset.freeze(OWN, true);
+    bridge.deliverToEvm();
+    bridge.deliverToAlgorand();
+    cli.expect(0, "claim" + AS_OWN, OWN + " is frozen");
+
+    rekey(holder.signer(), bridge.admin.address());
+    String asHolder = bridge.asAdmin + " --account " + OWN;
+    String redirect = "release " + id + " --to " + issuer.address();
+    cli.expect(0, "claim" + asHolder, OWN + " is frozen");
+    cli.expect(1, redirect + bridge.asAdmin, "only its owner");
+    cli.expect(1, redirect + AS_OWN, "was rekeyed");
+    cli.expect(0, redirect + asHolder, "done: release payout");
+    assertEquals(before.add(BigInteger.valueOf(ALGO)), asset.balance(issuer.address()));
+  }
+
+  @Test
+  void aBondStaysWithItsAccountAfterRekeying() throws IOException {
+    algod.fund(OWN, 1_000 * ALGO);
+    cli.expect(
+        0,
+        "init --chain ./algorand.toml --remote ./evm.toml --dir ./node --endpoint 127.0.0.1:"
+            + FreePorts.pick(1).getFirst());
+    String config = " --config ./node/node.toml";
+    cli.expect(
+        0,
+        "validator join --bond 100 --fund 1" + config + AS_OWN,
+        "done: register",
+        "done: send 1 ALGO");
+
+    rekey(AlgorandWallet.signerOf(KEY), bridge.admin.address());
+    String asOwner = bridge.asAdmin + " --account " + OWN;
+    cli.expect(1, "validator leave" + config + AS_OWN, "was rekeyed");
+    cli.expect(
+        1, "validator leave" + config + bridge.asAdmin, OWN + " has registered", "--account");
+    cli.expect(0, "validator join --bond 101" + config + asOwner, "done: update the stake");
+    cli.expect(0, "validator leave" + config + asOwner, "done: remove");
   }
 }
