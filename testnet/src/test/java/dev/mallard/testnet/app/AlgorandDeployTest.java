@@ -17,6 +17,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.evm.client.Wallet;
@@ -156,9 +157,27 @@ final class AlgorandDeployTest {
     assertEquals("One", chain().file().name());
   }
 
+  @Test
+  void aNewDeploymentListsItsAssetsOnceAndKeepsThem() throws IOException {
+    Ed25519Signer issuer = algod.newAccount(FUNDS);
+    long gold = TestAsset.create(algod.client(), issuer, "GOLD").id();
+    long tin = TestAsset.create(algod.client(), issuer, "TIN").id();
+    String option = " --token " + gold;
+    assertContains(
+        TestCli.runFailing(deploy(option + " --token " + Long.MAX_VALUE)), "is no asset");
+    assertEquals(Map.of(), created());
+
+    interruptAfter(4, option + option);
+    TestCli.run(deploy(""));
+    assertContains(chain().file().toToml(), "tokens = [" + gold + "]");
+
+    assertContains(TestCli.run(deploy("--token " + tin)), "lists more assets now");
+    assertContains(chain().file().toToml(), "tokens = [" + gold + ", " + tin + "]");
+  }
+
   static Stream<Arguments> interruptions() {
     return Stream.of(FaultyAlgod.Fault.values())
-        .flatMap(fault -> Stream.of(1, 2, 3, 4).map(group -> Arguments.of(fault, group)));
+        .flatMap(fault -> Stream.of(1, 2, 3, 4, 5).map(group -> Arguments.of(fault, group)));
   }
 
   @ParameterizedTest
@@ -170,14 +189,14 @@ final class AlgorandDeployTest {
       // In the same round, the second run would send the very same transaction.
       algod.makeBlock();
       TestCli.run(deploy(""));
-      assertEquals(3, created().size());
+      assertEquals(4, created().size());
       assertTrue(chain().reader().registryState().isPresent());
     }
   }
 
   @Test
   void aRegistryThatAnotherAccountInitializedIsCompleted() throws IOException {
-    interruptAfter(3, "");
+    interruptAfter(4, "");
     BridgeApps apps = ((AlgorandChainFile) Families.read(file)).apps();
     Ed25519Signer other = algod.newAccount(FUNDS);
     apps.execute(
@@ -197,7 +216,7 @@ final class AlgorandDeployTest {
 
     AlgorandChainFile second =
         AppDeployment.run(chain().file().rpc(), key, settings, file.resolveSibling("b.toml"));
-    assertEquals(7, created().size());
+    assertEquals(9, created().size());
 
     String mixed =
         Files.readString(file)
