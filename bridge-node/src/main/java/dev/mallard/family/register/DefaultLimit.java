@@ -10,9 +10,9 @@ import java.util.List;
 /**
  * The rate limit capacity that is proposed if the user chooses none. No chain knows a token's
  * price, so the capacity is 1 % of the token's supply, or 1,000 tokens if the supply is unknown or
- * below 100 of its smallest units. For a native token it is 10 % of its chain's stake, but at least
- * 1,000 tokens. The capacity is rounded down to one significant digit, so that council members who
- * compute it at different times usually get the same value.
+ * below 100 of its smallest units, but at most 1 % of a fixed total. For a native token it is 10 %
+ * of its chain's stake, but at least 1,000 tokens. The capacity is rounded down to one significant
+ * digit, so that council members who compute it at different times usually get the same value.
  *
  * @param capacity the capacity, in the token's smallest unit
  * @param basis a text for the user that explains how the capacity was chosen
@@ -34,14 +34,21 @@ record DefaultLimit(BigInteger capacity, String basis) {
   static DefaultLimit read(BridgedAsset asset) throws IOException {
     return asset.id().isNative()
         ? ofStake(asset.origin().stake(), asset.decimals())
-        : ofSupply(asset.supply().circulating(), asset.decimals());
+        : ofSupply(asset.supply(), asset.decimals());
   }
 
-  static DefaultLimit ofSupply(BigInteger supply, int decimals) {
-    return supply.compareTo(SUPPLY_PARTS) < 0
-        ? new DefaultLimit(fallback(decimals), "the default for a token without a known supply")
-        : new DefaultLimit(
-            round(supply.divide(SUPPLY_PARTS)), "the default: about 1 % of its supply");
+  static DefaultLimit ofSupply(TokenAdmin.Supply supply, int decimals) {
+    if (supply.circulating().compareTo(SUPPLY_PARTS) >= 0) {
+      return new DefaultLimit(
+          round(supply.circulating().divide(SUPPLY_PARTS)), "the default: about 1 % of its supply");
+    }
+    return supply
+        .cap()
+        .map(total -> round(total.divide(SUPPLY_PARTS)).max(BigInteger.ONE))
+        .filter(share -> share.compareTo(fallback(decimals)) < 0)
+        .map(share -> new DefaultLimit(share, "the default: about 1 % of its total"))
+        .orElseGet(() ->
+            new DefaultLimit(fallback(decimals), "the default for a token without a known supply"));
   }
 
   static DefaultLimit ofStake(BigInteger stake, int decimals) {

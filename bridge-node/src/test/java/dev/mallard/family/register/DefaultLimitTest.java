@@ -32,7 +32,17 @@ final class DefaultLimitTest {
   })
   void aTokenGetsAShareOfItsSupplyThatTheContractCanStore(
       String supply, int decimals, String capacity) {
-    assertEquals(units(capacity), DefaultLimit.ofSupply(units(supply), decimals).capacity());
+    assertEquals(
+        units(capacity),
+        DefaultLimit.ofSupply(new TokenAdmin.Supply(units(supply), Optional.empty()), decimals)
+            .capacity());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 500e6, 5e6", "0, 1e19, 1e9", "50, 50, 1", "3e8, 1e19, 3e6"})
+  void anAssetGetsAtMostAShareOfItsTotal(String issued, String total, String capacity) {
+    var supply = new TokenAdmin.Supply(units(issued), Optional.of(units(total)));
+    assertEquals(units(capacity), DefaultLimit.ofSupply(supply, 6).capacity());
   }
 
   @ParameterizedTest

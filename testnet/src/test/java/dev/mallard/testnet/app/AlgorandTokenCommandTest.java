@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.Wallet;
@@ -102,6 +105,32 @@ final class AlgorandTokenCommandTest {
     assertEquals(
         new TokenMetadata("SILVER token", "SILVER", OptionalInt.of(6)),
         Erc20Metadata.read(bridge.evm.deployed(), bridge.wrappedErc20(asset)));
+  }
+
+  @Test
+  void aNamelessFrozenAssetIsAddedAndStaysListedOnceDestroyed() throws IOException {
+    AlgorandWallet issuer = bridge.algorand.admin;
+    MsgpackMap params =
+        MsgpackMap.EMPTY
+            .with("t", 500L)
+            .with("df", true)
+            .withFixedBytes("m", issuer.address().bytes())
+            .withFixedBytes("r", issuer.address().bytes());
+    Transaction creation =
+        Transaction.ofFields(
+            issuer.signer(), MsgpackMap.EMPTY.with("type", "acfg").with("apar", params));
+    long asset =
+        issuer.execute(bridge.algorand.chain.apps(), List.of(creation)).getFirst().createdAsset();
+
+    assertRefused(1, "token add " + asset, "give --name and --symbol");
+    assertContains(
+        run("token add " + asset + " --name Lead --symbol PB" + admin),
+        "frozen by default",
+        "to 5 PB at once");
+
+    new TestAsset(issuer.algod(), issuer.signer(), asset).destroy();
+    assertContains(run("token list"), "PB: ", "its manager has destroyed it");
+    assertContains(run("token limit PB --from 31461 --none" + admin), "done: remove the limit");
   }
 
   @Test
