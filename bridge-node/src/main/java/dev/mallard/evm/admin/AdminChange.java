@@ -167,7 +167,10 @@ public final class AdminChange implements Change {
     CouncilClient council = found.get();
     Optional<Proposal> proposal = council.find(call, data);
     boolean isPrerequisiteMet = earlier == State.DONE || earlier == State.READY;
-    if (proposal.isPresent() && proposal.get().isReady() && isPrerequisiteMet) {
+    if (proposal.isPresent()
+        && proposal.get().isReady()
+        && isPrerequisiteMet
+        && !deployment.wallet().isReadOnly()) {
       long id = proposal.get().id();
       return withDescription(
           council.planExecution(deployment.wallet(), id), "execute proposal " + id + ": ");

@@ -24,7 +24,6 @@ import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.HeldSet;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -180,17 +179,13 @@ final class AlgorandConnectTest {
     algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 3);
     algorand.register(2);
     Ed25519Key key = new Ed25519Key(Wallet.testKey(3));
-    Path password = Files.writeString(folder.resolve("own.password"), "open sesame");
-    Path keystore =
-        Files.writeString(
-            folder.resolve("own.json"),
-            BridgeKeystore.encrypt(key, password, 1 << 4, new SecureRandom()));
+    String keystore = TokenFixtures.ed25519Keystore(folder, key);
     algorand.send(
         List.of(
             Transaction.pay(algorand.admin.signer(), algorand.admin.address(), 0)
                 .withRekeyTo(AlgorandWallet.signerOf(key).address())));
     String account = "--account=" + algorand.admin.address();
-    String[] onAlgorand = connect(evm.path, algorand.path, keystore.toString(), RATE, account);
+    String[] onAlgorand = connect(evm.path, algorand.path, keystore, RATE, account);
 
     TestCli.runFailing(onAlgorand);
     TestCli.run(connect(RATE));

@@ -6,23 +6,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.Ed25519Key;
 import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -368,6 +376,49 @@ final class TokenCommandTest {
     assertRefused(2, "token limit USDC --none", b.key, "is not a token of this bridge");
     run("token limit " + usdt + " --none", b.key);
     assertLimit(b, wrapped(usdt), a, 0, 0);
+  }
+
+  @Test
+  void anUnreachableChainStopsOnlyWhatDependsOnIt(@TempDir Path temp) throws Exception {
+    Path file = temp.resolve("9.toml");
+    URI unusedPort = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+    new AlgorandChainFile(
+            new RsmId(9),
+            unusedPort,
+            Bytes32.repeat((byte) 1),
+            BridgeApps.of(1, 2, 3),
+            1,
+            ChainListing.NONE)
+        .write(file);
+    String third = " --chain " + file;
+
+    String alone = TestCli.runFailing("token", "list", "--chain=" + a.path, "--chain=" + file);
+    assertContains(alone, "MKR: ", "the list leaves out chain 9", "algod at ");
+    assertFalse(alone.contains("no wrapped token"), alone);
+    assertContains(
+        TokenFixtures.json(1, line("token list" + third)).encode(),
+        wrapped(maker),
+        "\"unreadChains\":[9]");
+
+    String limit = "token limit MKR --none --from 61" + third;
+    assertRefused(1, limit, b.key, "algod at ");
+    assertRefused(1, limit + " --to 9", b.key, "algod at ");
+    assertContains(run(limit + " --to 62", b.key), "done: remove the limit");
+  }
+
+  @Test
+  void aKeyWithoutAnEvmAccountLeavesAReadyProposalToOthers() throws Exception {
+    handOver();
+    String limit = "token limit MKR --none";
+    run(limit, first);
+    run(limit, second);
+    b.advanceTime(Duration.ofDays(1));
+
+    assertRefused(
+        1,
+        limit,
+        TokenFixtures.ed25519Keystore(folder, new Ed25519Key(Wallet.testKey(3))),
+        "any account can repeat this command");
   }
 
   @Test

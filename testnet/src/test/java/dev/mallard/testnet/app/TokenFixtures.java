@@ -8,6 +8,8 @@ import dev.mallard.app.Mallard;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.keys.Ed25519Key;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
@@ -17,6 +19,7 @@ import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -93,5 +96,14 @@ final class TokenFixtures {
     command.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
     assertEquals(exitCode, command.execute(arguments), () -> out + "\n" + err);
     return new JsonObject(out.toString());
+  }
+
+  /** Writes the keystore of a key that has an account only on Algorand, and returns its path. */
+  static String ed25519Keystore(Path folder, Ed25519Key key) throws IOException {
+    Path password = Files.writeString(folder.resolve("own.password"), "open sesame");
+    return Files.writeString(
+            folder.resolve("own.json"),
+            BridgeKeystore.encrypt(key, password, 1 << 4, new SecureRandom()))
+        .toString();
   }
 }

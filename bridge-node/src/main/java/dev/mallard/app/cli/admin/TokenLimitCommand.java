@@ -15,11 +15,14 @@ import dev.mallard.family.token.TokenCatalog;
 import dev.mallard.family.token.TokenCatalog.Entry;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -123,7 +126,13 @@ final class TokenLimitCommand extends BaseCommand {
     require(
         source.isPresent() || !address.equals(Optional.of(BridgeAddress.ZERO)),
         "each chain has a native token: name its chain with --from");
-    try (TokenCatalog catalog = Families.tokenCatalog(files)) {
+    Map<RsmId, IOException> failures = new LinkedHashMap<>();
+    try (TokenCatalog catalog = Families.reachableTokenCatalog(files, failures::put)) {
+      for (var failure : failures.entrySet()) {
+        if (mayInvolve(failure.getKey())) {
+          throw failure.getValue();
+        }
+      }
       return choice.resolve("TOKEN", token, catalog, source.map(ChainDescriptor::id));
     }
   }
@@ -151,6 +160,10 @@ final class TokenLimitCommand extends BaseCommand {
     require(!found.isEmpty(), name + " is not bridged in that direction: see `mallard token list`");
     require(found.size() == 1, name + " is wrapped on several chains: give both --from and --to");
     return found.getFirst();
+  }
+
+  private boolean mayInvolve(RsmId chain) {
+    return from == null || to == null || chain.value() == from || chain.value() == to;
   }
 
   private static boolean isNamed(ChainDescriptor chain, @Nullable Long id) {

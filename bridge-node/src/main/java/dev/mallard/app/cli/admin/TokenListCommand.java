@@ -22,9 +22,12 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -41,7 +44,9 @@ final class TokenListCommand extends BaseCommand {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
 
   record Report(
-      List<Token> tokens, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Slots> slots) {}
+      List<Token> tokens,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Slots> slots,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> unreadChains) {}
 
   @JsonPropertyOrder("origin")
   record Token(
@@ -81,29 +86,47 @@ final class TokenListCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    try (TokenCatalog catalog = Families.tokenCatalog(bridge.descriptors())) {
-      List<Token> tokens = new ArrayList<>();
-      for (Entry entry : catalog.all()) {
-        List<String> warnings = warnings(entry);
-        print(entry, warnings);
-        tokens.add(describe(entry, warnings));
+    Map<RsmId, IOException> failures = new LinkedHashMap<>();
+    try (TokenCatalog catalog =
+        Families.reachableTokenCatalog(bridge.descriptors(), failures::put)) {
+      if (!catalog.views().isEmpty()) {
+        list(catalog, List.copyOf(failures.keySet()));
       }
-      List<Slots> slots = Slots.read(catalog);
-      slots.forEach(one ->
-          json.printText(
-              "Free slots for delayed transfers from "
-                  + one.from()
-                  + " to "
-                  + one.to()
-                  + ": "
-                  + one.free()));
-      json.print(new Report(tokens, slots));
+    }
+    if (!failures.isEmpty()) {
+      throw new IOException(
+          failures.values().stream()
+              .map(IOException::getMessage)
+              .collect(Collectors.joining("; ")));
     }
     return ExitCode.OK;
   }
 
-  private static List<String> warnings(Entry entry) throws IOException {
-    List<String> warnings = new ArrayList<>(entry.warnings());
+  private void list(TokenCatalog catalog, List<RsmId> unread) throws IOException {
+    List<Token> tokens = new ArrayList<>();
+    for (Entry entry : catalog.all()) {
+      List<String> warnings = warnings(entry, unread);
+      print(entry, warnings);
+      tokens.add(describe(entry, warnings));
+    }
+    List<Slots> slots = Slots.read(catalog);
+    slots.forEach(one ->
+        json.printText(
+            "Free slots for delayed transfers from "
+                + one.from()
+                + " to "
+                + one.to()
+                + ": "
+                + one.free()));
+    json.print(new Report(tokens, slots, unread));
+    unread.forEach(
+        chain -> warn("the list leaves out chain " + chain + ", and the tokens that come from it"));
+  }
+
+  private static List<String> warnings(Entry entry, List<RsmId> unread) throws IOException {
+    boolean mayBeWrappedUnseen =
+        !unread.isEmpty() && entry.isRegistered() && entry.wrapped().isEmpty();
+    List<String> warnings = new ArrayList<>(mayBeWrappedUnseen ? List.of() : entry.warnings());
     for (Wrapped wrapped : entry.wrapped()) {
       RsmId remote = wrapped.chain().id();
       if (entry.isRegistered() && !entry.origin().isRegistered(entry.address(), remote)) {
