@@ -134,26 +134,13 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
         .orElse(BigInteger.ZERO);
   }
 
-  /** Units that a holder has sent to the application without a call still count as issued. */
-  @Override
-  public BigInteger wrappedSupply(BridgeAddress token) throws IOException {
-    TokenId wrapped = originOf(token);
-    return reader
-        .token(origin(wrapped))
-        .filter(box -> !wrapped.chain().equals(id()))
-        .map(box -> TokenBox.WRAPPED_TOTAL.subtract(box.required()))
-        .orElse(BigInteger.ZERO);
-  }
-
   @Override
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {
     Optional<RouteBox> route =
         reader.route(origin(originOf(token)), from).filter(box -> box.capacity().signum() != 0);
-    return route.isEmpty() ? Optional.empty() : Optional.of(limitAt(route.get(), now()));
-  }
-
-  private long now() throws IOException {
-    return chain.algod().block(chain.algod().status().lastRound()).timestamp().getEpochSecond();
+    return route.isEmpty()
+        ? Optional.empty()
+        : Optional.of(limitAt(route.get(), chain.time().getEpochSecond()));
   }
 
   /** Returns a route's limit at a block's time in seconds. */

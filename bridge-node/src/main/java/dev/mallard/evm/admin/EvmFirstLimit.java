@@ -53,7 +53,7 @@ final class EvmFirstLimit implements TokenAdmin.FirstLimit {
   }
 
   /**
-   * Returns whether {@code setLimit} was ever called . Throws if the RPC no longer has the log of
+   * Returns whether {@code setLimit} was ever called. Throws if the RPC no longer has the log of
    * the token's registration, because it may then have pruned {@code setLimit} logs as well.
    */
   @Override

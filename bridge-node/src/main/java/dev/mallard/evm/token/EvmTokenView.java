@@ -109,11 +109,6 @@ public record EvmTokenView(DeployedChain chain) implements TokenView {
   }
 
   @Override
-  public BigInteger wrappedSupply(BridgeAddress token) throws IOException {
-    return callView(chain.token(token).totalSupply());
-  }
-
-  @Override
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException {
     return chain.limit(token, number(from));
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Plans the initial rate limits of tokens, one for each direction of transfer. If {@code setLimit}
  * was ever called for a direction, that direction is left unchanged: another call would reset the
  * used capacity, or restore a limit that was removed on purpose. If the user chooses no limit,
- * {@code setLimit} is called with capacity zero, so that later runs see that choice .
+ * {@code setLimit} is called with capacity zero, so that later runs see that choice.
  */
 public final class LimitSetup {
   private static final String REMEDY = "`mallard token limit`";

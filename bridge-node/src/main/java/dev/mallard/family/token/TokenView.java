@@ -53,9 +53,6 @@ public interface TokenView extends AutoCloseable {
   /** Returns the amount of an original token that is booked as escrow for a remote chain. */
   BigInteger escrow(BridgeAddress token, RsmId remote) throws IOException;
 
-  /** Returns the issued amount of a wrapped token. Payouts that still wait are not included. */
-  BigInteger wrappedSupply(BridgeAddress token) throws IOException;
-
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
 

@@ -103,11 +103,6 @@ public final class FakeTokens implements TokenAdmin, TokenView {
   }
 
   @Override
-  public BigInteger wrappedSupply(BridgeAddress token) {
-    return BigInteger.ZERO;
-  }
-
-  @Override
   public Optional<RateLimit> limit(BridgeAddress token, RsmId from) {
     return Optional.ofNullable(limits.get(token))
         .filter(rate -> !rate.isNone())

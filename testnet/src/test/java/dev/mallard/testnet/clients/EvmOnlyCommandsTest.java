@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that commands for EVM chains refuse an Algorand chain before they contact any chain. */
+/** Tests which commands and options accept an Algorand chain. No chain is reachable. */
 final class EvmOnlyCommandsTest {
   private static final String REFUSAL = "\"algorand\", but this command supports only EVM chains";
   private static final String TOKEN = "0x00000000000000000000000000000000000000aa";

@@ -206,7 +206,7 @@ public final class DeployCommand extends BaseCommand {
           listed.suits(family),
           "--token "
               + listed.text()
-              + " is no token of the family "
+              + " is not a token of the family "
               + family.name()
               + ": give an address on an EVM chain, and an asset ID on Algorand");
     }
