@@ -1,9 +1,8 @@
 import type { JSX } from 'preact';
-import { isEvm } from '../client/families.js';
 import type { Deployment, GovernanceNotice } from '../client/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
-import { chainOf, count, nameOf, sentence } from './format.js';
+import { count, nameOf, sentence } from './format.js';
 
 const POLL_MILLIS = 30_000;
 
@@ -70,7 +69,6 @@ function summaryOf(items: Item[]): string {
 function Replacement({ item, deployment }: { item: Item; deployment: Deployment }): JSX.Element {
   const here = nameOf(deployment, item.chain);
   const there = nameOf(deployment, item.remote ?? 0);
-  const hasTokens = [item.chain, item.remote ?? 0].every((id) => isEvm(chainOf(deployment, id)));
   const due = new Date(item.dueMillis ?? 0);
   const date = due.toLocaleString('en-GB', { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' });
   return (
@@ -79,14 +77,10 @@ function Replacement({ item, deployment }: { item: Item; deployment: Deployment 
         The administrator of {here} can replace the validator set of {there}{' '}
         {due.getTime() > Date.now() ? 'from' : 'at any time since'} <time dateTime={item.dueAt}>{date} UTC</time>.
       </strong>
-      {hasTokens ? (
-        <p>
-          A set of its choice could take the locked tokens. Unless you trust that administrator, return your wrapped
-          tokens on both chains to their origin chain now. Rate limits and a backlog can delay that by three weeks.
-        </p>
-      ) : (
-        <p>A set of its choice could forge messages from {there}.</p>
-      )}
+      <p>
+        A set of its choice could take the locked tokens. Unless you trust that administrator, return your wrapped
+        tokens on both chains to their origin chain now. Rate limits and a backlog can delay that by three weeks.
+      </p>
     </div>
   );
 }
