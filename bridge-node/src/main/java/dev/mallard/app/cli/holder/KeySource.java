@@ -18,6 +18,8 @@ import picocli.CommandLine.Option;
 
 /** The options that name the source of a key to import. */
 final class KeySource extends CommandSupport {
+  private static final String QUIT = "q";
+
   @Option(
       names = "--private-key-file",
       paramLabel = "FILE",
@@ -93,7 +95,10 @@ final class KeySource extends CommandSupport {
     }
   }
 
-  /** Reads further lines while words are missing. The rest of a paste would reach the shell. */
+  /**
+   * Reads on while words are missing, also past blank lines, or the rest of a paste would reach the
+   * shell.
+   */
   private static String askMnemonic(Terminal terminal) throws IOException {
     StringBuilder text =
         new StringBuilder(
@@ -105,8 +110,10 @@ final class KeySource extends CommandSupport {
     int words = AlgorandMnemonic.countWords(text.toString());
     while (words < AlgorandMnemonic.WORDS) {
       String line =
-          terminal.askSecret("From word " + (words + 1) + " on (empty: no more): ").orElse("");
-      if (line.isBlank()) {
+          terminal
+              .askSecret("From word " + (words + 1) + " on (" + QUIT + ": no more): ")
+              .orElse(QUIT);
+      if (line.strip().equalsIgnoreCase(QUIT)) {
         break;
       }
       words = AlgorandMnemonic.countWords(text.append('\n').append(line).toString());

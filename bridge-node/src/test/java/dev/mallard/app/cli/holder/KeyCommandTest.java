@@ -224,6 +224,20 @@ final class KeyCommandTest {
   }
 
   @Test
+  void blankLinesDoNotEndAPastedMnemonic() {
+    key(
+        "import ./a.json --mnemonic",
+        (WORDS.replace(" ", ",, ,") + ",sesame,sesame").split(",", -1));
+    key("import ./b.json --keystore ./a.json", "sesame");
+    assertEquals(ACCOUNT, algorandAccount(key("show ./b.json --json")));
+  }
+
+  @Test
+  void anIncompleteMnemonicEndsOnRequest() {
+    assertRefused(key("import ./a.json --mnemonic", "zoo zoo", "q", "zoo"), "2 words, not 25");
+  }
+
+  @Test
   void anInvalidMnemonicIsExplainedAndWritesNothing() throws IOException {
     Map.of(
             "",
