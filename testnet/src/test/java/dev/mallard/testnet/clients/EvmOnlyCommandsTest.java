@@ -12,6 +12,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes32;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which commands and options accept an Algorand chain. No chain is reachable. */
@@ -117,6 +119,26 @@ final class EvmOnlyCommandsTest {
         2,
         "transfer --to 9 --recipient " + TOKEN + cli.keyOptions(0),
         "not a valid address on chain 9");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', ''",
+    "--from 92, ''",
+    "--to 91, ''",
+    "--from 9, ' on chain 91'",
+    "--to 9, ' on chain 9'"
+  })
+  void transferStaysWithinAFamilyByDefault(String options, String place) throws IOException {
+    Files.delete(temp.resolve("1.toml"));
+    writeEvmChain(91);
+    writeEvmChain(92);
+    FolderCli cli = new FolderCli(temp);
+    // The error names the destination only if the families differ.
+    cli.expect(
+        2,
+        ("transfer --recipient x " + options).strip() + cli.keyOptions(0),
+        "not a valid address" + place + ":");
   }
 
   private void writeEvmChain(long id) throws IOException {

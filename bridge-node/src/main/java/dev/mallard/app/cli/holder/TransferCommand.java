@@ -116,13 +116,15 @@ public final class TransferCommand extends BaseCommand {
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "Chain id to send from (default: the first chain).")
+      description =
+          "Chain id to send from (default: the first chain; a pair of one family is preferred).")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "CHAIN",
-      description = "Chain id to send to (default: the first other chain).")
+      description =
+          "Chain id to send to (default: the first other chain, of the same family if there is one).")
   private @Nullable Long to;
 
   @Option(
@@ -335,13 +337,9 @@ public final class TransferCommand extends BaseCommand {
    */
   private List<ChainDescriptor> sourceAndDestination(List<ChainDescriptor> chains) {
     ChainDescriptor source =
-        from != null
-            ? choice.chain("--from", from, chains)
-            : chains.stream().filter(chain -> !hasId(chain, to)).findFirst().orElseThrow();
+        from != null ? choice.chain("--from", from, chains) : defaultSource(chains);
     ChainDescriptor destination =
-        to != null
-            ? choice.chain("--to", to, chains)
-            : chains.stream().filter(chain -> !chain.equals(source)).findFirst().orElseThrow();
+        to != null ? choice.chain("--to", to, chains) : defaultPeer(source, chains);
     require(!source.equals(destination), "--from and --to name the same chain: name two");
     for (ChainDescriptor chain : List.of(source, destination)) {
       require(
@@ -353,8 +351,26 @@ public final class TransferCommand extends BaseCommand {
     return List.of(source, destination);
   }
 
-  private static boolean hasId(ChainDescriptor chain, @Nullable Long id) {
-    return id != null && chain.id().value() == id;
+  private ChainDescriptor defaultSource(List<ChainDescriptor> chains) {
+    if (to != null) {
+      return defaultPeer(choice.chain("--to", to, chains), chains);
+    }
+    return chains.stream()
+        .filter(chain -> defaultPeer(chain, chains).family().equals(chain.family()))
+        .findFirst()
+        .orElse(chains.getFirst());
+  }
+
+  /**
+   * Prefers the chain's own family, so that adding another family's chain file redirects no
+   * transfer.
+   */
+  private static ChainDescriptor defaultPeer(ChainDescriptor chain, List<ChainDescriptor> chains) {
+    List<ChainDescriptor> others = chains.stream().filter(other -> !other.equals(chain)).toList();
+    return others.stream()
+        .filter(other -> other.family().equals(chain.family()))
+        .findFirst()
+        .orElse(others.getFirst());
   }
 
   /** Returns the address of the selected token on the source chain. */
