@@ -1,6 +1,7 @@
 package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.token.Origin;
@@ -25,6 +26,11 @@ import java.util.Optional;
 
 /** Reads an Algorand network's terms for transfers from the applications' boxes. */
 record AlgorandTransferTerms(String family, ChainAccess access) implements TransferTerms {
+  @Override
+  public String write(BridgeAddress token) {
+    return token.equals(BridgeAddress.ZERO) ? "ALGO" : new AlgorandNotation().address(token);
+  }
+
   @Override
   public boolean supportsCalls() {
     return false;

@@ -52,7 +52,7 @@ public final class TransferQuote {
           new Warning(
               "unknown-token",
               "Token "
-                  + request.token().toHex()
+                  + source.write(request.token())
                   + " cannot be bridged to chain "
                   + request.to()
                   + ".",

@@ -10,6 +10,11 @@ public interface TransferTerms {
   /** Returns the name of the chain's family. */
   String family();
 
+  /** Returns a token of this chain as users write it. */
+  default String write(BridgeAddress token) {
+    return token.toHex();
+  }
+
   /** Returns whether a transfer from or to this chain can call its recipient. */
   boolean supportsCalls();
 

@@ -127,6 +127,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     TestAsset asset = TestAsset.create(algod.client(), algod.newAccount(10_000_000), "USD");
     asUser(2, "token opt-in " + asset.id(), "is not a token of this bridge");
     refused(OUT + "--token " + asset.id(), "unknown-token");
+    asUser(1, OUT + "--token " + asset.id(), "Token " + asset.id() + " cannot be bridged");
     tokens.register(asset.id(), "USD");
     asUser(0, "token opt-in USD", "done: opt in");
     assertFalse(
