@@ -6,6 +6,7 @@ import dev.mallard.family.audit.TokenEntry.Amount;
 import dev.mallard.family.audit.TokenEntry.Answer;
 import dev.mallard.family.audit.TokenEntry.Cancellation;
 import dev.mallard.family.audit.TokenEntry.Transfer;
+import dev.mallard.family.claim.LoggedEntry;
 import dev.mallard.guide.AnswerPayload;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -25,9 +26,6 @@ import org.apache.tuweni.bytes.Bytes;
  * entry, or if the {@linkplain SentLog#gap log has a gap}.
  */
 final class TokenEntries {
-  /** The first payload byte of a cancellation, as defined in SystemPayload.sol. */
-  private static final int CANCELLATION = 6;
-
   private final Snapshot source;
   private final Snapshot destination;
   private final SentLog log;
@@ -107,9 +105,8 @@ final class TokenEntries {
             .ifPresent(
                 amount -> add(new Transfer(index, hash, sender.refundId(index, payload), amount)));
       }
-    } else if (payload.get(0) == CANCELLATION) {
-      add(new Cancellation(index, hash, Hash32.of(payload.toArrayUnsafe(), 1)));
     } else {
+      LoggedEntry.cancelledBy(entry).ifPresent(cause -> add(new Cancellation(index, hash, cause)));
       AnswerPayload.of(entry).ifPresent(answer -> addAnswer(entry, hash, answer));
     }
   }

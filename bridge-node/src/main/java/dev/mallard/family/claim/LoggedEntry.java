@@ -11,7 +11,9 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** An entry of a stream, with the accumulator after it. */
 public record LoggedEntry(StreamId stream, OutboxEntry entry, Hash32 acc) {
+  /** The first payload byte of a cancellation, as defined in SystemPayload.sol. */
   private static final int CANCELLATION = 6;
+
   private static final int ANSWER_HEAD_BYTES = 32;
 
   public long index() {
@@ -28,6 +30,11 @@ public record LoggedEntry(StreamId stream, OutboxEntry entry, Hash32 acc) {
 
   /** Returns the hash of the entry that this one cancels, if it is a cancellation. */
   public Optional<Hash32> cancelled() {
+    return cancelledBy(entry);
+  }
+
+  /** Returns {@link #cancelled} for an entry whose accumulator is unknown. */
+  public static Optional<Hash32> cancelledBy(OutboxEntry entry) {
     Bytes payload = entry.payload();
     return entry.has(OutboxEntry.SYSTEM)
             && payload.size() == 1 + Hash32.HASH_BYTES
