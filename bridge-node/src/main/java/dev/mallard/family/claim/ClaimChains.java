@@ -36,10 +36,14 @@ public final class ClaimChains implements AutoCloseable {
     return chain;
   }
 
-  /** Returns a transfer with its recipient, and fails if the ID names none. */
+  /**
+   * Returns a transfer. Fails if the ID names none, or if an arrival waits whose recipient cannot
+   * be confirmed.
+   */
   public SentTransfer transfer(MessageId id) throws IOException {
     SentTransfer transfer = findTransfer(id).orElseThrow(() -> noTransfer(id));
-    if (transfer.recipient().isEmpty()) {
+    if (transfer.recipient().isEmpty()
+        && !get(id.stream().destination()).payouts().of(id, () -> transfer).isEmpty()) {
       throw new IOException(
           ("the recipient of " + id + " cannot be confirmed, so name its payout on chain ")
               + (id.stream().destination() + " as `mallard release --list` does"));

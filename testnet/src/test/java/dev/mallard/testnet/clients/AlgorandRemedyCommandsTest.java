@@ -175,6 +175,9 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
         () -> cli.expect(0, "claim " + toEvm + asHolder, "may be forged"));
     cli.expect(1, "release " + toEvm + asHolder, "cannot be confirmed");
     cli.expect(0, "release --list", "Payout " + toAlgorand, "Payout 1 on chain 31337");
+
+    tokens.cancelLastOnEvm();
+    cli.expect(1, "release " + toEvm + asHolder, "No payout is waiting");
   }
 
   /**
