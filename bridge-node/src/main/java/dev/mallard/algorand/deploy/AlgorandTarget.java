@@ -4,6 +4,7 @@ import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.token.AlgorandTokenAdmin;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -69,7 +70,10 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     List<String> notes = describeEarlierRuns(created);
     notes.add(
         "Note: with this window, connecting a chain locks at least another "
-            + algo(Deposits.STREAM + Deposits.source(settings.pagesMin()))
+            + algo(
+                Deposits.STREAM
+                    + Deposits.source(settings.pagesMin())
+                    + AlgorandTokenAdmin.FIRST_SLOTS_DEPOSIT)
             + ".");
     URI published = request.listing().publicRpc().orElse(Urls.withoutSecrets(request.rpc()));
     request.describePrivateRpc(request.rpc(), published).ifPresent(notes::add);

@@ -38,6 +38,9 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
     implements TokenAdmin {
   private static final long FIRST_SLOTS = 32;
 
+  /** The microALGO that a new connection locks for its slots. */
+  public static final long FIRST_SLOTS_DEPOSIT = FIRST_SLOTS * TokenClient.RECORD_DEPOSIT;
+
   /** The EVM TokenBridge's {@code ARRIVAL_GAS}. A sender can add to it. */
   private static final long ARRIVAL_GAS = 150_000;
 

@@ -214,7 +214,7 @@ public final class TransactionOptions extends CommandSupport {
     Plan.Estimate estimate = plan.estimate();
     String label = estimate.currency().label();
     String cost = estimate.currency().rounded(estimate.cost());
-    String balance = estimate.currency().rounded(estimate.balance());
+    String balance = estimate.currency().brief(estimate.balance());
     out.println("On chain " + estimate.chain() + ", account " + estimate.payer() + " will");
     plan.descriptions().forEach(step -> out.println("  - " + step));
     out.println("  for about " + cost + " " + label + "; it has " + balance + ".");

@@ -41,23 +41,27 @@ final class AlgorandOptionsTest {
   private static final String ACCOUNT = Address.ofApplication(1_000).toString();
   private static final String EVM_ACCOUNT = "0x" + "11".repeat(20);
   private static final String TOKEN = "sesame";
-  private static final String STATE =
-      """
-      {"genesis-id": "stub-v1", "genesis-hash": "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=",
-       "min-fee": 1000, "fee": 0, "last-round": 5000, "last-version": "v42", "catchup-time": 0,
-       "time-since-last-round": 0, "round": 5000, "amount": 0, "min-balance": 100000,
-       "blockHash": "A", "build": {"major": 5, "minor": 0, "build_number": 0}}
-      """;
 
   @TempDir private Path folder;
   @AutoClose private StubHttpServer algod;
   private volatile String simulationFailure = "overspend";
+  private volatile long balance;
 
   @BeforeEach
   void start() throws IOException {
     algod = StubHttpServer.start("/", this::handle);
     Files.writeString(folder.resolve("token"), TOKEN);
     TestCli.account(folder, "key", 0);
+  }
+
+  private String state() {
+    return """
+    {"genesis-id": "stub-v1", "genesis-hash": "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=",
+     "min-fee": 1000, "fee": 0, "last-round": 5000, "last-version": "v42", "catchup-time": 0,
+     "time-since-last-round": 0, "round": 5000, "amount": %d, "min-balance": 100000,
+     "blockHash": "A", "build": {"major": 5, "minor": 0, "build_number": 0}}
+    """
+        .formatted(balance);
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -82,7 +86,7 @@ final class AlgorandOptionsTest {
         || (path.endsWith("/hash") && Long.parseLong(path.split("/", -1)[3]) <= 4_000)) {
       respond(exchange, 404, "Not Found");
     } else {
-      respond(exchange, 200, STATE);
+      respond(exchange, 200, state());
     }
   }
 
@@ -189,6 +193,19 @@ final class AlgorandOptionsTest {
         folder.resolve("b.toml").toString(),
         "--admit=" + EVM_ACCOUNT,
         "--leave-out=" + EVM_ACCOUNT);
+  }
+
+  @Test
+  void aPlanDoesNotRoundTheBalanceUpToItsCost() {
+    balance = 4_430_100;
+    assertContains(
+        TestCli.runFailing(deploy("--chain-id 7")), "it has 4.3301.", "has 4.3301 ALGO and needs");
+  }
+
+  @Test
+  void theCostOfConnectingIncludesTheSlots() {
+    // The streams lock 6.219 ALGO, and 32 slots 2.6016.
+    assertContains(TestCli.runFailing(deploy("--chain-id 7")), "at least another 8.8206 ALGO");
   }
 
   @Test

@@ -11,24 +11,14 @@ import java.math.RoundingMode;
  * Formats amounts of a native token, without its label. A token with few decimals is never rounded.
  */
 final class AmountText {
-  private static final int EXACT_DECIMALS_MAX = 6;
   private static final MathContext PRECISION = new MathContext(6, RoundingMode.DOWN);
 
   private AmountText() {}
 
-  static boolean isExact(Currency currency) {
-    return currency.decimals() <= EXACT_DECIMALS_MAX;
-  }
-
-  /** Formats an amount exactly, or rounded up to three significant digits. */
-  static String brief(Currency currency, BigInteger units) {
-    return isExact(currency) ? Amounts.format(units, currency.decimals()) : currency.rounded(units);
-  }
-
   /** Formats an amount exactly, or rounded down to six significant digits. */
   static String detailed(Currency currency, BigInteger units) {
     BigInteger shown =
-        isExact(currency) ? units : new BigDecimal(units).round(PRECISION).toBigInteger();
+        currency.hasFewDecimals() ? units : new BigDecimal(units).round(PRECISION).toBigInteger();
     return Amounts.format(shown, currency.decimals());
   }
 }

@@ -34,7 +34,7 @@ final class StakeLimitsText {
   }
 
   static boolean isInWei(EpochOutlook outlook) {
-    return !AmountText.isExact(outlook.traits().currency())
+    return !outlook.traits().currency().hasFewDecimals()
         && outlook.members().stream()
             .allMatch(
                 member -> member.stake().max(member.bonded()).compareTo(WEI_DISPLAY_THRESHOLD) < 0);

@@ -167,9 +167,9 @@ public final class ValidatorCommand extends CommandGroup {
     if (given.compareTo(minimum) < 0) {
       throw new IOException(
           "--bond "
-              + AmountText.brief(context.family().currency(), given)
+              + context.family().currency().brief(given)
               + " is below the registry's minimum bond, "
-              + AmountText.brief(context.family().currency(), minimum));
+              + context.family().currency().brief(minimum));
     }
     return given;
   }
@@ -409,10 +409,7 @@ public final class ValidatorCommand extends CommandGroup {
     println(
         "Its deliveries are paid by its account"
             + (account.equals(context.subject().toHex()) ? "" : " " + account)
-            + (", which has "
-                + AmountText.brief(currency, balance.amount())
-                + " "
-                + currency.label())
+            + (", which has " + currency.brief(balance.amount()) + " " + currency.label())
             + (balance.lacksFunds() ? ": send it some, or run this again with --fund 1." : "."));
     println("Next: mallard check --live, until only peer checks fail; then mallard run");
   }

@@ -128,7 +128,7 @@ final class ValidatorText {
   }
 
   private String amount(BigInteger units) {
-    return isInWei ? units.toString() : AmountText.brief(currency, units);
+    return isInWei ? units.toString() : currency.brief(units);
   }
 
   private String nextEpochState(Member member) {
