@@ -24,10 +24,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509KeyManager;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.cert.jcajce.JcaX500NameUtil;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
@@ -76,18 +81,28 @@ final class EtcdAccess {
   }
 
   /**
-   * Returns the authentication request, or empty if the URL has no user. Each call reads the
-   * password file again.
+   * Returns the authentication request. Returns empty if the URL has no user, or only the name of
+   * its certificate's user without a password. Each call reads the password file again.
    */
   Optional<AuthenticateRequest> login() throws IOException {
     String[] parts = userInfo.split(":", 2);
     Path file = files.get("password-file");
     String password =
         file != null ? TextFile.read(file).strip() : parts.length == 2 ? parts[1] : "";
-    return userInfo.isEmpty()
+    return userInfo.isEmpty() || (password.isEmpty() && isCertificateOf(parts[0]))
         ? Optional.empty()
         : Optional.of(
             AuthenticateRequest.newBuilder().setName(parts[0]).setPassword(password).build());
+  }
+
+  private boolean isCertificateOf(String user) throws IOException {
+    if (!files.containsKey("cert")) {
+      return false;
+    }
+    X509KeyManager keys = (X509KeyManager) tls().keys().getKeyManagers()[0];
+    X500Name subject = JcaX500NameUtil.getSubject(keys.getCertificateChain("client")[0]);
+    return Stream.of(subject.getRDNs(BCStyle.CN))
+        .anyMatch(name -> name.getFirst().getValue().toString().equals(user));
   }
 
   /** The authorities that the client trusts, and the certificate that it presents. */

@@ -6,11 +6,12 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.mallard.chain.generated.etcd.AlarmRequest;
 import dev.mallard.chain.generated.etcd.AlarmType;
-import dev.mallard.chain.generated.etcd.AuthenticateRequest;
 import dev.mallard.chain.generated.etcd.CompactionRequest;
 import dev.mallard.chain.generated.etcd.DefragmentRequest;
+import dev.mallard.chain.generated.etcd.DeleteRangeRequest;
 import dev.mallard.chain.generated.etcd.LeaseGrantRequest;
 import dev.mallard.chain.generated.etcd.LeaseKeepAliveRequest;
+import dev.mallard.chain.generated.etcd.LeaseRevokeRequest;
 import dev.mallard.chain.generated.etcd.LeaseTimeToLiveRequest;
 import dev.mallard.chain.generated.etcd.RangeRequest;
 import dev.mallard.chain.generated.etcd.RangeResponse;
@@ -54,17 +55,9 @@ public final class EtcdClient implements AutoCloseable {
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration MAINTENANCE_TIMEOUT = Duration.ofMinutes(10);
-  private static final List<String> LOGIN_REQUIRED_ERRORS =
-      List.of(
-          "user name is empty",
-          "invalid auth token",
-          "revision of auth store is old",
-          "revision in header is old");
 
-  private final EtcdAccess access;
   private final GrpcChannel channel;
   private final StatusReader status;
-  private volatile String token = "";
 
   /**
    * Creates a client without connecting.
@@ -73,7 +66,7 @@ public final class EtcdClient implements AutoCloseable {
    * @throws IOException if a file that the URL names is unusable
    */
   public EtcdClient(URI member) throws IOException {
-    this.access = new EtcdAccess(member);
+    EtcdAccess access = new EtcdAccess(member);
     this.channel = new GrpcChannel(member, access);
     this.status = new StatusReader(channel, access);
   }
@@ -117,9 +110,31 @@ public final class EtcdClient implements AutoCloseable {
    * Reads the first {@code keysMax} keys of a range, or fewer if the response would be too large.
    */
   public Reading range(KeyRange keys, int keysMax, long revision) throws IOException {
+    return range(keys, keysMax, revision, false);
+  }
+
+  /**
+   * Reads like {@link #range}. A fixed revision that this member has needs no round trip to the
+   * leader.
+   */
+  Reading page(KeyRange keys, int keysMax, long revision) throws IOException {
+    try {
+      return range(keys, keysMax, revision, revision != NOW);
+    } catch (EtcdException e) {
+      if (!e.says("future revision")) {
+        throw e;
+      }
+      return range(keys, keysMax, revision);
+    }
+  }
+
+  private Reading range(KeyRange keys, int keysMax, long revision, boolean isLocal)
+      throws IOException {
     try {
       RangeResponse response =
-          call(EtcdMethod.RANGE, request(keys, revision).setLimit(keysMax).build());
+          call(
+              EtcdMethod.RANGE,
+              request(keys, revision).setLimit(keysMax).setSerializable(isLocal).build());
       return reading(response.getHeader(), List.of(response));
     } catch (EtcdException e) {
       if (!e.says(EtcdException.TOO_LONG)) {
@@ -129,7 +144,7 @@ public final class EtcdClient implements AutoCloseable {
         throw new IOException(
             "the first value at or after key " + keys.from().cut(200) + " exceeds 6 MiB", e);
       }
-      return range(keys, (keysMax + 3) / 4, revision);
+      return range(keys, (keysMax + 3) / 4, revision, isLocal);
     }
   }
 
@@ -195,7 +210,7 @@ public final class EtcdClient implements AutoCloseable {
    * responses, because etcd takes minutes to fragment the events of a large deletion.
    */
   public EtcdWatch watch(KeyRange keys, long revision) throws IOException {
-    get(Key.EMPTY.next()); // This read authenticates the client if necessary.
+    get(Key.EMPTY.next()); // This read replaces an expired token.
     WatchRequest request =
         WatchRequest.newBuilder()
             .setCreateRequest(
@@ -205,7 +220,41 @@ public final class EtcdClient implements AutoCloseable {
                     .setStartRevision(revision))
             .build();
     return new EtcdWatch(
-        channel.stream(EtcdMethod.WATCH.name(), request.toByteArray(), token, RESPONSE_TIMEOUT));
+        channel.stream(EtcdMethod.WATCH.name(), request.toByteArray(), RESPONSE_TIMEOUT));
+  }
+
+  /**
+   * Deletes a key, and returns whether it existed. Unlike a transaction, this works on a full
+   * cluster.
+   */
+  public boolean delete(Key key) throws IOException {
+    return call(
+                EtcdMethod.DELETE_RANGE,
+                DeleteRangeRequest.newBuilder().setKey(key.toWire()).build())
+            .getDeleted()
+        > 0;
+  }
+
+  /** Revokes a lease that has no keys. Returns false if it has some. */
+  public boolean revokeIfUnused(long lease) throws IOException {
+    try {
+      if (call(
+                  EtcdMethod.LEASE_TIME_TO_LIVE,
+                  LeaseTimeToLiveRequest.newBuilder().setId(lease).setKeys(true).build())
+              .getKeysCount()
+          > 0) {
+        return false;
+      }
+      call(EtcdMethod.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setId(lease).build());
+    } catch (EtcdException e) {
+      if (e.says(EtcdException.TOO_LONG)) {
+        return false;
+      }
+      if (!e.says("lease not found")) {
+        throw e;
+      }
+    }
+    return true;
   }
 
   /** Grants a lease and returns its id. If {@code id} is 0, etcd chooses the id. */
@@ -296,30 +345,12 @@ public final class EtcdClient implements AutoCloseable {
   @Deprecated
   public ProtoMessage call(String method, ProtoWriter request) throws IOException {
     return new ProtoMessage(
-        Bytes.wrap(exchange(method, request.toBytes().toArrayUnsafe(), RESPONSE_TIMEOUT)));
+        Bytes.wrap(channel.call(method, request.toBytes().toArrayUnsafe(), RESPONSE_TIMEOUT)));
   }
 
   private <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request, Duration timeout)
       throws IOException {
-    return parse(method, exchange(method.name(), request.toByteArray(), timeout));
-  }
-
-  private byte[] exchange(String method, byte[] request, Duration timeout) throws IOException {
-    try {
-      return channel.call(method, request, token, timeout);
-    } catch (EtcdException refused) {
-      if (LOGIN_REQUIRED_ERRORS.stream().noneMatch(refused::says)) {
-        throw refused;
-      }
-      token = logIn(access.login().orElseThrow(() -> refused));
-      return channel.call(method, request, token, timeout);
-    }
-  }
-
-  private String logIn(AuthenticateRequest user) throws IOException {
-    byte[] response =
-        channel.call(EtcdMethod.AUTHENTICATE.name(), user.toByteArray(), "", RESPONSE_TIMEOUT);
-    return parse(EtcdMethod.AUTHENTICATE, response).getToken();
+    return parse(method, channel.call(method.name(), request.toByteArray(), timeout));
   }
 
   /**

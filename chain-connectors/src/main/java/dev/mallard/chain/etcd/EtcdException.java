@@ -50,6 +50,11 @@ public final class EtcdException extends IOException {
     return says(COMPACTED);
   }
 
+  /** Returns whether the cluster has reached its quota. */
+  public boolean isOutOfSpace() {
+    return says("database space exceeded");
+  }
+
   /**
    * Returns whether the error message contains the given text. etcd's own clients also identify
    * errors by their message.

@@ -20,10 +20,14 @@ import dev.mallard.chain.generated.etcd.CompactionRequest;
 import dev.mallard.chain.generated.etcd.CompactionResponse;
 import dev.mallard.chain.generated.etcd.DefragmentRequest;
 import dev.mallard.chain.generated.etcd.DefragmentResponse;
+import dev.mallard.chain.generated.etcd.DeleteRangeRequest;
+import dev.mallard.chain.generated.etcd.DeleteRangeResponse;
 import dev.mallard.chain.generated.etcd.LeaseGrantRequest;
 import dev.mallard.chain.generated.etcd.LeaseGrantResponse;
 import dev.mallard.chain.generated.etcd.LeaseKeepAliveRequest;
 import dev.mallard.chain.generated.etcd.LeaseKeepAliveResponse;
+import dev.mallard.chain.generated.etcd.LeaseRevokeRequest;
+import dev.mallard.chain.generated.etcd.LeaseRevokeResponse;
 import dev.mallard.chain.generated.etcd.LeaseTimeToLiveRequest;
 import dev.mallard.chain.generated.etcd.LeaseTimeToLiveResponse;
 import dev.mallard.chain.generated.etcd.MemberAddRequest;
@@ -92,6 +96,8 @@ public record EtcdMethod<Q extends MessageLite, A>(String name, Parser<A> answer
 
   static final EtcdMethod<RangeRequest, RangeResponse> RANGE =
       new EtcdMethod<>("KV/Range", RangeResponse.parser());
+  static final EtcdMethod<DeleteRangeRequest, DeleteRangeResponse> DELETE_RANGE =
+      new EtcdMethod<>("KV/DeleteRange", DeleteRangeResponse.parser());
   static final EtcdMethod<TxnRequest, TxnResponse> TXN =
       new EtcdMethod<>("KV/Txn", TxnResponse.parser());
   static final EtcdMethod<CompactionRequest, CompactionResponse> COMPACT =
@@ -100,6 +106,8 @@ public record EtcdMethod<Q extends MessageLite, A>(String name, Parser<A> answer
       new EtcdMethod<>("Watch/Watch", WatchResponse.parser());
   static final EtcdMethod<LeaseGrantRequest, LeaseGrantResponse> LEASE_GRANT =
       new EtcdMethod<>("Lease/LeaseGrant", LeaseGrantResponse.parser());
+  static final EtcdMethod<LeaseRevokeRequest, LeaseRevokeResponse> LEASE_REVOKE =
+      new EtcdMethod<>("Lease/LeaseRevoke", LeaseRevokeResponse.parser());
   static final EtcdMethod<LeaseKeepAliveRequest, LeaseKeepAliveResponse> LEASE_KEEP_ALIVE =
       new EtcdMethod<>("Lease/LeaseKeepAlive", LeaseKeepAliveResponse.parser());
   static final EtcdMethod<LeaseTimeToLiveRequest, LeaseTimeToLiveResponse> LEASE_TIME_TO_LIVE =

@@ -1,6 +1,9 @@
 package dev.mallard.chain.etcd;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An etcd member's version, storage usage and alarms.
@@ -22,5 +25,25 @@ public record EtcdStatus(
     List<String> alarms) {
   public EtcdStatus {
     alarms = List.copyOf(alarms);
+  }
+
+  /** Returns a warning if this release's watches can omit a deletion at the compaction revision. */
+  public Optional<String> versionWarning() {
+    Matcher parts = Pattern.compile("3\\.([45])\\.(\\d{1,4})").matcher(version);
+    if (!parts.lookingAt()) {
+      return Optional.empty();
+    }
+    int fixed = parts.group(1).equals("4") ? 36 : 18;
+    return Integer.parseInt(parts.group(2)) >= fixed
+        ? Optional.empty()
+        : Optional.of(
+            "etcd "
+                + parts.group()
+                + " can omit a deletion from a watch during a compaction, and the other side then keeps"
+                + " the key: upgrade to 3."
+                + parts.group(1)
+                + "."
+                + fixed
+                + " or later");
   }
 }

@@ -27,6 +27,7 @@ final class GrpcChannel implements AutoCloseable {
   private final URI member;
   private final String origin;
   private final EtcdAccess access;
+  private final EtcdLogin login;
   private final boolean isSecure;
   private final ReentrantLock connectLock = new ReentrantLock();
   private final AtomicLong connectionsMade = new AtomicLong();
@@ -41,6 +42,7 @@ final class GrpcChannel implements AutoCloseable {
     this.member = member;
     this.origin = HttpEndpoint.name(member.resolve("/"));
     this.access = access;
+    this.login = new EtcdLogin(access);
     this.isSecure = "https".equals(member.getScheme());
     if (isSecure) {
       access.tls(); // This call fails early if the TLS files are unusable.
@@ -56,13 +58,19 @@ final class GrpcChannel implements AutoCloseable {
     return connectionsMade.get();
   }
 
-  /**
-   * Calls a unary method and returns its response.
-   *
-   * @param token the authentication token, or an empty string if there is none
-   */
-  byte[] call(String method, byte[] request, String token, Duration timeout) throws IOException {
-    return acquireConnection().call(method, request, token, timeout);
+  /** Calls a unary method and returns its response. If etcd rejects the token, logs in again. */
+  byte[] call(String method, byte[] request, Duration timeout) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      GrpcConnection connection = acquireConnection();
+      String token = tokenFor(connection);
+      try {
+        return connection.call(method, request, token, timeout);
+      } catch (EtcdException refusal) {
+        if (!login.discardAfter(token, refusal) || attempt > 1) {
+          throw refusal;
+        }
+      }
+    }
   }
 
   /**
@@ -70,9 +78,18 @@ final class GrpcChannel implements AutoCloseable {
    *
    * @param timeout the maximum wait for the response stream to begin
    */
-  GrpcStream stream(String method, byte[] request, String token, Duration timeout)
-      throws IOException {
-    return acquireConnection().stream(method, request, token, timeout);
+  GrpcStream stream(String method, byte[] request, Duration timeout) throws IOException {
+    GrpcConnection connection = acquireConnection();
+    return connection.stream(method, request, tokenFor(connection), timeout);
+  }
+
+  private String tokenFor(GrpcConnection connection) throws IOException {
+    try {
+      return login.token(connection);
+    } catch (IOException | RuntimeException e) {
+      connection.release();
+      throw e;
+    }
   }
 
   private GrpcConnection acquireConnection() throws IOException {

@@ -166,7 +166,13 @@ final class GrpcConnection {
     return !isRetired;
   }
 
-  private synchronized void release() {
+  /** Counts a further call on a connection that the caller has acquired. */
+  synchronized void retain() {
+    activeCalls++;
+  }
+
+  /** Ends a counted call. Only a caller that does not make its call must do this itself. */
+  synchronized void release() {
     if (--activeCalls == 0 && isRetired) {
       close();
     }

@@ -11,15 +11,13 @@ import java.util.Optional;
  * thread-safe.
  */
 public final class KeyCursor {
-  private static final int PAGE_KEYS_MIN = 16;
+
   private static final int PAGE_KEYS_MAX = 2_048;
-  private static final long PAGE_BYTES = 1 << 20;
 
   private final RangePager pager;
   private final Deque<KeyRange> ranges;
   private final long revision;
   private final Deque<KeyValue> page = new ArrayDeque<>();
-  private int pageKeys = PAGE_KEYS_MIN;
 
   /**
    * Creates a cursor without sending any request.
@@ -38,18 +36,12 @@ public final class KeyCursor {
   public Optional<KeyValue> peek() throws IOException {
     while (page.isEmpty() && !ranges.isEmpty()) {
       KeyRange rest = ranges.getFirst();
-      EtcdClient.Reading read = pager.read(rest, pageKeys, revision);
+      EtcdClient.Reading read = pager.read(rest, PAGE_KEYS_MAX, revision);
       page.addAll(read.found().values());
       ranges.removeFirst();
       if (!read.isAll() && read.found().lastKey().next().isBefore(rest.to())) {
         ranges.addFirst(new KeyRange(read.found().lastKey().next(), rest.to()));
       }
-      long bytes = page.stream().mapToLong(pair -> pair.key().size() + pair.value().size()).sum();
-      pageKeys =
-          Math.clamp(
-              PAGE_BYTES * page.size() / (bytes + 1),
-              PAGE_KEYS_MIN,
-              Math.min(8 * pageKeys, PAGE_KEYS_MAX));
     }
     return Optional.ofNullable(page.peekFirst());
   }

@@ -2,6 +2,8 @@ package dev.mallard.chain.etcd;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -9,19 +11,25 @@ import org.apache.tuweni.bytes.Bytes;
  * count them, regardless of the request's limit. So each request covers only a window: a sub-range
  * whose width is estimated from the distance between the previous page's first and last keys. The
  * window is widened while it holds few keys. Not thread-safe.
+ *
+ * <p>etcd loads all values of a response before it sends any, and a request can limit only their
+ * number. Large values may follow small ones, so a page is read in several small requests.
  */
 public final class RangePager {
+  /** With values of 1.5 MiB, etcd loads about 50 MiB for a request of this many keys. */
+  static final int REQUEST_KEYS_MAX = 32;
+
+  /** A page ends once it has this size. */
+  private static final long PAGE_BYTES = 1 << 20;
+
+  /** A window is read to its end, without a new estimate, if it has at most this many keys left. */
+  private static final int WINDOW_KEYS_MAX = 512;
+
   /**
    * The number of leading bytes of a key that are interpreted as a number, in order to compute the
    * distance between two keys.
    */
   private static final int PRECISION_BYTES = 512;
-
-  /**
-   * If the remaining keys fill at most this many pages, a request covers the whole rest of the
-   * range instead of a narrow sub-range.
-   */
-  private static final int UNBOUNDED_PAGES = 8;
 
   /**
    * After this many empty responses in a row, the requested key range is widened by a factor of 256
@@ -32,6 +40,8 @@ public final class RangePager {
   private final Source source;
   private KeyRange lastRange = KeyRange.below(Key.EMPTY);
   private BigInteger width = BigInteger.ONE;
+  private Key keptWindowEnd = Key.EMPTY;
+  private int requestKeys = 4;
 
   /** The estimated number of keys in the range that have not been read yet. */
   private long remaining;
@@ -42,7 +52,7 @@ public final class RangePager {
   }
 
   public RangePager(EtcdClient etcd) {
-    this(etcd::range);
+    this(etcd::page);
   }
 
   RangePager(Source source) {
@@ -59,22 +69,63 @@ public final class RangePager {
       remaining = 0;
     }
     lastRange = rest;
+    keptWindowEnd = Key.EMPTY;
+    NavigableMap<Key, KeyValue> page = new TreeMap<>();
+    long pageBytes = 0;
+    KeyRange unread = rest;
+    while (true) {
+      EtcdClient.Reading read;
+      try {
+        read = readWindow(unread, Math.min(requestKeys, keysMax - page.size()), revision);
+      } catch (IOException e) {
+        requestKeys = Math.max(1, requestKeys / 4); // The request may have been too slow.
+        throw e;
+      }
+      long bytes =
+          read.found().values().stream()
+              .mapToLong(pair -> pair.key().size() + pair.value().size())
+              .sum();
+      if (bytes > 0) {
+        requestKeys =
+            Math.clamp(
+                PAGE_BYTES * read.found().size() / bytes,
+                1,
+                Math.min(2 * requestKeys, REQUEST_KEYS_MAX));
+      }
+      page.putAll(read.found());
+      pageBytes += bytes;
+      if (read.isAll() || !page.lastKey().next().isBefore(rest.to())) {
+        return new EtcdClient.Reading(read.revision(), page, page.size());
+      }
+      if (page.size() >= keysMax || pageBytes >= PAGE_BYTES) {
+        return new EtcdClient.Reading(read.revision(), page, page.size() + 1L);
+      }
+      unread = new KeyRange(page.lastKey().next(), rest.to());
+    }
+  }
+
+  private EtcdClient.Reading readWindow(KeyRange rest, int keysMax, long revision)
+      throws IOException {
+
     Key from = rest.from();
     for (int misses = 0; ; misses++) {
-      Key bound = remaining > (long) UNBOUNDED_PAGES * keysMax ? windowEnd(from) : Key.END;
+      boolean isKept = from.isBefore(keptWindowEnd);
+      Key bound = isKept ? keptWindowEnd : remaining > WINDOW_KEYS_MAX ? windowEnd(from) : Key.END;
       boolean isLast = !bound.isBefore(rest.to());
       EtcdClient.Reading read =
           source.range(new KeyRange(from, isLast ? rest.to() : bound), keysMax, revision);
       int found = read.found().size();
       remaining = (isLast ? read.count() : remaining) - found;
-      if (!read.isAll()) {
+      boolean isNarrow = read.count() <= WINDOW_KEYS_MAX;
+      keptWindowEnd = isNarrow ? bound : Key.EMPTY;
+      if (!isNarrow) {
         Key first = found == 1 ? from : read.found().firstKey();
         width =
             toNumber(read.found().lastKey())
                 .subtract(toNumber(first))
                 .add(BigInteger.ONE)
                 .shiftLeft(1);
-      } else if (2 * found <= keysMax) {
+      } else if (!isKept && 8 * read.count() <= WINDOW_KEYS_MAX) {
         width = width.shiftLeft(misses < SLOW_GROWTH_REQUESTS ? 2 : Byte.SIZE);
       }
       if (isLast) {

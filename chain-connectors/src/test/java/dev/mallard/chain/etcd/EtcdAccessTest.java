@@ -15,6 +15,7 @@ import java.security.KeyPairGenerator;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.function.Function;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -98,6 +99,30 @@ final class EtcdAccessTest {
         etcd.close();
         assertEquals(1, etcd.read().revision());
         assertThrows(IOException.class, () -> new EtcdClient(member.url()));
+      }
+    }
+  }
+
+  @Test
+  void aUserInTheUrlTakesPrecedenceOverTheCertificate() throws Exception {
+    Path files = issue("EC");
+    try (EtcdMember member = EtcdMember.start(folder, "https", query(files), options(files))) {
+      String tls = "--cacert=F/cert --cert=F/cert --key=F/key".replace("F", files.toString());
+      member.ctl("user add guest:pass " + tls);
+      member.enableAuthentication(tls);
+      Function<String, URI> as =
+          user -> URI.create(member.url().toString().replace("https://", "https://" + user + "@"));
+
+      assertTrue(
+          assertThrows(EtcdException.class, () -> append(as.apply("guest:pass")))
+              .says("permission denied"));
+      assertTrue(
+          assertThrows(EtcdException.class, () -> append(as.apply("root:wrong")))
+              .says("authentication failed"));
+      assertThrows(EtcdException.class, () -> append(as.apply("guest")));
+      assertTrue(append(as.apply("root:secret")));
+      try (EtcdLedger byCertificate = new EtcdLedger(as.apply("root"))) {
+        assertEquals(1, byCertificate.newest());
       }
     }
   }

@@ -131,14 +131,28 @@ public final class EtcdMember implements AutoCloseable {
     return url;
   }
 
-  /** Runs etcdctl against this member, without TLS. Spaces separate the arguments. */
+  /** Runs etcdctl against this member. Spaces separate the arguments. */
   public void ctl(String arguments) throws Exception {
-    List<String> line =
-        new ArrayList<>(
-            List.of(
-                GoModule.program("etcd").toString(),
-                "ctl",
-                "--endpoints=127.0.0.1:" + url.getPort()));
+    runTool(
+        "ctl --endpoints=" + url.getScheme() + "://127.0.0.1:" + url.getPort() + " " + arguments);
+  }
+
+  /** Turns authentication on, with the user root and the password "secret". */
+  void enableAuthentication(String ctlOptions) throws Exception {
+    for (String step :
+        List.of("user add root:secret", "user grant-role root root", "auth enable")) {
+      ctl(step + " " + ctlOptions);
+    }
+  }
+
+  /** Kills the member, and starts it on a new folder that is restored from a snapshot. */
+  void restore(Path snapshot, Path folder) throws Exception {
+    runTool("utl snapshot restore " + snapshot + " --data-dir=" + folder);
+    restart("--data-dir=" + folder);
+  }
+
+  private static void runTool(String arguments) throws Exception {
+    List<String> line = new ArrayList<>(List.of(GoModule.program("etcd").toString()));
     line.addAll(List.of(arguments.split(" ")));
     Process ctl = new ProcessBuilder(line).redirectErrorStream(true).start();
     String output = new String(ctl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,6 +1,7 @@
 package dev.mallard.chain.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -65,6 +67,50 @@ final class RangePagerTest {
     assertEquals(keys, read);
     assertTrue(visited < 25L * KEYS, "keys visited: " + visited / KEYS + " times");
     assertTrue(requests < 20 * KEYS / PAGE_KEYS, "requests: " + requests);
+  }
+
+  @Test
+  void largeValuesAfterSmallOnesAreLoadedInSmallAmounts() throws IOException {
+    List<Key> keys = IntStream.range(1_000, 2_300).mapToObj(i -> Key.of("k" + i)).toList();
+    Bytes large = Bytes.wrap(new byte[1_000_000]);
+    List<Long> loaded = new ArrayList<>();
+    RangePager pager =
+        new RangePager((range, keysMax, revision) -> {
+          EtcdClient.Reading read = fakeRange(keys, range, keysMax);
+          NavigableMap<Key, KeyValue> late = read.found().tailMap(Key.of("k2"), true);
+          late.replaceAll((key, pair) -> new KeyValue(key, large, 1, 1, 0));
+          loaded.add((long) late.size() * large.size());
+          return read;
+        });
+
+    EtcdClient.Reading page = pager.read(KeyRange.below(Key.EMPTY), 1_024, 1);
+    while (!page.isAll()) {
+      page = pager.read(new KeyRange(page.found().lastKey().next(), Key.END), 1_024, 1);
+    }
+
+    assertEquals(300_000_000, loaded.stream().mapToLong(bytes -> bytes).sum());
+    assertTrue(Collections.max(loaded) <= 32_000_000, "bytes: " + Collections.max(loaded));
+  }
+
+  @Test
+  void requestsShrinkAfterATimeout() throws IOException {
+    List<Key> keys = IntStream.range(1_000, 2_000).mapToObj(i -> Key.of("k" + i)).toList();
+    List<Integer> failed = new ArrayList<>();
+    RangePager pager =
+        new RangePager((range, keysMax, revision) -> {
+          if (revision == 1) {
+            return fakeRange(keys, range, keysMax);
+          }
+          failed.add(keysMax);
+          throw new IOException("timeout");
+        });
+    pager.read(KeyRange.below(Key.EMPTY), 1_024, 1);
+
+    for (int attempt = 0; attempt < 4; attempt++) {
+      assertThrows(IOException.class, () -> pager.read(KeyRange.below(Key.EMPTY), 1_024, 2));
+    }
+
+    assertEquals(List.of(32, 8, 2, 1), failed);
   }
 
   private EtcdClient.Reading fakeRange(List<Key> keys, KeyRange range, int keysMax) {
