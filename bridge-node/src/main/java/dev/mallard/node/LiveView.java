@@ -4,6 +4,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.node.health.ChainStatus;
@@ -124,6 +125,22 @@ final class LiveView implements NodeView {
   /** Returns the number of the local chain's finalized block, or 0 if it is not known yet. */
   long finalizedBlock() {
     return chainStatus.status(chain.health()).finalized().map(h -> h.ref().number()).orElse(0L);
+  }
+
+  /** Returns the state of the stream from a chain, or empty if the node does not serve it yet. */
+  Optional<IncomingStream> incoming(RsmId source) {
+    RunningNode node = running;
+    if (node == null) {
+      return Optional.empty();
+    }
+    boolean isConnected =
+        node.network().statuses().stream()
+            .anyMatch(peer -> peer.id().rsm().equals(source) && peer.connected());
+    return node.links().stream()
+        .filter(link -> link.remoteChain().equals(source))
+        .map(link -> link.replica().destination().status())
+        .map(status -> new IncomingStream(status.held(), status.announced(), isConnected))
+        .findFirst();
   }
 
   NodeStatus.Identity identity() {

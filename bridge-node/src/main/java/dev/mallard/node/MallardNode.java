@@ -211,6 +211,7 @@ public final class MallardNode implements AutoCloseable {
       node.close();
       throw e;
     }
+    node.services.forEach(service -> service.observe(node.view::incoming));
     node.services.forEach(NodeService::start);
     node.upkeep.startThread();
     node.governance.start();

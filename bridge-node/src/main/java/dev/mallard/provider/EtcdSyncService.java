@@ -3,15 +3,24 @@ package dev.mallard.provider;
 import dev.mallard.chain.etcd.share.Clerk;
 import dev.mallard.chain.etcd.share.SharingStatus;
 import dev.mallard.chain.spi.HealthCheck;
+import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.chain.spi.NodeService;
+import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The node service that replicates selected key-value pairs between the local etcd cluster and
  * remote clusters, and reports the replication's health and metrics.
  */
 record EtcdSyncService(Clerk leader) implements NodeService {
+  @Override
+  public void observe(Function<RsmId, Optional<IncomingStream>> streams) {
+    leader.observe(streams);
+  }
+
   @Override
   public void start() {
     leader.start();

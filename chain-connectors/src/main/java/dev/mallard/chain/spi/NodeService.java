@@ -1,6 +1,9 @@
 package dev.mallard.chain.spi;
 
+import dev.mallard.stake.RsmId;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A background service that starts and stops with a node. Its methods may be called from any
@@ -14,6 +17,12 @@ public interface NodeService extends AutoCloseable {
    * @param labels alternating label names and values
    */
   record Gauge(String name, String help, double value, List<String> labels) {}
+
+  /**
+   * Called before {@link #start} with a view of the stream from each chain. The view does not
+   * block, and is empty for a chain that the node does not serve yet.
+   */
+  default void observe(Function<RsmId, Optional<IncomingStream>> streams) {}
 
   /** Starts the service's threads. */
   void start();

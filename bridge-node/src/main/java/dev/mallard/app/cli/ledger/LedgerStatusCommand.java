@@ -117,6 +117,7 @@ final class LedgerStatusCommand extends BaseCommand {
     if (client.ledger() instanceof EtcdLedger etcd) {
       EtcdStatus status = etcd.member().status();
       row("etcd " + status.version(), new Capacity(status).toString());
+      status.versionWarning().ifPresent(warning -> row("warning", warning));
       database = Optional.of(LedgerJson.Database.of(status));
     }
     if (client.links().isEmpty()) {

@@ -98,6 +98,7 @@ public final class MirrorCommand extends CommandGroup {
               shares,
               mayOverwrite,
               mayBeUnfenced);
+      primary.capacity().status().versionWarning().ifPresent(this::warn);
       return done(
           "Chain "
               + copyClient.rsm()
@@ -135,7 +136,8 @@ public final class MirrorCommand extends CommandGroup {
       @Option(
               names = "--force",
               description =
-                  "Promote even while changes still arrive, or during the first snapshot.")
+                  "Promote even while changes still arrive or wait to be applied, or during the first"
+                      + " snapshot.")
           boolean isForced,
       @Option(
               names = "--quiet-seconds",
@@ -163,7 +165,8 @@ public final class MirrorCommand extends CommandGroup {
       if (before.isCopy() && !isForced) {
         println("Waiting until no more changes arrive ...");
       }
-      RecoveryPoint point = Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds));
+      RecoveryPoint point =
+          Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds), this::warn);
       long findings = SharingStatus.of(copy, 1).findingsCount();
       if (before.isPrimary()) {
         println("Chain " + client.rsm() + " is already a primary.");

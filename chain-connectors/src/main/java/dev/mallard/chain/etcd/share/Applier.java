@@ -5,6 +5,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.generated.sharing.SharingProto;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.tuweni.bytes.Bytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +43,7 @@ public final class Applier implements Recipient {
   public Applier(EtcdLedger ledger, LedgerDesk ledgerClient) {
     this.ledger = ledger;
     this.ledgerClient = ledgerClient;
-    this.spaceManager = new CopySpaceReclaimer(ledger.member());
+    this.spaceManager = new CopySpaceReclaimer(ledger);
   }
 
   @Override
@@ -185,11 +187,9 @@ public final class Applier implements Recipient {
         return;
       }
       if (message.hasHello()) {
-        storeAndComplete(
-            sharing.remoteFormatKey(),
-            Bytes.ofUnsignedLong(Math.max(0, message.getHello().getFormat())));
+        storeAndComplete(writes -> storeHello(message.getHello(), writes));
       } else if (!remoteRules.equals(Rules.NONE)) {
-        storeAndComplete(sharing.remoteRulesKey(), remoteRules.toBytes());
+        storeAndComplete(writes -> writes.put(sharing.remoteRulesKey(), remoteRules.toBytes()));
       } else {
         write(batch);
       }
@@ -203,10 +203,20 @@ public final class Applier implements Recipient {
       }
     }
 
-    private void storeAndComplete(Key key, Bytes value) throws IOException {
+    private void storeHello(SharingProto.Hello hello, Transaction writes) {
+      writes.put(sharing.remoteFormatKey(), Bytes.ofUnsignedLong(Math.max(0, hello.getFormat())));
+      if (hello.getProbe() > 0) {
+        writes.put(sharing.remoteProbeKey(), Bytes.ofUnsignedLong(hello.getProbe()));
+      }
+      if (hello.getAnsweredProbe() > 0) {
+        writes.put(sharing.answerKey(), Protos.bytes(ProbeAnswer.of(hello).toProto()));
+      }
+    }
+
+    private void storeAndComplete(Consumer<Transaction> writes) throws IOException {
       writer.commit();
       writer.completeEntry(Outcome.EXECUTED);
-      writer.commit(0, writes -> writes.put(key, value));
+      writer.commit(0, writes);
     }
 
     private void fail(OutboxEntry entry, String reason) {

@@ -7,9 +7,7 @@ import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,13 +47,11 @@ final class ChangeCapture implements AutoCloseable {
    */
   private static final Duration SNAPSHOT_BACKOFF_MAX = Duration.ofHours(1);
 
-  private static final int LEASE_CACHE_MAX = 10_000;
-
   private final Sharing sharing;
   private final LedgerSender sender;
   private final Snapshot snapshot;
   private final ConflictResolver conflictResolver;
-  private final Map<Long, Long> leaseSeconds = new HashMap<>();
+  private final LeaseTtls leases;
   private @Nullable ChangeFeed feed;
 
   private long unconfirmed;
@@ -93,6 +89,7 @@ final class ChangeCapture implements AutoCloseable {
     this.sharing = sharing;
     this.sender = new LedgerSender(sharing);
     this.snapshot = new Snapshot(sharing);
+    this.leases = new LeaseTtls(sharing.etcd());
     this.conflictResolver = new ConflictResolver(sharing);
   }
 
@@ -153,7 +150,7 @@ final class ChangeCapture implements AutoCloseable {
     }
     try {
       return bookmark.isInSnapshot()
-          ? sendPage(rules, bookmark)
+          ? sendPage(state, bookmark)
           : sendChanges(state, bookmark, now);
     } catch (EtcdException e) {
       if (!e.isCompacted()) {
@@ -190,9 +187,10 @@ final class ChangeCapture implements AutoCloseable {
     return StepResult.MORE;
   }
 
-  private StepResult sendPage(Rules rules, Bookmark bookmark) throws IOException {
+  private StepResult sendPage(Sharing.State state, Bookmark bookmark) throws IOException {
+    Rules rules = state.rules();
     Snapshot.Page page = snapshot.read(rules, bookmark);
-    List<Change> changes = prepareOutgoing(rules, page.changes(), /* isSnapshot= */ true);
+    List<Change> changes = prepareOutgoing(state, page.changes(), /* isSnapshot= */ true);
     Batch batch =
         new Batch(changes, /* isSnapshot= */ true, bookmark.snapshotAt(), page.next().toPoint(0));
     closeFeedUnless(sender.send(page.next(), rules, batch));
@@ -218,7 +216,7 @@ final class ChangeCapture implements AutoCloseable {
         || isHeartbeatDue
         || state.helloRevision() > from.revision()
         || Math.abs(now - sender.savedMillis()) >= HEARTBEAT_INTERVAL.toMillis()) {
-      List<Change> outgoing = prepareOutgoing(state.rules(), changes, /* isSnapshot= */ false);
+      List<Change> outgoing = prepareOutgoing(state, changes, /* isSnapshot= */ false);
       closeFeedUnless(
           sender.send(bookmark, state.rules(), new Batch(outgoing, bookmark.toPoint(asOfMillis))));
       isHeartbeatDue = false;
@@ -231,8 +229,9 @@ final class ChangeCapture implements AutoCloseable {
    * operator ({@link Findings}) each change that is oversized, or that affects a key which only the
    * other chain may write. Changes of the second kind are dropped.
    */
-  private List<Change> prepareOutgoing(Rules rules, List<Change> changes, boolean isSnapshot)
-      throws IOException {
+  private List<Change> prepareOutgoing(
+      Sharing.State state, List<Change> changes, boolean isSnapshot) throws IOException {
+    Rules rules = state.rules();
     Findings findings = new Findings(sharing);
     List<Change> outgoing = new ArrayList<>();
     for (Change change : changes) {
@@ -250,22 +249,17 @@ final class ChangeCapture implements AutoCloseable {
         findings.addTooLong(rules, change);
       }
       outgoing.add(
-          change.lease() == 0 ? change : change.withLeaseSeconds(leaseSeconds(change.lease())));
+          change.lease() == 0
+              ? change
+              : change.withLeaseSeconds(
+                  leases.seconds(
+                      rules.keysOf(change).from(),
+                      change.lease(),
+                      change.revision(),
+                      state.revision())));
     }
     findings.commit();
     return conflictResolver.stamp(rules, outgoing, isSnapshot);
-  }
-
-  private long leaseSeconds(long lease) throws IOException {
-    if (leaseSeconds.size() >= LEASE_CACHE_MAX) {
-      leaseSeconds.clear();
-    }
-    long seconds = leaseSeconds.getOrDefault(lease, -1L);
-    if (seconds < 0) {
-      seconds = sharing.etcd().leaseSeconds(lease);
-      leaseSeconds.put(lease, seconds);
-    }
-    return seconds;
   }
 
   /**

@@ -19,6 +19,12 @@ import org.apache.tuweni.bytes.Bytes;
 final class ChangeWriter {
   private static final int ATTEMPTS_MAX = 1_000;
 
+  /** The bytes that etcd stores with each key: its revisions, and an index entry. */
+  private static final int KEY_OVERHEAD_BYTES = 64;
+
+  /** A database page has 4 KiB and at least two keys, so a key leaves at most this much unused. */
+  private static final int UNUSED_BYTES_MAX = 2_048;
+
   private final Sharing sharing;
   private final CopySpaceReclaimer space;
   private final Rules rules;
@@ -136,7 +142,7 @@ final class ChangeWriter {
    * stays atomic, unless it alone is too large for one local transaction.
    */
   private void apply(Batch batch) throws IOException {
-    Predicate<Change> isNeeded = effectiveChangeFilter(batch);
+    Predicate<Change> isNeeded = compare(batch).isNeeded();
     int end = 0;
     for (int index = progress.changes(); index < batch.changes().size(); index++) {
       boolean isFirst = index >= end;
@@ -156,9 +162,9 @@ final class ChangeWriter {
             .withEntryCompleted(Outcome.EXECUTED, batch.changes().size());
   }
 
-  private Predicate<Change> effectiveChangeFilter(Batch batch) throws IOException {
+  private PageDiff compare(Batch batch) throws IOException {
     if (!rules.isCopy() || batch.snapshotAt() == 0) {
-      return change -> true;
+      return PageDiff.UNKNOWN;
     }
     commit();
     return PageDiff.of(sharing, rules, batch.changes());
@@ -172,22 +178,46 @@ final class ChangeWriter {
       progress = progress.withStaging(Staging.NONE, progress.point());
       commit(0, writes -> writes.delete(Staging.keys(sharing)));
     }
-    Batch page =
-        batch.withChanges(batch.changes().stream().filter(effectiveChangeFilter(batch)).toList());
+    PageDiff diff = compare(batch);
+    Batch page = batch.withChanges(batch.changes().stream().filter(diff.isNeeded()).toList());
+    Bytes value = Protos.bytes(page.toProto());
+    Staging staging = withPage(page, value.size() + diff.replacedBytes());
+    if (staging.isComplete() && staging.pages() > 0) {
+      // The replay cannot be undone. Until this page is stored, the old revision can be promoted.
+      space.reserveReplay(staging, value.size());
+    }
     Key key = Staging.key(sharing, progress.staging().pages());
     progress =
         progress
-            .withStaging(progress.staging().plus(page), progress.point())
+            .withStaging(staging, progress.point())
             .withEntryCompleted(Outcome.EXECUTED, batch.changes().size());
     if (page.changes().isEmpty()) {
       commit();
     } else {
-      Bytes value = Protos.bytes(page.toProto());
       commit(value.size(), writes -> writes.put(key, value));
     }
     if (progress.staging().isComplete()) {
       replay();
     }
+  }
+
+  /** Returns the staging with one more page, whose replay frees {@code freedBytes}. */
+  private Staging withPage(Batch page, long freedBytes) {
+    long writeBytes = 0;
+    long storedBytes = 0;
+    for (Change change : page.changes()) {
+      int bytes = pending.bytes(change, rules.keysOf(change));
+      writeBytes += bytes;
+      if (change.kind() != Change.Kind.DELETE) {
+        storedBytes += bytes + KEY_OVERHEAD_BYTES + Math.min(bytes, UNUSED_BYTES_MAX);
+      }
+    }
+    return progress
+        .staging()
+        .plus(
+            page,
+            Math.max(0, storedBytes - freedBytes),
+            Math.min(writeBytes, PendingWrites.BYTES_MAX));
   }
 
   private void replay() throws IOException {
@@ -250,7 +280,9 @@ final class ChangeWriter {
    * bridge wrote the revision, and does not send its changes back.
    */
   void commit(int extraBytes, Consumer<Transaction> extraWrites) throws IOException {
-    if (rules.isCopy() && pending.bytes() + extraBytes > 0) {
+    if (committed.staging().isComplete()) {
+      space.makeRoomToFinish(pending.bytes());
+    } else if (rules.isCopy() && pending.bytes() + extraBytes > 0) {
       space.reserve(pending.bytes() + extraBytes);
     }
     Transaction writes =

@@ -7,6 +7,7 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerPruner;
+import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.internal.Backoff;
@@ -14,12 +15,14 @@ import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,8 +56,11 @@ public final class Clerk implements AutoCloseable {
   private final Thread thread = Thread.ofPlatform().name("clerk").daemon().unstarted(this::run);
   private final Map<RsmId, Thread> captures = new ConcurrentHashMap<>();
   private final Map<Thread, String> failures = new ConcurrentHashMap<>();
+  private final Map<RsmId, NodeReporter> reporters = new HashMap<>();
+  private Optional<Function<RsmId, Optional<IncomingStream>>> streams = Optional.empty();
   private LedgerPruner pruner;
   private boolean isRegistered;
+  private boolean isVersionChecked;
   private long lease;
   private long rounds;
   private volatile boolean isClosed;
@@ -70,8 +76,13 @@ public final class Clerk implements AutoCloseable {
     this.key = key;
     this.endpoint = endpoint;
     this.members = new EtcdMembers(ledger, ledgerClient);
-    this.space = new CopySpaceReclaimer(ledger.member());
+    this.space = new CopySpaceReclaimer(ledger);
     this.pruner = new LedgerPruner(ledgerClient);
+  }
+
+  /** Lets this node tell a promotion which bundles it holds. Call it before {@link #start}. */
+  public void observe(Function<RsmId, Optional<IncomingStream>> incoming) {
+    streams = Optional.of(incoming);
   }
 
   /**
@@ -106,15 +117,17 @@ public final class Clerk implements AutoCloseable {
     boolean isPollRound = rounds % POLL_EVERY_ROUNDS == 0;
     if (isPollRound) { // Space is reclaimed first, because a full cluster rejects all writes.
       statuses = readStatuses();
-      if (statuses.stream().anyMatch(status -> status.rules().isCopy())) {
-        space.reclaim(0);
+      warnOfVersion();
+      if (needsSpace()) {
+        space.maintain();
       }
     }
     if (!isRegistered || (isPollRound && !members.isRegistered(key))) {
-      members.register(key, endpoint);
+      members.register(key, endpoint, streams.isPresent());
       isRegistered = true;
     }
     rounds++;
+    report();
     if (holdLease()) {
       statuses.stream()
           .map(SharingStatus::other)
@@ -126,6 +139,36 @@ public final class Clerk implements AutoCloseable {
       }
     }
     return ROUND_INTERVAL;
+  }
+
+  /** Returns whether the cluster is a copy, or its promotion still has keys to attach to leases. */
+  private boolean needsSpace() throws IOException {
+    for (SharingStatus status : statuses) {
+      if (status.rules().isCopy()
+          || Leases.hasNotes(new Sharing(ledger, ledgerClient, status.other()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void warnOfVersion() throws IOException {
+    if (!isVersionChecked && statuses.stream().anyMatch(status -> status.rules().isSending())) {
+      ledger.member().status().versionWarning().ifPresent(LOG::warn);
+      isVersionChecked = true;
+    }
+  }
+
+  private void report() throws IOException {
+    for (SharingStatus status : statuses) {
+      if (status.rules().isCopy() && streams.isPresent()) {
+        reporters
+            .computeIfAbsent(
+                status.other(),
+                other -> new NodeReporter(new Sharing(ledger, ledgerClient, other), key))
+            .round(streams.get());
+      }
+    }
   }
 
   private List<SharingStatus> readStatuses() throws IOException {

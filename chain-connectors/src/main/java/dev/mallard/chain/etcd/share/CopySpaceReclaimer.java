@@ -2,7 +2,10 @@ package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
+import dev.mallard.chain.etcd.EtcdLedger;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +29,10 @@ final class CopySpaceReclaimer {
    */
   private static final int HISTORY_DIVISOR = 16;
 
-  private static final int FILE_PERCENT_MAX = 95;
-  private static final int DEFRAGMENTED_PERCENT_MAX = 90;
+  /** New changes leave room in which a replay or a promotion can finish. */
+  private static final Limit NEW_CHANGES = new Limit(95, 90);
+
+  private static final Limit FINISHING = new Limit(99, 99);
 
   /**
    * A write is assumed to grow etcd's database file by this multiple of its size, because the
@@ -35,8 +40,17 @@ final class CopySpaceReclaimer {
    */
   private static final int OVERHEAD_FACTOR = 2;
 
+  /** A defragmentation may take this long, and a second more for each MiB, up to the maximum. */
+  private static final Duration TURN_MIN = Duration.ofSeconds(30);
+
+  private static final Duration TURN_MAX = Duration.ofMinutes(10);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
   private final EtcdClient etcd;
+  private final DefragmentLock lock;
   private long uncheckedBytes;
+  private boolean isAwaitingTurn;
+  private long defragmentedBytes;
 
   /**
    * An estimate of the database's size without old revisions: the lowest usage seen since this
@@ -44,8 +58,17 @@ final class CopySpaceReclaimer {
    */
   private long liveBytes;
 
-  CopySpaceReclaimer(EtcdClient etcd) {
-    this.etcd = etcd;
+  /**
+   * How much of the quota a write may use.
+   *
+   * @param filePercent the largest database file
+   * @param usePercent the largest usage at which defragmentation is worth its cost
+   */
+  private record Limit(int filePercent, int usePercent) {}
+
+  CopySpaceReclaimer(EtcdLedger ledger) {
+    this.etcd = ledger.member();
+    this.lock = new DefragmentLock(ledger, System::nanoTime);
   }
 
   /**
@@ -60,23 +83,68 @@ final class CopySpaceReclaimer {
       return;
     }
     uncheckedBytes = 0;
-    Capacity capacity = reclaim(OVERHEAD_FACTOR * bytes);
-    if (!capacity.isFileWithin(FILE_PERCENT_MAX, OVERHEAD_FACTOR * bytes)) {
+    uncheckedBytes = require(OVERHEAD_FACTOR * bytes, NEW_CHANGES).quota() / CHECKS_PER_QUOTA;
+  }
+
+  /** Ensures that a replay can finish, before its last page of {@code pageBytes} is stored. */
+  synchronized void reserveReplay(Staging staging, long pageBytes) throws IOException {
+    require(
+        staging.growthBytes() + OVERHEAD_FACTOR * (pageBytes + staging.writeBytesMax()),
+        NEW_CHANGES);
+  }
+
+  /**
+   * Reclaims space for a write of a replay or a promotion. Such a write is attempted even if it
+   * seems not to fit, because the copy is unusable until that work has finished.
+   */
+  synchronized void makeRoomToFinish(long bytes) throws IOException {
+    uncheckedBytes = 0;
+    reclaimInTurn(OVERHEAD_FACTOR * bytes, FINISHING);
+  }
+
+  /** Does a node's routine maintenance, without waiting for another member's defragmentation. */
+  synchronized void maintain() throws IOException {
+    lock.refill();
+    reclaim(0, NEW_CHANGES);
+  }
+
+  private Capacity require(long bytes, Limit limit) throws IOException {
+    Capacity capacity = reclaimInTurn(bytes, limit);
+    if (!capacity.isFileWithin(limit.filePercent(), bytes)) {
       throw new IOException(
-          "the copy is full, with " + capacity + ": raise etcd's --quota-backend-bytes");
+          "the copy is full, with "
+              + capacity
+              + ", and needs "
+              + Math.ceilDiv(bytes, 1 << 20)
+              + " MiB more: raise etcd's --quota-backend-bytes");
     }
-    uncheckedBytes = capacity.quota() / CHECKS_PER_QUOTA;
+    return capacity;
+  }
+
+  private Capacity reclaimInTurn(long bytes, Limit limit) throws IOException {
+    long begin = System.nanoTime();
+    Capacity capacity = reclaim(bytes, limit);
+    while (isAwaitingTurn) {
+      if (System.nanoTime() - begin > 2 * TURN_MAX.toNanos()) {
+        throw new IOException("other members of the copy are still defragmenting: try again");
+      }
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      capacity = reclaim(bytes, limit);
+    }
+    return capacity;
   }
 
   /**
    * Compacts, defragments and clears the {@code NOSPACE} alarm, each only if necessary. Returns the
    * resulting capacity.
    */
-  synchronized Capacity reclaim(long wantedBytes) throws IOException {
+  private Capacity reclaim(long wantedBytes, Limit limit) throws IOException {
+    isAwaitingTurn = false;
+    lock.release();
     Capacity current = new Capacity(etcd.status());
     liveBytes = Math.min(liveBytes, current.inUse());
     boolean isNearlyFull =
-        current.hasNoSpaceAlarm() || !current.isFileWithin(FILE_PERCENT_MAX, wantedBytes);
+        current.hasNoSpaceAlarm() || !current.isFileWithin(limit.filePercent(), wantedBytes);
     if (!isNearlyFull
         && current.inUse()
             < Math.max(current.quota() / 2, liveBytes + current.quota() / HISTORY_DIVISOR)) {
@@ -86,14 +154,10 @@ final class CopySpaceReclaimer {
       etcd.compact(current.status().revision());
       current = new Capacity(etcd.status());
       liveBytes = current.inUse();
-      if (!current.isFileWithin(FILE_PERCENT_MAX, wantedBytes)
-          && (current.hasNoSpaceAlarm()
-              || current.isUseWithin(DEFRAGMENTED_PERCENT_MAX, wantedBytes))) {
-        LOG.info("defragmenting {}, with {}", etcd.name(), current);
-        etcd.defragment();
-        current = new Capacity(etcd.status());
+      if (needsDefragmenting(current, wantedBytes, limit)) {
+        current = defragment(current);
       }
-      if (current.hasNoSpaceAlarm() && current.isFileWithin(FILE_PERCENT_MAX, 0)) {
+      if (current.hasNoSpaceAlarm() && current.isFileWithin(FINISHING.filePercent(), 0)) {
         etcd.disarmNoSpace();
       }
     } catch (EtcdException refused) {
@@ -102,5 +166,37 @@ final class CopySpaceReclaimer {
       liveBytes = current.inUse();
     }
     return current;
+  }
+
+  private boolean needsDefragmenting(Capacity current, long wantedBytes, Limit limit) {
+    boolean isUrgent =
+        current.hasNoSpaceAlarm() || !current.isFileWithin(FINISHING.filePercent(), 0);
+    return !current.isFileWithin(limit.filePercent(), wantedBytes)
+        && (current.isUseWithin(limit.usePercent(), wantedBytes)
+            || (isUrgent && !isDefragmented(current)));
+  }
+
+  /** Returns whether the database is about as the last defragmentation left it. */
+  private boolean isDefragmented(Capacity current) {
+    long tolerance = current.quota() / 200;
+    return Math.abs(current.status().dbBytes() - defragmentedBytes) < tolerance
+        && defragmentedBytes - current.inUse() < tolerance;
+  }
+
+  private Capacity defragment(Capacity before) throws IOException {
+    long seconds = Math.min(TURN_MIN.toSeconds() + (before.inUse() >> 20), TURN_MAX.toSeconds());
+    if (!lock.tryAcquire(Duration.ofSeconds(seconds))) {
+      isAwaitingTurn = true;
+      return before;
+    }
+    try {
+      LOG.info("defragmenting {}, with {}", etcd.name(), before);
+      etcd.defragment();
+    } finally {
+      lock.release();
+    }
+    Capacity after = new Capacity(etcd.status());
+    defragmentedBytes = after.status().dbBytes();
+    return after;
   }
 }

@@ -81,9 +81,7 @@ final class Envelope {
     return Protos.bytes(SharingProto.Envelope.newBuilder().setRules(rules.toProto()));
   }
 
-  static Bytes hello(long format) {
-    return Protos.bytes(
-        SharingProto.Envelope.newBuilder()
-            .setHello(SharingProto.Hello.newBuilder().setFormat(format)));
+  static Bytes of(SharingProto.Hello.Builder hello) {
+    return Protos.bytes(SharingProto.Envelope.newBuilder().setHello(hello));
   }
 }

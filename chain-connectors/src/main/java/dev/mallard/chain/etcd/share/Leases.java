@@ -1,17 +1,11 @@
 package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.etcd.EtcdClient;
-import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
-import dev.mallard.chain.etcd.KeyCursor;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
-import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.generated.sharing.SharingProto;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -21,10 +15,6 @@ import org.apache.tuweni.bytes.Bytes;
  * that clients can keep renewing them after a failover.
  */
 final class Leases {
-  private static final int PAGE_KEYS = 64;
-
-  /** The longest TTL that etcd grants. */
-  private static final long SECONDS_MAX = 9_000_000_000L;
 
   private Leases() {}
 
@@ -42,48 +32,15 @@ final class Leases {
         SharingProto.LeaseNote.newBuilder()
             .setLease(change.lease())
             .setSeconds(change.leaseSeconds())
-            .setCreateRevision(change.createRevision()));
+            .setCreateRevision(change.createRevision())
+            .setValueBytes(change.value().size()));
   }
 
   static SharingProto.LeaseNote read(KeyValue note) {
     return Protos.parse(SharingProto.LeaseNote.parser(), note.value());
   }
 
-  /**
-   * Grants, each with its full TTL, the leases that the cluster only recorded while it was a copy,
-   * and attaches their keys. After a crash, another call resumes the work.
-   */
-  static void grant(Sharing sharing) throws IOException {
-    Key prefix = prefix(sharing);
-    EtcdClient etcd = sharing.etcd();
-    KeyCursor notes = new KeyCursor(etcd, List.of(KeyRange.below(prefix)), EtcdClient.NOW);
-    while (notes.hasNext()) {
-      Map<Long, Long> seconds = new HashMap<>();
-      Transaction writes = new Transaction();
-      for (int i = 0; i < PAGE_KEYS && notes.hasNext(); i++) {
-        KeyValue note = notes.take();
-        Key key = note.key().after(prefix);
-        long lease = read(note).getLease();
-        seconds.put(lease, read(note).getSeconds());
-        writes
-            .nest(new Transaction().ifUnchanged(key, note.revision()).attach(key, lease))
-            .delete(KeyRange.of(note.key()));
-      }
-      for (Map.Entry<Long, Long> lease : seconds.entrySet()) {
-        grant(etcd, lease.getKey(), lease.getValue());
-      }
-      etcd.commit(writes);
-    }
-  }
-
-  private static void grant(EtcdClient etcd, long lease, long seconds) throws IOException {
-    try {
-      etcd.grant(lease, Math.clamp(seconds, 1, SECONDS_MAX));
-    } catch (EtcdException e) {
-      if (!e.says("lease already exists")) {
-        throw e;
-      }
-      etcd.keepAlive(lease);
-    }
+  static boolean hasNotes(Sharing sharing) throws IOException {
+    return sharing.etcd().range(KeyRange.below(prefix(sharing)), 1, EtcdClient.NOW).count() > 0;
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.etcd.EtcdMembers;
+import dev.mallard.chain.generated.sharing.SharingProto;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.LinkState;
@@ -48,6 +49,7 @@ final class LedgerSender {
   private long polledMillis;
   private long helloRevision = -1;
   private long probeRevision;
+  private long answeredRevision;
 
   LedgerSender(Sharing sharing) {
     this.sharing = sharing;
@@ -89,23 +91,29 @@ final class LedgerSender {
    * digests, this method announces that to the other cluster in a {@code hello} message. When the
    * other cluster has announced the same, it switches to digests and repeats the announcement,
    * because an older remote node may have ignored the first. It also sends a {@code hello} when
-   * {@link QuietCheck} wants to test whether the other cluster responds.
+   * {@link QuietCheck} wants to test whether the other cluster responds, and to answer such a
+   * probe.
    */
   void negotiate(Sharing.State state, long now) throws IOException {
     boolean isProbed = state.probeRevision() != probeRevision;
     boolean isDue =
         state.helloRevision() != helloRevision
             || Math.abs(now - polledMillis) >= UPGRADE_POLL_MILLIS;
-    if (!isProbed && (isSwitched || !isDue)) {
+    boolean isAsked = state.answerToSend().revision() != answeredRevision;
+    if (!isProbed && !isAsked && (isSwitched || !isDue)) {
       return;
     }
     isSwitched = ledgerClient.digestsFrom(sharing.other()).isPresent();
     boolean isReady = !isSwitched && ledgerClient.payloads().isPresent() && members.isUpgraded();
     boolean isAgreed = isReady && state.remoteFormat() >= DIGEST_FORMAT;
-    if (isProbed || isAgreed || (isReady && !isAnnounced)) {
-      ledgerClient.send(
-          sharing.other(),
-          List.of(message(Envelope.hello(isSwitched || isReady ? DIGEST_FORMAT : 1))));
+    if (isProbed || isAsked || isAgreed || (isReady && !isAnnounced)) {
+      SharingProto.Hello.Builder hello =
+          state
+              .answerToSend()
+              .toProto()
+              .setFormat(isSwitched || isReady ? DIGEST_FORMAT : 1)
+              .setProbe(isProbed ? state.probeRevision() : 0);
+      ledgerClient.send(sharing.other(), List.of(message(Envelope.of(hello))));
       isAnnounced = isReady;
     }
     if (isAgreed) {
@@ -114,6 +122,7 @@ final class LedgerSender {
       LOG.info("chain {}: the ledger holds only digests of changes from now on", sharing.other());
     }
     probeRevision = state.probeRevision();
+    answeredRevision = state.answerToSend().revision();
     helloRevision = state.helloRevision();
     polledMillis = now;
   }

@@ -7,13 +7,18 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.tuweni.bytes.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The operator's disaster recovery actions on a primary and its copy. Each action can be repeated
  * if it was interrupted.
  */
 public final class Mirror {
+  private static final Logger LOG = LoggerFactory.getLogger(Mirror.class);
+
   /**
    * The default number of seconds for which a primary that still responds must send no changes
    * before {@link #promote} proceeds.
@@ -105,18 +110,35 @@ public final class Mirror {
    */
   public static RecoveryPoint promote(Sharing copy, boolean isForced, Duration quiet)
       throws IOException {
+    return promote(copy, isForced, quiet, LOG::warn);
+  }
+
+  /** Promotes a copy, and passes on a warning of anything that could not be checked. */
+  public static RecoveryPoint promote(
+      Sharing copy, boolean isForced, Duration quiet, Consumer<String> warnings)
+      throws IOException {
     new WriteFence(copy).checkUser();
-    CopySpaceReclaimer space = new CopySpaceReclaimer(copy.etcd());
-    if (copy.rules().isCopy()) {
-      if (copy.capacity().hasNoSpaceAlarm()) {
-        space.reclaim(0);
-      }
-      if (!isForced) {
-        new QuietCheck(copy).await(quiet);
-      }
+    CopySpaceReclaimer space = new CopySpaceReclaimer(copy.ledger());
+    QuietCheck check = new QuietCheck(copy, QuietCheck.TIMEOUT, warnings);
+    boolean isCopy = copy.rules().isCopy();
+    if (isCopy || Leases.hasNotes(copy)) {
+      space.makeRoomToFinish(0);
     }
+    Optional<Sharing.State> idle =
+        isCopy && !isForced ? Optional.of(check.await(quiet)) : Optional.empty();
     ChangeWriter.retrying(
-        copy, space, (state, writer) -> makePrimary(copy, state, writer, isForced));
+        copy,
+        space,
+        (state, writer) -> {
+          if (idle.isPresent()) {
+            check.requireNoChanges(idle.get(), state);
+          }
+          return makePrimary(copy, state, writer, isForced);
+        });
+    if (isCopy) {
+      // A new instance compacts at once, which frees the pages of a discarded resynchronisation.
+      new CopySpaceReclaimer(copy.ledger()).makeRoomToFinish(0);
+    }
     copy.releaseCopy();
     return copy.state().applied().point();
   }

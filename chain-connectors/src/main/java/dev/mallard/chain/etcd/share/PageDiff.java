@@ -19,25 +19,29 @@ import java.util.function.Predicate;
  * Compares a snapshot page with the copy's current keys. Most changes in a page delete key ranges
  * that are already empty on the copy, or set values that the copy already has. Skipping them saves
  * time and quota.
+ *
+ * @param isNeeded selects the changes that may alter the copy
+ * @param replacedBytes the size of the keys and values that those changes overwrite
  */
-final class PageDiff {
-  private PageDiff() {}
+record PageDiff(Predicate<Change> isNeeded, long replacedBytes) {
+  /** The result for changes that were not compared. */
+  static final PageDiff UNKNOWN = new PageDiff(change -> true, 0);
 
   /**
-   * Returns a predicate that selects the changes that may alter the copy. Writes of leased keys and
-   * refused changes are always selected. The page must be in ascending key order, and all its keys
-   * must lie under one shared prefix.
+   * Compares a page. Writes of leased keys and refused changes are always selected. The page must
+   * be in ascending key order, and all its keys must lie under one shared prefix.
    */
-  static Predicate<Change> of(Sharing sharing, Rules rules, List<Change> page) throws IOException {
+  static PageDiff of(Sharing sharing, Rules rules, List<Change> page) throws IOException {
     NavigableMap<Key, Change> byKey = new TreeMap<>();
     page.forEach(change -> byKey.put(rules.keysOf(change).from(), change));
     if (byKey.isEmpty() || byKey.size() < page.size()) {
-      return change -> true;
+      return UNKNOWN;
     }
     KeyRange covered =
         new KeyRange(byKey.firstKey(), rules.keysOf(byKey.lastEntry().getValue()).to());
     Set<Change> found = Collections.newSetFromMap(new IdentityHashMap<>());
     Set<Change> same = Collections.newSetFromMap(new IdentityHashMap<>());
+    long replacedBytes = 0;
     KeyCursor keys = new KeyCursor(sharing.etcd(), sharing.shareable(covered), EtcdClient.NOW);
     while (keys.hasNext()) {
       KeyValue pair = keys.take();
@@ -46,6 +50,8 @@ final class PageDiff {
         found.add(change);
         if (change.lease() == 0 && pair.lease() == 0 && pair.value().equals(change.value())) {
           same.add(change);
+        } else if (change.kind() == Change.Kind.PUT) {
+          replacedBytes += pair.key().size() + pair.value().size();
         }
       }
     }
@@ -60,11 +66,13 @@ final class PageDiff {
       // be rewritten despite its equal value, because only a write invalidates that record.
       same.remove(byKey.get(notes.take().key().after(leases)));
     }
-    return change ->
-        switch (change.kind()) {
-          case PUT -> !same.contains(change);
-          case DELETE -> found.contains(change);
-          case REFUSED -> true;
-        };
+    return new PageDiff(
+        change ->
+            switch (change.kind()) {
+              case PUT -> !same.contains(change);
+              case DELETE -> found.contains(change);
+              case REFUSED -> true;
+            },
+        replacedBytes);
   }
 }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  */
 final class PendingWrites {
   /** The maximum size of the changes, just below etcd's request limit of 1.5 MiB. */
-  private static final int BYTES_MAX = 1_560_000;
+  static final int BYTES_MAX = 1_560_000;
 
   /**
    * The maximum number of changes in a transaction that includes keys which both clusters may
@@ -94,12 +94,12 @@ final class PendingWrites {
    * written with it: a record of its lease, its version metadata and a problem report for the
    * operator.
    */
-  private int bytes(Change change, KeyRange keys) {
+  int bytes(Change change, KeyRange keys) {
     int keyBytes =
         keys.from().size()
             + (change.isSingleKey() ? 0 : keys.to().size() + leasesPrefix.size())
             + 24;
-    int noteBytes = keyBytes + leasesPrefix.size() + 36;
+    int noteBytes = keyBytes + leasesPrefix.size() + 40;
     if (ConflictResolver.isVersioned(rules, change) || isRefused(change, keys)) {
       return keyBytes + change.value().size() + 2 * noteBytes + Findings.BYTES_MAX;
     }

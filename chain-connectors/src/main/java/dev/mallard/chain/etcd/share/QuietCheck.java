@@ -5,51 +5,106 @@ import dev.mallard.chain.etcd.Transaction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 /**
- * Checks before a promotion that the copy's nodes have applied all the bundles they hold, and that
- * no more changes arrive from the primary.
+ * Checks before a promotion that no change would be lost that the mirror can still apply.
+ *
+ * <p>An idle copy proves nothing, because a full one is idle too. So the check sends a probe. If
+ * the primary answers, the copy must reach the revision in the answer. Otherwise each of the copy's
+ * nodes must report that it holds no bundle to apply.
  */
-record QuietCheck(Sharing copy) {
-  /**
-   * How long the copy's nodes must write nothing before they are assumed to have applied all the
-   * bundles they hold. While deliveries are pending, they are expected to write ledger blocks more
-   * often than this.
-   */
-  private static final Duration DRAINED_IDLE_TIME = Duration.ofMillis(1_200);
+record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
+  /** How long the check waits for the nodes to become idle, and for the result of each probe. */
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(20);
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+  /** How long the copy's nodes must write nothing before the first probe is sent. */
+  private static final Duration IDLE_TIME = Duration.ofMillis(1_200);
+
+  /** How long an answer is awaited even if no node of the primary is connected. */
+  private static final Duration ANSWER_TIME = Duration.ofSeconds(3);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /**
-   * Waits until replication is idle, and throws if changes keep arriving. A short pause does not
-   * rule out a slow writer, so this method also tests whether the primary still responds. If it
-   * does, it must then send no change for the {@code quiet} period.
+   * Waits until replication is idle, and returns the copy's state then. A primary that responds
+   * must make no change for the {@code quiet} period.
    */
-  void await(Duration quiet) throws IOException {
-    awaitDrained();
-    Sharing.State before = copy.state();
-    copy.etcd().commit(new Transaction().put(copy.probeKey(), ""));
-    Predicate<Sharing.State> hasChanges =
-        state -> state.applied().total() != before.applied().total();
-    if (awaitCondition(PROBE_TIMEOUT, now -> now.appliedRevision() != before.appliedRevision())
-        && awaitCondition(quiet, hasChanges)) {
+  Sharing.State await(Duration quiet) throws IOException {
+    awaitIdle();
+    Sharing.State idle = copy.state();
+    boolean isResponding = probe(idle);
+    if (isResponding) {
+      for (long begin = System.nanoTime(); !hasPassed(quiet, begin); ) {
+        poll(idle);
+      }
+      isResponding = probe(idle);
+    }
+    if (!isResponding) {
+      warnings.accept(
+          "chain "
+              + copy.other()
+              + " has not confirmed that the copy is complete: any changes that it has not sent will be missing");
+    }
+    return idle;
+  }
+
+  /** Throws if changes have arrived between two states. */
+  void requireNoChanges(Sharing.State idle, Sharing.State now) throws IOException {
+    if (now.applied().total() != idle.applied().total()) {
       throw stillArriving();
     }
   }
 
-  private boolean awaitCondition(Duration timeout, Predicate<Sharing.State> condition)
-      throws IOException {
+  /**
+   * Sends a probe, and returns whether the primary still replicates. Throws if changes are open.
+   */
+  private boolean probe(Sharing.State idle) throws IOException {
+    long probe = copy.etcd().commit(new Transaction().put(copy.probeKey(), "")).orElseThrow();
     long begin = System.nanoTime();
-    while (!condition.test(copy.state())) {
-      if (System.nanoTime() - begin >= timeout.toNanos()) {
-        return false;
+    long reportsFrom = probe;
+    while (true) {
+      boolean isLate = hasPassed(timeout, begin);
+      Sharing.State state = poll(idle);
+      if (state.answer().probe() >= probe) {
+        boolean isMirroring = state.rules().isCompatibleWith(state.remoteRules());
+        if (!isMirroring
+            || (state.isConsistent()
+                && state.applied().point().revision() >= state.answer().revision())) {
+          return isMirroring;
+        }
+        if (isLate) {
+          throw refusal(
+              "chain "
+                  + copy.other()
+                  + " responds, but the copy has not reached its revision "
+                  + state.answer().revision()
+                  + ": wait until `mallard mirror status` with both clusters shows no lag");
+        }
+      } else if (!hasPassed(ANSWER_TIME, begin)) {
+        reportsFrom = state.revision();
+      } else {
+        NodeReports reports = NodeReports.read(copy, reportsFrom);
+        // Older releases respond with a heartbeat, but without an answer.
+        boolean hasHeartbeat = state.appliedRevision() > probe;
+        if (reports.objection().isEmpty() && (isLate || !reports.isPrimaryConnected())) {
+          if (reports.hasOlderNodes() && !hasHeartbeat) {
+            warnings.accept("nodes before release 0.3.0 do not report the changes that they hold");
+          }
+          return hasHeartbeat;
+        }
+        if (isLate) {
+          throw refusal(reports.objection().orElseThrow());
+        }
       }
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
-    return true;
+  }
+
+  private Sharing.State poll(Sharing.State idle) throws IOException {
+    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    Sharing.State state = copy.state();
+    requireNoChanges(idle, state);
+    return state;
   }
 
   /**
@@ -57,13 +112,13 @@ record QuietCheck(Sharing copy) {
    * the only connected chain, the ledger must also have stopped growing. Otherwise new ledger
    * blocks are ignored, because they may stem from another chain's traffic.
    */
-  private void awaitDrained() throws IOException {
+  private void awaitIdle() throws IOException {
     boolean isOnlyLink = copy.desk().links().size() == 1;
     boolean hasNodes = false;
     long begin = System.nanoTime();
     long idleSince = begin;
     long lastActivity = 0;
-    while (System.nanoTime() - begin < DRAIN_TIMEOUT.toNanos()) {
+    while (!hasPassed(TIMEOUT, begin)) {
       EtcdClient.Reading read = copy.etcd().read(copy.appliedKey(), Clerk.leaderKey(copy.ledger()));
       hasNodes = read.get(Clerk.leaderKey(copy.ledger())).isPresent();
       long activity =
@@ -71,7 +126,7 @@ record QuietCheck(Sharing copy) {
       if (activity != lastActivity || !hasNodes) {
         lastActivity = activity;
         idleSince = System.nanoTime();
-      } else if (System.nanoTime() - idleSince >= DRAINED_IDLE_TIME.toNanos()) {
+      } else if (hasPassed(IDLE_TIME, idleSince)) {
         return;
       }
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -80,6 +135,10 @@ record QuietCheck(Sharing copy) {
         ? stillArriving()
         : refusal(
             "no node of the copy is running, and the nodes may hold unapplied changes: start them");
+  }
+
+  private static boolean hasPassed(Duration time, long beginNanos) {
+    return System.nanoTime() - beginNanos >= time.toNanos();
   }
 
   private IOException stillArriving() {

@@ -27,6 +27,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    * @param helloRevision the revision in which that announcement was stored
    * @param probeRevision the revision in which an operator last tested whether the other cluster
    *     responds
+   * @param answer the other cluster's newest answer to such a probe
+   * @param answerToSend this cluster's answer to the other's newest probe
    */
   record State(
       long revision,
@@ -37,7 +39,9 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
       long appliedRevision,
       long remoteFormat,
       long helloRevision,
-      long probeRevision) {
+      long probeRevision,
+      ProbeAnswer answer,
+      ProbeAnswer answerToSend) {
     /**
      * Returns whether the replicated keys were received under the current sharing rules, and no
      * snapshot or transaction of the other cluster is only partly applied.
@@ -79,7 +83,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
     checkPrefixes(rules);
     ChangeWriter.retrying(
         this,
-        new CopySpaceReclaimer(etcd()),
+        new CopySpaceReclaimer(ledger),
         (state, writer) -> {
           Rules next = rules.replacing(state.rules());
           if (state.rules().isCopy()) {
@@ -101,7 +105,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    */
   void releaseCopy() throws IOException {
     LockOrder.restore(this);
-    Leases.grant(this);
+    new LeaseGrants(this).grantAll();
     if (new WriteFence(this).lift()) {
       for (Sharing third : all(ledger, desk)) {
         Rules rules = third.rules();
@@ -172,7 +176,15 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
 
   State state() throws IOException {
     EtcdClient.Reading read =
-        etcd().read(rulesKey(), remoteRulesKey(), appliedKey(), remoteFormatKey(), probeKey());
+        etcd()
+            .read(
+                rulesKey(),
+                remoteRulesKey(),
+                appliedKey(),
+                remoteFormatKey(),
+                probeKey(),
+                answerKey(),
+                remoteProbeKey());
     Function<Key, Bytes> value = key -> read.get(key).map(KeyValue::value).orElse(Bytes.EMPTY);
     return new State(
         read.revision(),
@@ -183,7 +195,9 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
         read.revisionOf(appliedKey()),
         value.apply(remoteFormatKey()).toLong(),
         read.revisionOf(remoteFormatKey()),
-        read.revisionOf(probeKey()));
+        read.revisionOf(probeKey()),
+        ProbeAnswer.read(value.apply(answerKey())),
+        new ProbeAnswer(value.apply(remoteProbeKey()).toLong(), read.revisionOf(remoteProbeKey())));
   }
 
   /** Returns the member's storage usage and quota. */
@@ -214,6 +228,14 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
 
   Key probeKey() {
     return key("probe");
+  }
+
+  Key remoteProbeKey() {
+    return key("their-probe");
+  }
+
+  Key answerKey() {
+    return key("their-answer");
   }
 
   Key appliedKey() {

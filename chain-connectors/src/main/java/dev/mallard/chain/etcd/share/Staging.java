@@ -16,10 +16,20 @@ import java.util.HexFormat;
  *     until all pages have arrived
  * @param pagesDone the number of pages that are completely replayed
  * @param changesDone the number of replayed changes of the next page
+ * @param growthBytes an estimate of how much more space the replayed keys need than the pages and
+ *     the values that they replace
+ * @param writeBytesMax the size of the replay's largest transaction
  */
-record Staging(long snapshotAt, long pages, RecoveryPoint target, long pagesDone, int changesDone) {
+record Staging(
+    long snapshotAt,
+    long pages,
+    RecoveryPoint target,
+    long pagesDone,
+    int changesDone,
+    long growthBytes,
+    long writeBytesMax) {
   private static final RecoveryPoint NO_TARGET = new RecoveryPoint(0, 0, false, 0);
-  static final Staging NONE = new Staging(0, 0, NO_TARGET, 0, 0);
+  static final Staging NONE = new Staging(0, 0, NO_TARGET, 0, 0, 0, 0);
 
   static KeyRange keys(Sharing sharing) {
     return KeyRange.below(sharing.key("staged/"));
@@ -42,17 +52,19 @@ record Staging(long snapshotAt, long pages, RecoveryPoint target, long pagesDone
    * Returns the state after one more batch of changes has been staged. The page count grows by one
    * unless the batch is empty.
    */
-  Staging plus(Batch batch) {
+  Staging plus(Batch batch, long moreGrowth, long writeBytes) {
     return new Staging(
         batch.snapshotAt(),
         pages + (batch.changes().isEmpty() ? 0 : 1),
         batch.reached().isWhole() ? batch.reached() : NO_TARGET,
         0,
-        0);
+        0,
+        growthBytes + moreGrowth,
+        Math.max(writeBytesMax, writeBytes));
   }
 
   Staging replayed(long wholePages, int changes) {
-    return new Staging(snapshotAt, pages, target, wholePages, changes);
+    return new Staging(snapshotAt, pages, target, wholePages, changes, growthBytes, writeBytesMax);
   }
 
   SharingProto.Staging.Builder toProto() {
@@ -61,7 +73,9 @@ record Staging(long snapshotAt, long pages, RecoveryPoint target, long pagesDone
         .setPages(pages)
         .setTarget(target.toProto())
         .setPagesDone(pagesDone)
-        .setChangesDone(changesDone);
+        .setChangesDone(changesDone)
+        .setGrowthBytes(growthBytes)
+        .setWriteBytesMax(writeBytesMax);
   }
 
   static Staging read(SharingProto.Staging in) {
@@ -70,6 +84,8 @@ record Staging(long snapshotAt, long pages, RecoveryPoint target, long pagesDone
         in.getPages(),
         RecoveryPoint.read(in.getTarget()),
         in.getPagesDone(),
-        in.getChangesDone());
+        in.getChangesDone(),
+        in.getGrowthBytes(),
+        in.getWriteBytesMax());
   }
 }

@@ -4,6 +4,7 @@ import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyCursor;
 import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.generated.sharing.SharingProto;
 import java.io.IOException;
 import java.util.List;
 import java.util.SortedMap;
@@ -72,6 +73,7 @@ public record Verification(
     private final Sharing copy;
     private final long copyRevision;
     private final SortedMap<Key, String> first = new TreeMap<>();
+    private final LeaseTtls ttls;
     private long keys;
     private long differences;
 
@@ -80,6 +82,7 @@ public record Verification(
       this.primaryRevision = primaryRevision;
       this.copy = copy;
       this.copyRevision = copyRevision;
+      this.ttls = new LeaseTtls(primary.etcd());
     }
 
     /**
@@ -108,8 +111,8 @@ public record Verification(
           KeyValue copied = copyKeys.take();
           if (!original.value().equals(copied.value())) {
             addDifference(original.key(), "the values differ");
-          } else if (original.lease() != leaseOf(copied, notes, leases)) {
-            addDifference(original.key(), "the leases differ");
+          } else {
+            compareLeases(original, leaseOf(copied, notes, leases));
           }
         }
       }
@@ -119,7 +122,32 @@ public record Verification(
       return cursor.peek().map(pair -> pair.key().after(prefix)).orElse(Key.END);
     }
 
-    private static long leaseOf(KeyValue pair, KeyCursor notes, Key leases) throws IOException {
+    /**
+     * etcd keeps no history of leases, so a TTL counts only while the key is unchanged on the
+     * primary.
+     */
+    private void compareLeases(KeyValue original, SharingProto.LeaseNote copied)
+        throws IOException {
+      if (original.lease() != copied.getLease()) {
+        addDifference(original.key(), "the leases differ");
+      } else if (original.lease() != 0) {
+        long seconds =
+            ttls.seconds(original.key(), original.lease(), original.revision(), primaryRevision);
+        if (seconds != copied.getSeconds()
+            && ttls.isUnchanged(original.key(), original.revision())) {
+          addDifference(
+              original.key(),
+              "the lease's TTL is "
+                  + seconds
+                  + " s, but "
+                  + copied.getSeconds()
+                  + " s on the copy");
+        }
+      }
+    }
+
+    private static SharingProto.LeaseNote leaseOf(KeyValue pair, KeyCursor notes, Key leases)
+        throws IOException {
       while (next(notes, leases).isBefore(pair.key())) {
         notes.take();
       }
@@ -127,8 +155,8 @@ public record Verification(
           .peek()
           .filter(note ->
               note.key().equals(leases.plus(pair.key())) && note.revision() == pair.revision())
-          .map(note -> Leases.read(note).getLease())
-          .orElse(pair.lease());
+          .map(Leases::read)
+          .orElseGet(() -> SharingProto.LeaseNote.newBuilder().setLease(pair.lease()).build());
     }
 
     private void addDifference(Key key, String description) {

@@ -40,6 +40,7 @@ import org.apache.tuweni.bytes.Bytes;
 final class ClusterFixture implements AutoCloseable {
   private static final Duration NO_HEARTBEAT = Duration.ofDays(1_000);
 
+  final EtcdMember member;
   final Sharing sharing;
   final EtcdClient etcd;
   final LedgerDesk ledgerClient;
@@ -53,6 +54,7 @@ final class ClusterFixture implements AutoCloseable {
 
   /** Creates the fixture, and deletes all existing keys of the cluster. */
   ClusterFixture(EtcdMember member, long id, long other, Path payloads) throws IOException {
+    this.member = member;
     EtcdLedger ledger = new EtcdLedger(member.url());
     etcd = ledger.member();
     etcd.commit(new Transaction().delete(KeyRange.below(Key.EMPTY)));

@@ -93,7 +93,8 @@ final class FailoverTest extends TwoClusters {
     ApplyProgress interrupted =
         state
             .applied()
-            .withStaging(new Staging(0, 2, target, 0, 1), state.applied().point().asInconsistent());
+            .withStaging(
+                new Staging(0, 2, target, 0, 1, 0, 0), state.applied().point().asInconsistent());
     two.etcd.commit(crashed.put(two.sharing.appliedKey(), interrupted.toBytes()));
 
     assertEquals(target, Mirror.promote(two.sharing, true));

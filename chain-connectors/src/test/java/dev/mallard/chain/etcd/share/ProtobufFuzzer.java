@@ -38,7 +38,8 @@ public final class ProtobufFuzzer {
         RULES.toBytes().toArray(),
         Envelope.of(RULES).toArray(),
         Envelope.of(new Batch(List.of(put, delete), point)).toArray(),
-        new ApplyProgress(3, List.of(Outcome.EXECUTED), 1, point, new Staging(5, 2, point, 1, 1), 7)
+        new ApplyProgress(
+                3, List.of(Outcome.EXECUTED), 1, point, new Staging(5, 2, point, 1, 1, 9, 8), 7)
             .toBytes()
             .toArray());
   }

@@ -5,17 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyCursor;
+import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests mirroring when both etcd clusters have a small storage quota, and an external client
@@ -129,5 +135,59 @@ final class QuotaTest extends TwoClusters {
     Mirror.promote(two.sharing, true);
     two.put("a/client", "works");
     assertEquals(List.of(), two.etcd.status().alarms());
+  }
+
+  /** Resynchronises ever more values, until they no longer fit beside the old ones. */
+  @ParameterizedTest
+  @ValueSource(ints = {12, 26, 27, 28, 29, 30})
+  void aResynchronisationLeavesAPromotableRevision(int transactions) throws IOException {
+    fill(one, "a/", transactions);
+    start("a/", "a/");
+    List<Bytes> before = values(one);
+    one.delete("a/");
+    one.compact();
+    fill(one, "a/", transactions);
+    one.compact();
+    boolean isComplete = true;
+    try {
+      exchange();
+    } catch (IOException full) {
+      assertTrue(
+          transactions > 12 && full.getMessage().contains("the copy is full"), full.getMessage());
+      isComplete = false;
+    }
+
+    assertTrue(Mirror.promote(two.sharing, true).isWhole());
+
+    assertTrue(
+        values(two).equals(isComplete ? values(one) : before), "the values are of one revision");
+    two.put("a/client", "works");
+  }
+
+  /** Attaching a key to its lease stores its value a second time. */
+  @Test
+  void aCopyThatIsMostlyLeasedValuesCanBePromoted() throws IOException {
+    long lease = one.etcd.grant(0, 600);
+    for (int i = 0; i < 200; i++) {
+      one.etcd.commit(
+          new Transaction().put(Key.of("a/" + i), Bytes.wrap(new byte[100_000]), lease));
+    }
+    start("a/", "a/");
+
+    Mirror.promote(two.sharing, true);
+
+    assertEquals(lease, two.get("a/99").lease());
+    two.compact();
+    two.put("a/client", "works");
+  }
+
+  private static List<Bytes> values(ClusterFixture side) throws IOException {
+    List<Bytes> values = new ArrayList<>();
+    KeyCursor keys =
+        new KeyCursor(side.etcd, List.of(KeyRange.below(Key.of("a/"))), EtcdClient.NOW);
+    while (keys.hasNext()) {
+      values.add(keys.take().value());
+    }
+    return values;
   }
 }

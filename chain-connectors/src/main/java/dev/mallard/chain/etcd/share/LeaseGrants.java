@@ -1,0 +1,107 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.EtcdException;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyCursor;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.generated.sharing.SharingProto;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Grants the leases that a cluster only recorded while it was a copy ({@link Leases}), each with
+ * its full TTL, and attaches their keys. After a crash, another instance resumes the work.
+ */
+final class LeaseGrants {
+  private static final int PAGE_KEYS = 64;
+
+  /** Attaching a key stores its value again, so a transaction is limited in bytes too. */
+  private static final int PAGE_BYTES = 1 << 18;
+
+  /** The longest TTL that etcd grants. */
+  private static final long SECONDS_MAX = 9_000_000_000L;
+
+  private final EtcdClient etcd;
+  private final Key prefix;
+  private final CopySpaceReclaimer space;
+  private final Findings findings;
+  private final Set<Long> granted = new HashSet<>();
+
+  LeaseGrants(Sharing sharing) {
+    this.etcd = sharing.etcd();
+    this.prefix = Leases.prefix(sharing);
+    this.space = new CopySpaceReclaimer(sharing.ledger());
+    this.findings = new Findings(sharing);
+  }
+
+  void grantAll() throws IOException {
+    KeyCursor notes = new KeyCursor(etcd, List.of(KeyRange.below(prefix)), EtcdClient.NOW);
+    while (notes.hasNext()) {
+      List<KeyValue> page = new ArrayList<>();
+      long bytes = 0;
+      while (page.size() < PAGE_KEYS && bytes < PAGE_BYTES && notes.hasNext()) {
+        page.add(notes.take());
+        bytes += page.getLast().key().size() + Leases.read(page.getLast()).getValueBytes();
+      }
+      space.makeRoomToFinish(bytes);
+      attach(page);
+    }
+  }
+
+  private void attach(List<KeyValue> notes) throws IOException {
+    List<Key> keys = notes.stream().map(note -> note.key().after(prefix)).toList();
+    EtcdClient.Reading current = etcd.read(List.of(), keys, EtcdClient.NOW);
+    Set<Long> leases = new HashSet<>();
+    Transaction writes = new Transaction();
+    for (KeyValue stored : notes) {
+      Key key = stored.key().after(prefix);
+      SharingProto.LeaseNote note = Leases.read(stored);
+      // The note of a key that was written again may describe an earlier grant of its lease.
+      if (current.revisionOf(key) == stored.revision()) {
+        if (leases.add(note.getLease())) {
+          grant(key, note);
+        }
+        writes.nest(
+            new Transaction().ifUnchanged(key, stored.revision()).attach(key, note.getLease()));
+      }
+      writes.delete(KeyRange.of(stored.key()));
+    }
+    findings.addTo(writes);
+    etcd.commit(writes);
+  }
+
+  /** Grants a lease. A former primary may still have its id, from a grant with another TTL. */
+  private void grant(Key key, SharingProto.LeaseNote note) throws IOException {
+    long lease = note.getLease();
+    long seconds = Math.clamp(note.getSeconds(), 1, SECONDS_MAX);
+    boolean isFirst = granted.add(lease);
+    try {
+      etcd.grant(lease, seconds);
+      return;
+    } catch (EtcdException e) {
+      if (!e.says("lease already exists")) {
+        throw e;
+      }
+    }
+    if (isFirst && etcd.leaseSeconds(lease) != seconds) {
+      if (etcd.revokeIfUnused(lease)) {
+        etcd.grant(lease, seconds);
+      } else if (note.getSeconds() != 0) {
+        findings.add(
+            key,
+            "its lease "
+                + Long.toHexString(lease)
+                + " had a TTL of "
+                + seconds
+                + " s, but other keys of this cluster use that id with another TTL");
+      }
+    }
+    etcd.keepAlive(lease);
+  }
+}

@@ -1,0 +1,59 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Looks up the TTLs of the leases that outgoing changes name. Not thread-safe.
+ *
+ * <p>etcd keeps no history of leases, and a client may grant an id again with another TTL. So a
+ * result is used only for changes that were made before it was looked up. It is then right unless
+ * the lease has ended, in which case a later change has already deleted or detached the key.
+ */
+final class LeaseTtls {
+  private static final int CACHE_MAX = 10_000;
+
+  private final EtcdClient etcd;
+  private final Map<Long, Lookup> cache = new HashMap<>();
+
+  /** A TTL that was read after the cluster had reached {@code revision}. */
+  private record Lookup(long seconds, long revision) {}
+
+  LeaseTtls(EtcdClient etcd) {
+    this.etcd = etcd;
+  }
+
+  /**
+   * Returns the TTL of the lease with which a key was written, or 0 if that lease has ended.
+   *
+   * @param written the revision of that write
+   * @param reached a revision that the cluster has reached, no lower than {@code written}
+   */
+  long seconds(Key key, long lease, long written, long reached) throws IOException {
+    Lookup known = cache.get(lease);
+    if (known != null && known.revision() >= written) {
+      return known.seconds();
+    }
+    long seconds = etcd.leaseSeconds(lease);
+    if (seconds == 0 && isUnchanged(key, written)) {
+      // etcd's leader answers from its own state, which can lag behind this member's.
+      throw new IOException(
+          "etcd's leader does not know lease " + Long.toHexString(lease) + " yet; try again");
+    }
+    if (cache.size() >= CACHE_MAX) {
+      cache.clear();
+    }
+    // A missing lease says nothing about later writes, for the same reason.
+    cache.put(lease, new Lookup(seconds, seconds == 0 ? written : reached));
+    return seconds;
+  }
+
+  /** Returns whether a key still has the given write, and so that write's lease has not ended. */
+  boolean isUnchanged(Key key, long written) throws IOException {
+    return etcd.read(List.of(), List.of(key), EtcdClient.NOW).revisionOf(key) == written;
+  }
+}

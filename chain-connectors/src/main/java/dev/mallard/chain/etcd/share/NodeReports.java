@@ -1,0 +1,78 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdMembers;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.generated.sharing.SharingProto;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * What the copy's nodes have reported about the stream from the primary.
+ *
+ * @param objection why a promotion now could lose a change that can still be applied
+ * @param isPrimaryConnected whether any node has a connection to a node of the primary
+ * @param hasOlderNodes whether a node runs a release that writes no reports
+ */
+record NodeReports(Optional<String> objection, boolean isPrimaryConnected, boolean hasOlderNodes) {
+  static Key key(Sharing copy, BridgeAddress node) {
+    return copy.key("reports/" + node.toHex());
+  }
+
+  /**
+   * Reads the reports that were made at or after a revision. If every node's bundles end where the
+   * ledger's do, none has the next bundle, and so no later one can be applied either.
+   */
+  static NodeReports read(Sharing copy, long revisionMin) throws IOException {
+    long applied = copy.desk().link(copy.other()).accepted().bundles();
+    List<String> holding = new ArrayList<>();
+    List<String> silent = new ArrayList<>();
+    boolean isConnected = false;
+    boolean isAnnounced = false;
+    boolean hasOlderNodes = false;
+    for (EtcdMembers.Node node : new EtcdMembers(copy.ledger(), copy.desk()).registered()) {
+      Bytes stored =
+          copy.etcd().get(key(copy, node.key())).map(KeyValue::value).orElse(Bytes.EMPTY);
+      SharingProto.NodeReport report = Protos.parse(SharingProto.NodeReport.parser(), stored);
+      if (!node.isReporting()) {
+        hasOlderNodes = true;
+      } else if (report.getRevision() < revisionMin || report.getHeld() < applied) {
+        silent.add(node.endpoint());
+      } else if (report.getHeld() > applied) {
+        holding.add(node.endpoint());
+      } else if (report.getIsSourceConnected()) {
+        isConnected = true;
+        isAnnounced |= report.getAnnounced() > applied;
+      }
+    }
+    Optional<String> objection = Optional.empty();
+    if (!holding.isEmpty()) {
+      objection =
+          Optional.of(
+              "the copy's nodes "
+                  + holding
+                  + " hold unapplied changes, and etcd has "
+                  + copy.capacity()
+                  + ": remove the cause that their `mallard status` names");
+    } else if (!silent.isEmpty()) {
+      objection =
+          Optional.of(
+              "the copy's nodes "
+                  + silent
+                  + " do not respond, and may hold unapplied changes: start them");
+    } else if (isAnnounced) {
+      objection =
+          Optional.of(
+              "the nodes of chain " + copy.other() + " hold changes that have not arrived: wait");
+    } else if (hasOlderNodes && copy.capacity().isNearlyFull()) {
+      objection =
+          Optional.of(
+              "the copy is nearly full, so its nodes may hold unapplied changes: raise etcd's --quota-backend-bytes");
+    }
+    return new NodeReports(objection, isConnected, hasOlderNodes);
+  }
+}

@@ -1,0 +1,100 @@
+package dev.mallard.chain.etcd.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.generated.sharing.SharingProto;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the TTLs of leases whose ids are granted more than once. */
+@Tag("system")
+final class LeaseTtlTest extends TwoClusters {
+  private static void put(ClusterFixture side, String key, long lease) throws IOException {
+    side.etcd.commit(new Transaction().put(Key.of(key), Bytes.of(1), lease));
+  }
+
+  private void regrant(long lease, long seconds) throws Exception {
+    one.member.ctl("lease revoke " + Long.toHexString(lease));
+    one.etcd.grant(lease, seconds);
+  }
+
+  @Test
+  void promotionGrantsTheNewestTtl() throws Exception {
+    start("a/", "b/");
+    put(one, "a/owner", one.etcd.grant(1, 600));
+    settle();
+    regrant(1, 3_600);
+    put(one, "a/owner", 1);
+    settle();
+
+    Mirror.promote(two.sharing, true);
+
+    assertEquals(3_600, two.etcd.leaseSeconds(two.get("b/owner").lease()));
+  }
+
+  @Test
+  void aKeyThatLeftItsLeaseGrantsNothing() throws Exception {
+    put(one, "a/detached", one.etcd.grant(2, 600));
+    start("a/", "b/");
+    put(one, "a/detached", 0);
+    settle();
+
+    Mirror.promote(two.sharing, true);
+
+    assertEquals(0, two.etcd.leaseSeconds(2));
+  }
+
+  @Test
+  void anUnusedLeaseOfTheCopyIsReplaced() throws IOException {
+    two.etcd.grant(3, 600);
+    put(one, "a/owner", one.etcd.grant(3, 3_600));
+    start("a/", "b/");
+
+    Mirror.promote(two.sharing, true);
+
+    assertEquals(3_600, two.etcd.leaseSeconds(two.get("b/owner").lease()));
+  }
+
+  @Test
+  void aLeaseThatOtherKeysOfTheCopyUseIsKeptAndReported() throws IOException {
+    put(two, "local", two.etcd.grant(4, 600));
+    put(one, "a/owner", one.etcd.grant(4, 3_600));
+    start("a/", "b/");
+
+    Mirror.promote(two.sharing, true);
+
+    assertEquals(4, two.get("local").lease());
+    assertEquals(Set.of(Key.of("b/owner")), two.status().findings().keySet());
+  }
+
+  @Test
+  void verifyFindsAWrongTtlAndAResynchronisationRepairsIt() throws IOException {
+    put(one, "a/owner", one.etcd.grant(5, 3_600));
+    start("a/", "b/");
+    Key key = Key.of("b/owner");
+    Bytes wrong = Protos.bytes(SharingProto.LeaseNote.newBuilder().setLease(5).setSeconds(3));
+    two.etcd.commit(
+        new Transaction().put(key, Bytes.of(1)).put(Leases.prefix(two.sharing).plus(key), wrong));
+
+    assertEquals(
+        Map.of(Key.of("a/owner"), "the lease's TTL is 3600 s, but 3 s on the copy"),
+        Verification.of(one.sharing, two.sharing, false).first());
+    start("a/", "b/");
+    assertEquals(0, Verification.of(one.sharing, two.sharing, false).differences());
+  }
+
+  @Test
+  void verifyIgnoresAGrantAfterTheComparedRevision() throws Exception {
+    put(one, "a/owner", one.etcd.grant(6, 600));
+    start("a/", "b/");
+    regrant(6, 3_600);
+
+    assertEquals(0, Verification.of(one.sharing, two.sharing, false).differences());
+  }
+}

@@ -1,0 +1,136 @@
+package dev.mallard.chain.etcd.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.etcd.EtcdMembers;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.spi.IncomingStream;
+import dev.mallard.fixture.Waiter;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the evidence that a promotion needs from the primary, or from the copy's node. */
+@Tag("system")
+final class QuietCheckTest extends TwoClusters {
+  private static final BridgeAddress NODE = new RsmId(1_000_002).asAddress();
+  private static final Duration PATIENT = Duration.ofMinutes(1);
+
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private NodeReporter reporter;
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  @BeforeEach
+  void startMirror() throws IOException {
+    start("a/", "b/");
+    two.put("mallard/clerk", "a node");
+    new EtcdMembers(two.sharing.ledger(), two.ledgerClient)
+        .register(NODE, new Endpoint("host", 1), true);
+    reporter = new NodeReporter(two.sharing, NODE);
+    warnings.clear();
+  }
+
+  /** Runs the check while repeating a step, and returns its refusal, or an empty text. */
+  private String check(Duration timeout, Step step) throws Exception {
+    FutureTask<String> check =
+        new FutureTask<>(() -> {
+          try {
+            new QuietCheck(two.sharing, timeout, warnings::add).await(Duration.ZERO);
+            return "";
+          } catch (IOException refusal) {
+            return refusal.getMessage();
+          }
+        });
+    Thread.ofPlatform().daemon().start(check);
+    Waiter.waitFor(
+        "the check",
+        PATIENT.multipliedBy(2),
+        () -> {
+          step.run();
+          return check.isDone();
+        });
+    return check.get();
+  }
+
+  private void report(long held, long announced, boolean isConnected) throws IOException {
+    long applied = two.ledgerClient.link(two.sharing.other()).accepted().bundles();
+    reporter.round(
+        _ -> Optional.of(new IncomingStream(applied + held, applied + announced, isConnected)));
+  }
+
+  @Test
+  void aQuietPrimaryConfirmsTheCopyWithoutReports() throws Exception {
+    assertEquals("", check(PATIENT, this::exchange));
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  void withoutThePrimaryTheReportsSufficeWithAWarning() throws Exception {
+    assertEquals("", check(PATIENT, () -> report(0, 0, false)));
+    assertTrue(warnings.getFirst().contains("has not confirmed"));
+  }
+
+  @Test
+  void aNodeThatHoldsChangesPreventsThePromotion() throws Exception {
+    String refusal = check(Duration.ZERO, () -> report(1, 1, false));
+
+    assertTrue(refusal.contains("[host:1]") && refusal.contains("hold unapplied changes"), refusal);
+  }
+
+  @Test
+  void aPrimaryThatAnswersButSendsNoChangesPreventsThePromotion() throws Exception {
+    one.put("a/unsent", "x");
+    LedgerSender heldUp = new LedgerSender(one.sharing);
+
+    String refusal =
+        check(
+            Duration.ofSeconds(6),
+            () -> {
+              two.capture.step();
+              two.relayTo(one);
+              heldUp.negotiate(one.sharing.state(), 0);
+              one.relayTo(two);
+            });
+
+    assertTrue(refusal.contains("has not reached its revision"), refusal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, true, none",
+    "0, 1, false, none",
+    "0, 1, true, have not arrived",
+    "1, 1, false, ] hold unapplied",
+    "-1, 0, false, do not respond"
+  })
+  void reportsAreComparedWithTheLedger(
+      long held, long announced, boolean isConnected, String expected) throws IOException {
+    long probe = two.etcd.commit(new Transaction().put(two.sharing.probeKey(), "")).orElseThrow();
+    report(held, announced, isConnected);
+
+    String objection = NodeReports.read(two.sharing, probe).objection().orElse("none");
+
+    assertTrue(objection.contains(expected), objection);
+    assertTrue(
+        NodeReports.read(two.sharing, probe + 1)
+            .objection()
+            .orElseThrow()
+            .contains("do not respond"),
+        "an earlier report does not count");
+  }
+}
