@@ -281,7 +281,7 @@ final class ChangeWriter {
    */
   void commit(int extraBytes, Consumer<Transaction> extraWrites) throws IOException {
     if (committed.staging().isComplete()) {
-      space.makeRoomToFinish(pending.bytes());
+      space.makeRoomToReplay(pending.bytes());
     } else if (rules.isCopy() && pending.bytes() + extraBytes > 0) {
       space.reserve(pending.bytes() + extraBytes);
     }

@@ -52,6 +52,9 @@ final class CopySpaceReclaimer {
   private boolean isAwaitingTurn;
   private long defragmentedBytes;
 
+  /** Whether the last attempt to reclaim space failed because the user lacks role root. */
+  private boolean isDenied;
+
   /**
    * An estimate of the database's size without old revisions: the lowest usage seen since this
    * instance last tried to compact, or 0 before its first attempt.
@@ -102,6 +105,17 @@ final class CopySpaceReclaimer {
     reclaimInTurn(OVERHEAD_FACTOR * bytes, FINISHING);
   }
 
+  /**
+   * Reclaims space for a write of a replay. A user who may not do that stops before the quota, and
+   * leaves the rest to a promotion, which could clear the alarm of only one member.
+   */
+  synchronized void makeRoomToReplay(long bytes) throws IOException {
+    makeRoomToFinish(bytes);
+    if (isDenied && bytes > 0) {
+      require(OVERHEAD_FACTOR * bytes, NEW_CHANGES);
+    }
+  }
+
   /** Does a node's routine maintenance, without waiting for another member's defragmentation. */
   synchronized void maintain() throws IOException {
     lock.refill();
@@ -150,6 +164,7 @@ final class CopySpaceReclaimer {
             < Math.max(current.quota() / 2, liveBytes + current.quota() / HISTORY_DIVISOR)) {
       return current;
     }
+    isDenied = false;
     try {
       etcd.compact(current.status().revision());
       current = new Capacity(etcd.status());
@@ -163,6 +178,7 @@ final class CopySpaceReclaimer {
     } catch (EtcdException refused) {
       // Debug level is enough: if space runs short, the health check tells the operator.
       LOG.debug("no space was reclaimed: {}", refused.getMessage());
+      isDenied = refused.says("permission denied");
       liveBytes = current.inUse();
     }
     return current;

@@ -49,6 +49,39 @@ final class EtcdVersionsTest {
     assertTrue(version.matches("3\\.\\d+\\.\\d+"), version);
   }
 
+  /** Each member raises its own alarm, and a promotion clears only that of the member it uses. */
+  @Test
+  void aNodeThatMayNotCompactStopsAReplayBeforeTheAlarm() throws Exception {
+    List<String> small =
+        List.of(
+            "--bcrypt-cost=4", "--backend-batch-limit=1", "--quota-backend-bytes=" + (32 << 20));
+    try (EtcdMember first = EtcdMember.start(primaryFolder);
+        EtcdMember second =
+            EtcdMember.start(EtcdMember.program(), copyFolder, URL_TEMPLATE, small);
+        ClusterFixture primary = new ClusterFixture(first, 1, 2, primaryFolder.resolve("node"));
+        ClusterFixture copy = new ClusterFixture(second, 2, 1, copyFolder.resolve("node"));
+        EtcdLedger root = new EtcdLedger(urlAsUser("root", second))) {
+      TwoClusters both = new TwoClusters() {};
+      both.one = primary;
+      both.two = copy;
+      both.start("a/", "b/");
+      enableAuthentication(second);
+      for (int i = 0; i < 170; i++) {
+        primary.put("a/" + i, "x".repeat(100_000));
+      }
+      primary.compact();
+
+      assertRefused("the copy is full", both::exchange);
+
+      assertTrue(copy.sharing.state().applied().staging().isComplete());
+      assertEquals(List.of(), root.member().status().alarms());
+      assertTrue(
+          Mirror.promote(new Sharing(root, copy.ledgerClient, primary.ledgerClient.rsm()), true)
+              .isWhole());
+      assertEquals(100_000, copy.get("b/99").value().size());
+    }
+  }
+
   /**
    * Mirrors keys and promotes the copy. Returns the etcd version that the copy reports to its node.
    */
