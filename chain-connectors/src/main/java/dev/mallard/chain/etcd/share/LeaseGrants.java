@@ -83,6 +83,14 @@ final class LeaseGrants {
     boolean isFirst = granted.add(lease);
     try {
       etcd.grant(lease, seconds);
+      if (!isFirst && note.getSeconds() != 0) {
+        // Its owner can renew the new grant, and so would not notice the loss.
+        findings.add(
+            key,
+            "its lease "
+                + Long.toHexString(lease)
+                + " expired during the promotion, which deleted that lease's earlier keys");
+      }
       return;
     } catch (EtcdException e) {
       if (!e.says("lease already exists")) {

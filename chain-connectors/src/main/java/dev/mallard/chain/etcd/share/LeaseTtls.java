@@ -16,6 +16,7 @@ import java.util.Map;
  */
 final class LeaseTtls {
   private static final int CACHE_MAX = 10_000;
+  private static final int RETRIES_MAX = 3;
 
   private final EtcdClient etcd;
   private final Map<Long, Lookup> cache = new HashMap<>();
@@ -39,15 +40,15 @@ final class LeaseTtls {
       return known.seconds();
     }
     long seconds = etcd.leaseSeconds(lease);
-    if (seconds == 0 && isUnchanged(key, written)) {
-      // etcd's leader answers from its own state, which can lag behind this member's.
-      throw new IOException(
-          "etcd's leader does not know lease " + Long.toHexString(lease) + " yet; try again");
+    // A new or deposed leader may not know a lease yet. The read of the key waits for the current
+    // leader. If the lease stays unknown, the key has outlived it, which must not stop the mirror.
+    for (int retry = 0; seconds == 0 && retry < RETRIES_MAX && isUnchanged(key, written); retry++) {
+      seconds = etcd.leaseSeconds(lease);
     }
     if (cache.size() >= CACHE_MAX) {
       cache.clear();
     }
-    // A missing lease says nothing about later writes, for the same reason.
+    // A missing lease says nothing about later writes, because the leader may have lagged.
     cache.put(lease, new Lookup(seconds, seconds == 0 ? written : reached));
     return seconds;
   }

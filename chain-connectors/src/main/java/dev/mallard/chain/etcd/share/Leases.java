@@ -15,7 +15,6 @@ import org.apache.tuweni.bytes.Bytes;
  * that clients can keep renewing them after a failover.
  */
 final class Leases {
-
   private Leases() {}
 
   static Key prefix(Sharing sharing) {

@@ -1,6 +1,7 @@
 package dev.mallard.chain.etcd.share;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.Transaction;
@@ -96,5 +97,30 @@ final class LeaseTtlTest extends TwoClusters {
     regrant(6, 3_600);
 
     assertEquals(0, Verification.of(one.sharing, two.sharing, false).differences());
+  }
+
+  /** etcd starts with such a key in its database, and only logs an error. */
+  @Test
+  void aKeyThatOutlivedItsLeaseDoesNotStopTheMirror() throws IOException {
+    put(one, "a/orphan", 0);
+    long written = one.get("a/orphan").revision();
+
+    assertEquals(0, new LeaseTtls(one.etcd).seconds(Key.of("a/orphan"), 7, written, written));
+  }
+
+  @Test
+  void aLeaseThatEndsBeforeAllItsKeysAreAttachedIsReported() throws Exception {
+    put(one, "a/first", one.etcd.grant(8, 600));
+    start("a/", "b/");
+    LeaseGrants grants = new LeaseGrants(two.sharing);
+    grants.grantAll();
+    put(one, "a/second", 8);
+    settle();
+    two.member.ctl("lease revoke 8");
+
+    grants.grantAll();
+
+    String finding = two.status().findings().getOrDefault(Key.of("b/second"), "none");
+    assertTrue(finding.contains("expired during the promotion"), finding);
   }
 }
