@@ -99,7 +99,10 @@ final class LedgerSender {
     boolean isDue =
         state.helloRevision() != helloRevision
             || Math.abs(now - polledMillis) >= UPGRADE_POLL_MILLIS;
-    boolean isAsked = state.answerToSend().revision() != answeredRevision;
+    // Answers are not limited by receipts, so another owner's cluster gets none.
+    boolean isAsked =
+        state.rules().kind() == Rules.Kind.MIRROR
+            && state.answerToSend().revision() != answeredRevision;
     if (!isProbed && !isAsked && (isSwitched || !isDue)) {
       return;
     }

@@ -16,7 +16,7 @@ import java.util.function.Function;
  * to etcd in every round; {@link NodeReports} reads them. Not thread-safe.
  */
 final class NodeReporter {
-  private static final Duration REPORTING_TIME = QuietCheck.TIMEOUT;
+  private static final Duration REPORTING_TIME = QuietCheck.TIMEOUT.plus(QuietCheck.GRACE);
 
   private final Sharing copy;
   private final BridgeAddress node;
@@ -38,7 +38,6 @@ final class NodeReporter {
         probeRevision != 0 && System.nanoTime() - probeNanos < REPORTING_TIME.toNanos();
     Optional<IncomingStream> stream = isAsked ? streams.apply(copy.other()) : Optional.empty();
     if (stream.isPresent()) {
-
       SharingProto.NodeReport.Builder report =
           SharingProto.NodeReport.newBuilder()
               .setRevision(probe.revision())

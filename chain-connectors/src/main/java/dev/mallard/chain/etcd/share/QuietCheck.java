@@ -18,6 +18,9 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
   /** How long the check waits for the nodes to become idle, and for the result of each probe. */
   static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+  /** How much longer it waits if the bundle that a node holds may be only a heartbeat. */
+  static final Duration GRACE = Duration.ofSeconds(10);
+
   /** How long the copy's nodes must write nothing before the first probe is sent. */
   private static final Duration IDLE_TIME = Duration.ofMillis(1_200);
 
@@ -26,6 +29,16 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
+  /** The primary's response to a probe. */
+  private enum Response {
+    /** It is silent, or no longer mirrors. */
+    NONE,
+    /** It sends messages, but no answer, as releases before 0.3.0 do. */
+    HEARTBEAT,
+    /** It has answered, and the copy has reached the revision in the answer. */
+    CONFIRMATION
+  }
+
   /**
    * Waits until replication is idle, and returns the copy's state then. A primary that responds
    * must make no change for the {@code quiet} period.
@@ -33,14 +46,14 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
   Sharing.State await(Duration quiet) throws IOException {
     awaitIdle();
     Sharing.State idle = copy.state();
-    boolean isResponding = probe(idle);
-    if (isResponding) {
+    Response response = probe(idle);
+    if (response != Response.NONE) {
       for (long begin = System.nanoTime(); !hasPassed(quiet, begin); ) {
         poll(idle);
       }
-      isResponding = probe(idle);
+      response = probe(idle);
     }
-    if (!isResponding) {
+    if (response != Response.CONFIRMATION) {
       warnings.accept(
           "chain "
               + copy.other()
@@ -56,10 +69,8 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
     }
   }
 
-  /**
-   * Sends a probe, and returns whether the primary still replicates. Throws if changes are open.
-   */
-  private boolean probe(Sharing.State idle) throws IOException {
+  /** Sends a probe, and waits for its result. Throws if changes may be unapplied. */
+  private Response probe(Sharing.State idle) throws IOException {
     long probe = copy.etcd().commit(new Transaction().put(copy.probeKey(), "")).orElseThrow();
     long begin = System.nanoTime();
     long reportsFrom = probe;
@@ -71,7 +82,7 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
         if (!isMirroring
             || (state.isConsistent()
                 && state.applied().point().revision() >= state.answer().revision())) {
-          return isMirroring;
+          return isMirroring ? Response.CONFIRMATION : Response.NONE;
         }
         if (isLate) {
           throw refusal(
@@ -85,15 +96,14 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
         reportsFrom = state.revision();
       } else {
         NodeReports reports = NodeReports.read(copy, reportsFrom);
-        // Older releases respond with a heartbeat, but without an answer.
         boolean hasHeartbeat = state.appliedRevision() > probe;
         if (reports.objection().isEmpty() && (isLate || !reports.isPrimaryConnected())) {
           if (reports.hasOlderNodes() && !hasHeartbeat) {
             warnings.accept("nodes before release 0.3.0 do not report the changes that they hold");
           }
-          return hasHeartbeat;
+          return hasHeartbeat ? Response.HEARTBEAT : Response.NONE;
         }
-        if (isLate) {
+        if (isLate && (!hasHeartbeat || hasPassed(timeout.plus(GRACE), begin))) {
           throw refusal(reports.objection().orElseThrow());
         }
       }

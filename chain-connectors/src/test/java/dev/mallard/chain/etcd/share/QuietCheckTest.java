@@ -13,7 +13,9 @@ import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,9 +89,9 @@ final class QuietCheckTest extends TwoClusters {
 
   @Test
   void aNodeThatHoldsChangesPreventsThePromotion() throws Exception {
-    String refusal = check(Duration.ZERO, () -> report(1, 1, false));
+    String refusal = check(Duration.ofSeconds(6), () -> report(1, 1, false));
 
-    assertTrue(refusal.contains("[host:1]") && refusal.contains("hold unapplied changes"), refusal);
+    assertTrue(refusal.contains("[host:1] hold unapplied changes"), refusal);
   }
 
   @Test
@@ -132,5 +134,47 @@ final class QuietCheckTest extends TwoClusters {
             .orElseThrow()
             .contains("do not respond"),
         "an earlier report does not count");
+  }
+
+  /** Release 0.2.0 sends heartbeats but no answer. One may be in flight at the timeout. */
+  @Test
+  void heartbeatsNeitherConfirmNorPreventThePromotion() throws Exception {
+    Duration inFlight = Duration.ofSeconds(4);
+    NavigableMap<Long, Long> probeNanos = new TreeMap<>();
+
+    String refusal =
+        check(
+            Duration.ZERO,
+            () -> {
+              long probe = two.sharing.state().probeRevision();
+              if (probe == 0) {
+                return;
+              }
+              if (probeNanos.putIfAbsent(probe, System.nanoTime()) == null) {
+                one.now = one.now.plusSeconds(60);
+                one.capture.step();
+                one.relayTo(two);
+              }
+              boolean isHeld =
+                  System.nanoTime() - probeNanos.firstEntry().getValue() < inFlight.toNanos();
+              report(isHeld ? 1 : 0, 0, true);
+            });
+
+    assertEquals("", refusal);
+    assertEquals(2, probeNanos.size(), "the quiet period follows the first probe");
+    assertTrue(warnings.toString().contains("has not confirmed"), warnings.toString());
+  }
+
+  /** Answers ignore the limit on unconfirmed messages, so another owner must not get any. */
+  @Test
+  void aClusterWithoutAMirrorAnswersNoProbe() throws IOException {
+    one.sharing.declare(Rules.of(Rules.Kind.NOTHING, List.of()));
+    settle();
+
+    two.etcd.commit(new Transaction().put(two.sharing.probeKey(), ""));
+    exchange();
+
+    assertTrue(one.sharing.state().answerToSend().probe() > 0);
+    assertEquals(0, two.sharing.state().answer().probe());
   }
 }
