@@ -11,7 +11,6 @@ import java.util.Optional;
  * thread-safe.
  */
 public final class KeyCursor {
-
   private static final int PAGE_KEYS_MAX = 2_048;
 
   private final RangePager pager;

@@ -106,7 +106,6 @@ public final class RangePager {
 
   private EtcdClient.Reading readWindow(KeyRange rest, int keysMax, long revision)
       throws IOException {
-
     Key from = rest.from();
     for (int misses = 0; ; misses++) {
       boolean isKept = from.isBefore(keptWindowEnd);
