@@ -124,11 +124,11 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
    */
   private void awaitIdle() throws IOException {
     boolean isOnlyLink = copy.desk().links().size() == 1;
-    boolean hasNodes = false;
+    boolean hasNodes;
     long begin = System.nanoTime();
     long idleSince = begin;
     long lastActivity = 0;
-    while (!hasPassed(TIMEOUT, begin)) {
+    do {
       EtcdClient.Reading read = copy.etcd().read(copy.appliedKey(), Clerk.leaderKey(copy.ledger()));
       hasNodes = read.get(Clerk.leaderKey(copy.ledger())).isPresent();
       long activity =
@@ -140,11 +140,15 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
         return;
       }
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    } while (!hasPassed(timeout, begin));
+    if (!hasNodes) {
+      throw refusal(
+          "no node of the copy is running, and the nodes may hold unapplied changes: start them");
     }
-    throw hasNodes
-        ? stillArriving()
-        : refusal(
-            "no node of the copy is running, and the nodes may hold unapplied changes: start them");
+    // Activity need not mean changes. The probe finds out, if every node reports what it holds.
+    if (NodeReports.read(copy, 0).hasOlderNodes()) {
+      throw stillArriving();
+    }
   }
 
   private static boolean hasPassed(Duration time, long beginNanos) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.etcd.EtcdMembers;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.stake.BridgeAddress;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,7 +91,15 @@ final class QuietCheckTest extends TwoClusters {
 
   @Test
   void aNodeThatHoldsChangesPreventsThePromotion() throws Exception {
-    String refusal = check(Duration.ofSeconds(6), () -> report(1, 1, false));
+    String refusal =
+        check(
+            Duration.ofSeconds(6),
+            () -> {
+              // The ledger grows without any change, as it can while a delivery is stuck.
+              two.ledgerClient.send(
+                  two.sharing.other(), List.of(new LedgerMessage(NODE, NODE, 0, Bytes.of(1))));
+              report(1, 1, false);
+            });
 
     assertTrue(refusal.contains("[host:1] hold unapplied changes"), refusal);
   }
