@@ -151,8 +151,8 @@ final class FaultInjector {
     Retry.run(
         "the primary's compaction",
         () -> {
-          boolean isOld = primary.client().status().version().matches("3\\.[45]\\..*");
-          primary.client().compact(isOld ? put : deletion);
+          boolean isAffected = primary.client().status().versionWarning().isPresent();
+          primary.client().compact(isAffected ? put : deletion);
         });
   }
 
@@ -196,7 +196,6 @@ final class FaultInjector {
   /** Extends the ballast to the given size. Returns false if etcd has no space for it. */
   private boolean addBallast(long bytes) throws IOException {
     hasBallast = true;
-
     try {
       long present = copy.client().range(KeyRange.below(BALLAST), 1, EtcdClient.NOW).count();
       for (long index = present / CHUNK_VALUES; index * CHUNK_BYTES < bytes; index++) {
@@ -204,7 +203,7 @@ final class FaultInjector {
       }
       return true;
     } catch (EtcdException e) {
-      if (!e.says("database space exceeded")) {
+      if (!e.isOutOfSpace()) {
         throw e;
       }
       return false;

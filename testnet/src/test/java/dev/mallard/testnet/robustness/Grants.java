@@ -1,13 +1,13 @@
 package dev.mallard.testnet.robustness;
 
 import com.google.protobuf.Empty;
-import com.google.protobuf.Int64Value;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.EtcdMethod;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.generated.etcd.LeaseRevokeRequest;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -24,8 +24,7 @@ final class Grants {
   /** The TTL of leases that are left to expire. All other TTLs must outlast a test. */
   static final long SHORT_SECONDS = 3;
 
-  /** etcd's {@code LeaseRevokeRequest} has the wire format of an {@code Int64Value}. */
-  private static final EtcdMethod<Int64Value, Empty> REVOKE =
+  private static final EtcdMethod<LeaseRevokeRequest, Empty> REVOKE =
       new EtcdMethod<>("Lease/LeaseRevoke", Empty.parser());
 
   private final AtomicInteger serials = new AtomicInteger();
@@ -61,7 +60,7 @@ final class Grants {
   void revoke(EtcdClient etcd, Grant grant) throws IOException {
     revoked.add(grant);
     try {
-      etcd.call(REVOKE, Int64Value.of(grant.id()));
+      etcd.call(REVOKE, LeaseRevokeRequest.newBuilder().setId(grant.id()).build());
     } catch (EtcdException e) {
       if (!e.says("lease not found")) {
         throw e;
