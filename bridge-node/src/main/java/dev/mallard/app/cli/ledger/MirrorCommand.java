@@ -128,7 +128,7 @@ public final class MirrorCommand extends CommandGroup {
       name = "promote",
       description = {
         "Promote a copy to primary: it accepts writes and stops replicating the former primary.",
-        "The former primary is not contacted: stop its clients from using it."
+        "The former primary is not stopped: keep its clients from using it."
       },
       mixinStandardHelpOptions = true)
   int promote(

@@ -91,9 +91,9 @@ public final class Mirror {
   }
 
   /**
-   * Promotes a copy to primary, without the old primary's involvement. Unless forced, it first
-   * waits until the copy's nodes have applied the bundles that they hold. After the promotion, no
-   * change from the old primary is applied.
+   * Promotes a copy to primary, even if the old primary is lost. Unless forced, it first waits
+   * until the copy's nodes have applied the bundles that they hold. After the promotion, no change
+   * from the old primary is applied.
    *
    * @param isForced whether to promote even if changes still arrive or the copy is not at a
    *     consistent revision
