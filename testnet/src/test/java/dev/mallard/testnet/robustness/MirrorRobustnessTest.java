@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * choices, but not the timing. CONTRIBUTING.md lists the system properties.
  */
 @Tag("system")
+@Tag("alone")
 final class MirrorRobustnessTest {
 
   private static final long FIRST_SEED = Long.getLong("mallard.robustness.first", 1);
