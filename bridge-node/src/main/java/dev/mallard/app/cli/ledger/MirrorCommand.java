@@ -165,10 +165,11 @@ public final class MirrorCommand extends CommandGroup {
       if (before.isCopy() && !isForced) {
         println("Waiting until no more changes arrive ...");
       }
+      boolean wasPromoted = before.isPrimary() && !copy.isPromotionUnfinished();
       RecoveryPoint point =
           Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds), this::warn);
       long findings = SharingStatus.of(copy, 1).findingsCount();
-      if (before.isPrimary()) {
+      if (wasPromoted) {
         println("Chain " + client.rsm() + " is already a primary.");
       } else {
         println(
@@ -200,7 +201,9 @@ public final class MirrorCommand extends CommandGroup {
         "  1. Stop this cluster's nodes.",
         "  2. etcdctl snapshot save copy.db",
         "  3. Stop all members. For each, with its own name and URL:",
-        "     etcdutl snapshot restore copy.db " + bump.options() + " \\",
+        "     etcdutl snapshot restore copy.db "
+            + bump.options()
+            + " --initial-cluster-token NEW \\",
         "       --data-dir NEW --name NAME --initial-advertise-peer-urls URL --initial-cluster"
             + " NAME=URL,...",
         "  4. Start the members on the new folders, then the nodes, then the clients.",

@@ -57,7 +57,8 @@ record NodeReports(Optional<String> objection, boolean isPrimaryConnected, boole
                   + holding
                   + " hold unapplied changes, and etcd has "
                   + copy.capacity()
-                  + ": remove the cause that their `mallard status` names");
+                  + ": raise etcd's --quota-backend-bytes if it is full, or else remove the cause that"
+                  + " their `mallard status` names,");
     } else if (!silent.isEmpty()) {
       objection =
           Optional.of(

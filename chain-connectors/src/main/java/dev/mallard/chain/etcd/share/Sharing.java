@@ -174,6 +174,14 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
     }
   }
 
+  /**
+   * Returns whether this cluster is no copy, but still lacks its leases or its clients'
+   * permissions.
+   */
+  public boolean isPromotionUnfinished() throws IOException {
+    return !rules().isCopy() && (Leases.hasNotes(this) || new WriteFence(this).isRaised());
+  }
+
   State state() throws IOException {
     EtcdClient.Reading read =
         etcd()

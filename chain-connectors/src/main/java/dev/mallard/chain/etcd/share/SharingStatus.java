@@ -77,6 +77,14 @@ public record SharingStatus(
 
   private static Optional<Trouble> clusterTrouble(Sharing sharing, Sharing.State state)
       throws IOException {
+    if (!state.rules().isCopy() && sharing.isPromotionUnfinished()) {
+      return Optional.of(
+          new Trouble(
+              "a change of this cluster's role is unfinished: keys lack their leases, or clients"
+                  + " their write access",
+              "unless it is still running, repeat the last `mallard mirror promote`, `mirror start` or"
+                  + " `ledger unshare`"));
+    }
     Optional<Trouble> space =
         state.rules().shares().isEmpty()
             ? Optional.empty()

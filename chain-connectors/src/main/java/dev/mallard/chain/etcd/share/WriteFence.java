@@ -171,9 +171,14 @@ final class WriteFence {
    * etcd user is not allowed to manage roles.
    */
   void checkUser() throws IOException {
-    if (!savedGrants().isEmpty()) {
+    if (isRaised()) {
       roles();
     }
+  }
+
+  /** Returns whether any role has lost a permission that {@link #lift} would restore. */
+  boolean isRaised() throws IOException {
+    return !savedGrants().isEmpty();
   }
 
   private List<String> roles() throws IOException {

@@ -123,4 +123,18 @@ final class LeaseTtlTest extends TwoClusters {
     String finding = two.status().findings().getOrDefault(Key.of("b/second"), "none");
     assertTrue(finding.contains("expired during the promotion"), finding);
   }
+
+  @Test
+  void anInterruptedPromotionIsReportedUntilItIsRepeated() throws IOException {
+    put(one, "a/owner", one.etcd.grant(0, 600));
+    start("a/", "b/");
+    Rules promoted =
+        Rules.of(
+            Rules.Kind.MIRROR, two.sharing.rules().shares().stream().map(Share::reversed).toList());
+    two.etcd.commit(new Transaction().put(two.sharing.rulesKey(), promoted.toBytes()));
+
+    assertTrue(two.status().trouble().orElseThrow().what().contains("unfinished"));
+    Mirror.promote(two.sharing, false);
+    assertTrue(two.status().trouble().orElseThrow().what().startsWith("there is no copy"));
+  }
 }
