@@ -58,10 +58,10 @@ final class AlgorandOptionsTest {
     return """
     {"genesis-id": "stub-v1", "genesis-hash": "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=",
      "min-fee": 1000, "fee": 0, "last-round": 5000, "last-version": "v42", "catchup-time": 0,
-     "time-since-last-round": 0, "round": 5000, "amount": %d, "min-balance": 100000,
+     "time-since-last-round": 0, "round": 5000, "amount": BALANCE, "min-balance": 100000,
      "blockHash": "A", "build": {"major": 5, "minor": 0, "build_number": 0}}
     """
-        .formatted(balance);
+        .replace("BALANCE", String.valueOf(balance));
   }
 
   private void handle(HttpExchange exchange) throws IOException {
