@@ -200,10 +200,10 @@ public final class MirrorCommand extends CommandGroup {
         "Its revisions are not the former primary's, so such a watch would miss changes silently.",
         "  1. Stop this cluster's nodes.",
         "  2. etcdctl snapshot save copy.db",
-        "  3. Stop all members. For each, with its own name and URL:",
+        "  3. Stop all members. For each, with its own name and URL, and one new TOKEN for all:",
         "     etcdutl snapshot restore copy.db "
             + bump.options()
-            + " --initial-cluster-token NEW \\",
+            + " --initial-cluster-token TOKEN \\",
         "       --data-dir NEW --name NAME --initial-advertise-peer-urls URL --initial-cluster"
             + " NAME=URL,...",
         "  4. Start the members on the new folders, then the nodes, then the clients.",

@@ -77,7 +77,10 @@ public record SharingStatus(
 
   private static Optional<Trouble> clusterTrouble(Sharing sharing, Sharing.State state)
       throws IOException {
-    if (!state.rules().isCopy() && sharing.isPromotionUnfinished()) {
+    // An alarm comes first, because it would stop the repeated command too.
+    if (!state.rules().isCopy()
+        && sharing.isPromotionUnfinished()
+        && !sharing.capacity().hasNoSpaceAlarm()) {
       return Optional.of(
           new Trouble(
               "a change of this cluster's role is unfinished: keys lack their leases, or clients"
