@@ -1,6 +1,6 @@
 package dev.mallard.testnet.robustness;
 
-/** What {@link FaultInjector} can do to a mirror. */
+/** The faults that {@link FaultInjector} can inject. */
 enum Fault {
   KILL_PRIMARY_MEMBER,
   KILL_COPY_MEMBER,

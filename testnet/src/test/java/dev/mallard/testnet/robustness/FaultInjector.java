@@ -22,7 +22,7 @@ final class FaultInjector {
 
   static final long COPY_QUOTA_BYTES = 16L << 20;
 
-  /** Keys that take up room on the copy. They cost less CPU than filling it through the mirror. */
+  /** Keys that fill the copy. Writing them directly costs less CPU than mirroring them. */
   private static final Key BALLAST = Key.of("ballast/");
 
   private static final Key BULK = Cluster.PREFIX.plus("bulk/");

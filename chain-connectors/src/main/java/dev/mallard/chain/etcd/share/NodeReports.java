@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What the copy's nodes have reported about the stream from the primary.
+ * Summarizes the reports of the copy's nodes on the stream from the primary.
  *
  * @param objection why a promotion now could lose a change that can still be applied
  * @param isPrimaryConnected whether any node has a connection to a node of the primary
