@@ -77,10 +77,12 @@ public record SharingStatus(
 
   private static Optional<Trouble> clusterTrouble(Sharing sharing, Sharing.State state)
       throws IOException {
-    // An alarm comes first, because it would stop the repeated command too.
-    if (!state.rules().isCopy()
-        && sharing.isPromotionUnfinished()
-        && !sharing.capacity().hasNoSpaceAlarm()) {
+    if (!state.rules().isCopy() && sharing.isPromotionUnfinished()) {
+      Capacity capacity = sharing.capacity();
+      if (capacity.hasNoSpaceAlarm()) {
+        // The alarm comes first, because it can stop the repeated command too.
+        return capacity.trouble(state.rules().isSending());
+      }
       return Optional.of(
           new Trouble(
               "a change of this cluster's role is unfinished: keys lack their leases, or clients"

@@ -181,6 +181,26 @@ final class QuotaTest extends TwoClusters {
     two.put("a/client", "works");
   }
 
+  @Test
+  void anAlarmIsShownAfterAnInterruptedUnshare() throws IOException {
+    one.etcd.commit(new Transaction().put(Key.of("a/k"), Bytes.of(1), one.etcd.grant(0, 600)));
+    start("a/", "a/");
+    Rules ended = Rules.of(Rules.Kind.NOTHING, List.of());
+    two.etcd.commit(new Transaction().put(two.sharing.rulesKey(), ended.toBytes()));
+    assertThrows(
+        EtcdException.class,
+        () -> {
+          for (int round = 0; round < 200; round++) {
+            fill(two, "history/", 1);
+          }
+        });
+
+    assertTrue(two.status().trouble().orElseThrow().what().contains("NOSPACE"));
+
+    two.sharing.releaseCopy();
+    assertEquals(List.of(), two.etcd.status().alarms());
+  }
+
   private static List<Bytes> values(ClusterFixture side) throws IOException {
     List<Bytes> values = new ArrayList<>();
     KeyCursor keys =
