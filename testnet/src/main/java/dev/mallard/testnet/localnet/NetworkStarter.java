@@ -7,6 +7,7 @@ import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.chain.ContractChain;
 import dev.mallard.testnet.localnet.chain.LocalChain;
+import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.node.NodeFiles;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Action;
@@ -64,10 +65,19 @@ public final class NetworkStarter {
    */
   public static LocalNetwork start(
       NetworkPlan plan, Progress progress, Consumer<LocalNetwork> onCreated) throws IOException {
+    return start(plan, JavaCommand.MAIN, progress, onCreated);
+  }
+
+  /**
+   * Starts a network whose nodes have another main class, such as {@link JavaCommand#INSTALLED}.
+   */
+  public static LocalNetwork start(
+      NetworkPlan plan, String main, Progress progress, Consumer<LocalNetwork> onCreated)
+      throws IOException {
     NetworkStarter starter = new NetworkStarter(plan, progress);
     onCreated.accept(starter.network);
     try {
-      starter.run();
+      starter.run(main);
       return starter.network;
     } catch (IOException | RuntimeException failure) {
       starter.network.close();
@@ -75,7 +85,7 @@ public final class NetworkStarter {
     }
   }
 
-  private void run() throws IOException {
+  private void run(String main) throws IOException {
     if (plan.chains().contains(ChainFamily.ALGORAND)) {
       AlgodChain.requirePrograms();
     }
@@ -93,7 +103,7 @@ public final class NetworkStarter {
       algorand.connect();
       awaitFinality();
     }
-    BridgeNodeStarter nodes = new BridgeNodeStarter(network, progress);
+    BridgeNodeStarter nodes = new BridgeNodeStarter(network, main, progress);
     // The bridge nodes of an etcd ledger start first, because they begin its first epoch. All other
     // nodes start only after their chains have been connected.
     Map<Boolean, List<Side>> sidesByEarlyStart =

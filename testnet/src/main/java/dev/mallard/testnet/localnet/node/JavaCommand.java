@@ -2,14 +2,9 @@ package dev.mallard.testnet.localnet.node;
 
 import dev.mallard.app.Mallard;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -34,9 +29,12 @@ public final class JavaCommand {
    * @param temporary the node's temporary folder, into which it unpacks native libraries
    */
   public static List<String> node(String main, Path config, Path temporary) {
+    return node(main, config, temporary, System.getenv().getOrDefault("MALLARD_JAVA_OPTIONS", ""));
+  }
+
+  static List<String> node(String main, Path config, Path temporary, String extra) {
     List<String> command = shippedJvm(temporary, skipsLauncherArguments(main));
     if (main.equals(INSTALLED)) {
-      String extra = System.getenv().getOrDefault("MALLARD_JAVA_OPTIONS", "");
       Stream.of(extra.split("\\s+", -1)).filter(word -> !word.isEmpty()).forEach(command::add);
     } else {
       // Many nodes share one machine and most are short-lived, so the optimizing compiler is not
@@ -49,11 +47,10 @@ public final class JavaCommand {
 
   /**
    * Returns a {@code java} command with the JVM options of an operator's node, in a list that the
-   * caller completes. The command also uses the JVM argument file of the repository's {@code
-   * ./mallard} script, if the {@code mallard.args} property names it.
+   * caller completes.
    */
   public static List<String> shippedJvm(Path temporary) {
-    return shippedJvm(temporary, false);
+    return shippedJvm(temporary, true);
   }
 
   private static List<String> shippedJvm(Path temporary, boolean skipsLauncherArguments) {
@@ -63,7 +60,6 @@ public final class JavaCommand {
     if (launched.isEmpty() || skipsLauncherArguments) {
       command.add("--enable-native-access=ALL-UNNAMED");
       command.add("--sun-misc-unsafe-memory-access=allow");
-      command.add("-XX:+UseSerialGC");
       command.add("-cp");
       command.add(
           System.getProperty("java.class.path", "")
@@ -71,7 +67,7 @@ public final class JavaCommand {
     } else {
       command.add("@" + launched);
     }
-    command.addAll(nodeOptions());
+    command.addAll(JvmOptions.shipped());
     command.add("-Djava.io.tmpdir=" + temporary);
     // Without this option, Logback would prefer a logback-test.xml on a test class path.
     command.add("-Dlogback.configurationFile=logback.xml");
@@ -86,17 +82,5 @@ public final class JavaCommand {
    */
   private static boolean skipsLauncherArguments(String main) {
     return !main.equals(MAIN);
-  }
-
-  /** Returns the JVM options with which operators run a node. */
-  private static List<String> nodeOptions() {
-    try (InputStream file = Mallard.class.getResourceAsStream("node.jvm")) {
-      return new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .toList();
-    } catch (IOException broken) {
-      throw new UncheckedIOException("the jar with node.jvm cannot be read", broken);
-    }
   }
 }
