@@ -2,6 +2,9 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.testnet.bench.Bench;
+import dev.mallard.testnet.bench.BenchPlan;
+import dev.mallard.testnet.bench.Protocol;
+import dev.mallard.testnet.bench.Topic;
 import dev.mallard.testnet.bench.network.Network;
 import dev.mallard.testnet.bench.parts.PartsBench;
 import dev.mallard.testnet.bench.report.BenchComparison;
@@ -15,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -44,6 +49,8 @@ final class BenchCommand {
    * results to files.
    */
   abstract static class Run extends DevCommand {
+    private static final int ROUNDS_MAX = 99;
+
     @Option(names = "--json", paramLabel = "FILE", description = "Write the results as JSON.")
     private @Nullable Path json;
 
@@ -53,21 +60,68 @@ final class BenchCommand {
         description = "Write the results as an HTML page with charts.")
     private @Nullable Path html;
 
-    Bench bench(int rounds) {
-      checkWritable("--json", json);
-      checkWritable("--html", html);
-      return new Bench(out(), this::write, rounds, isTerminal());
+    @Option(
+        names = "--rounds",
+        paramLabel = "N",
+        description =
+            "Interleaved rounds, 1 to 99; the report has their median and range (default: 1 for quick and on emulated networks, otherwise 3).")
+    private @Nullable Integer rounds;
+
+    @Option(
+        names = "--protocols",
+        paramLabel = "NAME",
+        split = ",",
+        description = "Measure only these: ${COMPLETION-CANDIDATES}.")
+    private List<Protocol> protocols = List.of();
+
+    @Option(names = "--skip-chains", description = "Skip the benchmark on two real chains.")
+    private boolean skipsChains;
+
+    @Option(
+        names = "--resume",
+        description =
+            "Keep the measurements in the --json file, and take only the missing and failed ones.")
+    private boolean resumes;
+
+    @Option(
+        names = "--warm-ups",
+        paramLabel = "N",
+        defaultValue = "10",
+        description =
+            "The most uncounted runs of each protocol, 0 to 99; they end sooner once the JIT compiler is idle (default: ${DEFAULT-VALUE}).")
+    private int warmUps;
+
+    BenchPlan.Selection selection(List<Topic> topics, List<Integer> replicas) {
+      require(!isGiven("--protocols") || !protocols.isEmpty(), "--protocols needs a name");
+      return new BenchPlan.Selection(
+          topics,
+          protocols,
+          replicas,
+          rounds == null
+              ? OptionalInt.empty()
+              : OptionalInt.of(requireInRange("--rounds", rounds, 1, ROUNDS_MAX)),
+          skipsChains);
     }
 
-    /**
-     * Writes the report to the requested files, runs the end-to-end benchmark on real chains, and
-     * rewrites the files with its results added. The first write preserves the earlier results if
-     * that benchmark fails.
-     */
-    int finish(BenchReport report) throws IOException {
-      write(report);
-      write(report.with(EndToEndBench.measure(out(), err())));
-      return ExitCode.OK;
+    /** Runs the plan, prints the report, and returns 1 if a measurement failed. */
+    int run(Supplier<BenchPlan> plan) throws IOException, InterruptedException {
+      checkWritable("--json", json);
+      checkWritable("--html", html);
+      require(!resumes || json != null, "--resume needs --json FILE");
+      Bench bench =
+          new Bench(
+              parseOrUsageError(plan),
+              requireInRange("--warm-ups", warmUps, 0, ROUNDS_MAX),
+              out(),
+              this::write,
+              isTerminal());
+      if (resumes && json != null && Files.exists(json)) {
+        BenchReport saved = BenchFile.read(json);
+        parseOrUsageError(() -> bench.resume(saved));
+      }
+      BenchReport report = bench.run(() -> EndToEndBench.measure(out(), err()));
+      BenchText.print(report, out());
+      return exitCode(report.failures().isEmpty());
     }
 
     private void write(BenchReport report) throws IOException {
@@ -85,9 +139,9 @@ final class BenchCommand {
       name = "quick",
       description =
           "Benchmark two clusters of four replicas with small and large messages, then two real"
-              + " chains end to end. Takes five minutes.")
+              + " chains end to end. Takes five minutes. Exits with 1 if a measurement fails.")
   static final class Quick extends Run {
-    private static final int ROUNDS = 1;
+
     private static final int REPLICAS_MAX = 30;
 
     @Option(
@@ -133,12 +187,15 @@ final class BenchCommand {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
+      require(!bytes.isEmpty(), "--bytes needs a number");
       requireInRange("--replicas", replicas, 1, REPLICAS_MAX);
       for (int size : bytes) {
         requireInRange("--bytes", size, Bench.MESSAGE_BYTES_MIN, Bench.MESSAGE_BYTES_MAX);
       }
-      return finish(bench(ROUNDS).quick(bytes, replicas, networkOptions.network()));
+      return run(() ->
+          BenchPlan.quick(
+              bytes, replicas, networkOptions.network(), selection(List.of(), List.of())));
     }
   }
 
@@ -147,16 +204,30 @@ final class BenchCommand {
       name = "full",
       description = {
         "Run all experiments of Picsou's evaluation (OSDI'25, section 6). Takes 90 minutes on two"
-            + " idle cores.",
+            + " idle cores. Exits with 1 if a measurement fails.",
         "Network emulation needs root, ip, tc and Debian's package vde2; without them, those"
             + " experiments are skipped. Kafka is fetched with Maven (45 MB)."
       })
   static final class Full extends Run {
-    private static final int ROUNDS = 3;
+    @Option(
+        names = "--experiments",
+        paramLabel = "NAME",
+        split = ",",
+        description = "Run only these: ${COMPLETION-CANDIDATES}.")
+    private List<Topic> topics = List.of();
+
+    @Option(
+        names = "--replicas",
+        paramLabel = "N",
+        split = ",",
+        description = "Measure only these cluster sizes: 4, 7, 10 or 19.")
+    private List<Integer> replicas = List.of();
 
     @Override
-    public Integer call() throws IOException {
-      return finish(bench(ROUNDS).full());
+    public Integer call() throws IOException, InterruptedException {
+      require(!isGiven("--experiments") || !topics.isEmpty(), "--experiments needs a name");
+      require(!isGiven("--replicas") || !replicas.isEmpty(), "--replicas needs a number");
+      return run(() -> BenchPlan.full(selection(topics, replicas)));
     }
   }
 

@@ -2,46 +2,27 @@ package dev.mallard.testnet.bench;
 
 import dev.mallard.testnet.bench.cluster.Batches;
 import dev.mallard.testnet.bench.cluster.BenchScenario;
-import dev.mallard.testnet.bench.cluster.Contender;
-import dev.mallard.testnet.bench.contender.MallardContender;
 import dev.mallard.testnet.bench.network.Network;
+import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.bench.report.BenchReport;
-import dev.mallard.testnet.bench.report.BenchText;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Runs benchmark experiments and prints a table of results for each. */
+/** Takes the measurements of a plan, and saves the report after each. */
 public final class Bench {
-  private static final int MILLIS = 2_500;
-
-  /**
-   * The duration of one measurement on a bandwidth-limited network, where few messages arrive each
-   * second and JVM warm-up does not matter.
-   */
-  private static final int MILLIS_SLOW = 20_000;
-
-  private static final int MILLIS_WHOLE_RUN = 10_000;
-  private static final int STEPS = 50;
-  private static final int SERIES_MILLIS = 10_000;
-
-  private final PrintWriter out;
-  private final ReportSaver saver;
-  private final int rounds;
-  private final boolean isTerminal;
-  private boolean isWarm;
-
   /**
    * The smallest supported message size. A message of this size contains only its sequence number.
    */
@@ -50,188 +31,198 @@ public final class Bench {
   /** The largest supported message size. A message must fit in one frame of the peer protocol. */
   public static final int MESSAGE_BYTES_MAX = Batches.MESSAGE_BYTES_MAX;
 
-  /**
-   * Saves the results after each experiment, so that they survive if the user interrupts a long
-   * run.
-   */
+  private static final int WARM_UP_REPLICAS = 4;
+
+  /** The share of the time below which the JIT compiler counts as idle. */
+  private static final double COMPILER_IDLE = 0.15;
+
+  private final BenchPlan plan;
+  private final Results results;
+  private final PrintWriter out;
+  private final ReportSaver saver;
+  private final boolean isTerminal;
+  private final int warmUpsMax;
+  private final Map<Network, Optional<String>> unavailable = new HashMap<>();
+
+  /** Saves the results so far, so that an interrupted run can be resumed. */
   @FunctionalInterface
   public interface ReportSaver {
-    /** Saves a report of all experiments that have finished. */
     void save(BenchReport report) throws IOException;
   }
 
-  /**
-   * One scenario of an experiment, paired with one protocol under test. It yields one row of the
-   * results.
-   */
-  private record Cell(Experiment.Step step, Contender contender) {}
+  /** Measures one round on real chains. */
+  @FunctionalInterface
+  public interface Chains {
+    BenchReport.RealPath measure() throws IOException;
+  }
+
+  /** Starts a meter for clusters of one size. */
+  @FunctionalInterface
+  interface Meters {
+    Meter start(int replicas) throws IOException;
+  }
 
   /**
    * Creates a benchmark runner.
    *
-   * @param out receives progress and results
-   * @param saver called after each experiment
-   * @param rounds how many times each experiment is repeated. A round measures every contender once
-   *     in every scenario. The first experiment has an extra, uncounted round to warm up the JVM.
-   *     An experiment on a bandwidth-limited network always has exactly one round
+   * @param warmUpsMax the most uncounted runs of each protocol in a new JVM
+   * @param out receives progress
    * @param isTerminal whether {@code out} understands escape codes
    */
-  public Bench(PrintWriter out, ReportSaver saver, int rounds, boolean isTerminal) {
-    this.isTerminal = isTerminal;
+  public Bench(
+      BenchPlan plan, int warmUpsMax, PrintWriter out, ReportSaver saver, boolean isTerminal)
+      throws IOException {
+    this.plan = plan;
+    this.warmUpsMax = warmUpsMax;
     this.out = out;
     this.saver = saver;
-    this.rounds = rounds;
+    this.isTerminal = isTerminal;
+    this.results =
+        new Results(
+            plan,
+            String.format(
+                Locale.ROOT,
+                "%d cores, %s, Java %s, %s",
+                Runtime.getRuntime().availableProcessors(),
+                System.getProperty("os.name"),
+                Runtime.version(),
+                JvmOptions.ofNode(JavaCommand.INSTALLED).describe()));
   }
 
   /**
-   * Runs a single experiment that measures each of the given message sizes, with {@code replicas}
-   * replicas in each cluster.
+   * Keeps the measurements of a saved run, so that only the missing ones are taken.
+   *
+   * @throws IllegalArgumentException if that run is from another machine or has other experiments
    */
-  public BenchReport quick(List<Integer> messageBytes, int replicas, Network network)
-      throws IOException {
-    return run(Experiment.quick(messageBytes, replicas, network), false);
+  public Bench resume(BenchReport saved) {
+    results.resume(saved);
+    return this;
   }
 
-  /**
-   * Runs the experiments that are modelled on Picsou's evaluation, skipping those whose network
-   * this machine cannot provide. Then measures throughput over time while replicas crash and while
-   * the validator set changes.
-   */
-  public BenchReport full() throws IOException {
-    return run(Experiment.full(), true);
+  /** Takes all measurements. One that fails is recorded in the report, and the others continue. */
+  public BenchReport run(Chains chains) throws IOException, InterruptedException {
+    return run(WorkerProcess::new, chains);
   }
 
-  private BenchReport run(List<Experiment> experiments, boolean includesSeries) throws IOException {
-    List<BenchReport.ExperimentResult> results = new ArrayList<>();
-    for (Experiment experiment : experiments) {
-      Optional<String> unavailableReason =
-          experiment.steps().stream()
-              .flatMap(step -> step.scenario().network().unavailableReason().stream())
-              .findFirst();
-      if (unavailableReason.isEmpty()) {
-        BenchReport.ExperimentResult result = runExperiment(experiment);
-        BenchText.print(result, out);
-        results.add(result);
-        saver.save(report(results, List.of(), List.of()));
-      } else {
-        out.printf(
-            Locale.ROOT,
-            "%n%s: skipped. %s%n",
-            experiment.title(),
-            unavailableReason.orElseThrow());
-      }
-    }
-    return includesSeries
-        ? report(results, crashes(), turnovers())
-        : report(results, List.of(), List.of());
-  }
-
-  private static BenchReport report(
-      List<BenchReport.ExperimentResult> results,
-      List<BenchReport.TimeSeries> crashes,
-      List<BenchReport.TimeSeries> turnovers) {
-    String machine =
-        String.format(
-            Locale.ROOT,
-            "%d cores, %s, Java %s, %s",
-            Runtime.getRuntime().availableProcessors(),
-            System.getProperty("os.name"),
-            Runtime.version(),
-            jvmOptions());
-    return new BenchReport(
-        machine,
-        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-        List.copyOf(results),
-        crashes,
-        turnovers,
-        Optional.empty());
-  }
-
-  /** Returns the JVM options that select the compiler, the garbage collector and the heap size. */
-  private static String jvmOptions() {
-    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.matches("-Xm[sx].*|-XX:(Tiered.*|\\+Use.*GC)"))
-        .collect(Collectors.joining(" "));
-  }
-
-  private List<BenchReport.TimeSeries> crashes() {
-    return measureSeries(
-        "One of four replicas crashes on each side, 100 B messages",
-        BenchScenario.of(4, Experiment.SMALL),
-        measurement -> measurement.runWithCrash(STEPS),
-        BenchReport.TimeSeries::crashLine);
-  }
-
-  /**
-   * Measures throughput while the source's validator set changes every second. Picsou's evaluation
-   * has no such experiment.
-   */
-  private List<BenchReport.TimeSeries> turnovers() {
-    return measureSeries(
-        "The stakes of four replicas change every second, 100 B messages",
-        BenchScenario.of(List.of(40L, 30L, 20L, 10L), Experiment.SMALL),
-        measurement -> measurement.runWithTurnover(STEPS, STEPS * 1_000 / SERIES_MILLIS),
-        BenchReport.TimeSeries::turnoverLine);
-  }
-
-  /** A way to measure a time series of throughput, in messages per second. */
-  @FunctionalInterface
-  private interface SeriesRunner {
-    List<Double> messagesASecond(Measurement measurement) throws IOException;
-  }
-
-  private List<BenchReport.TimeSeries> measureSeries(
-      String title,
-      BenchScenario scenario,
-      SeriesRunner runner,
-      Function<BenchReport.TimeSeries, String> line) {
-    List<BenchReport.TimeSeries> allSeries = new ArrayList<>();
-    for (Contender contender :
-        List.of(
-            MallardContender.VALIDATOR,
-            MallardContender.PLAIN,
-            MallardContender.SIGNED,
-            MallardContender.DURABLE)) {
-      try {
-        Measurement measurement = new Measurement(contender, scenario, SERIES_MILLIS);
-        allSeries.add(
-            new BenchReport.TimeSeries(
-                contender.title(), SERIES_MILLIS / STEPS, runner.messagesASecond(measurement)));
-      } catch (IOException | IllegalStateException failed) {
-        onFailure(contender.title(), failed);
-      }
-    }
-    if (!allSeries.isEmpty()) {
-      out.printf(Locale.ROOT, "%n%s%n%n", title);
-      allSeries.forEach(series -> out.println("  " + line.apply(series)));
-      out.flush();
-    }
-    return allSeries;
-  }
-
-  private BenchReport.ExperimentResult runExperiment(Experiment experiment) {
-    Map<Cell, List<MeasurementResult>> measured = new LinkedHashMap<>();
-    boolean isSlow = experiment.steps().getFirst().scenario().network().isSlow();
-    int last = isSlow ? 1 : rounds;
-    for (int round = isSlow || isWarm ? 1 : 0; round <= last; round++) {
-      for (Experiment.Step step : experiment.steps()) {
-        for (Contender contender : experiment.contenders()) {
-          showProgress(experiment.title() + ": " + step.title() + ", " + contender.title());
-          Optional<MeasurementResult> figures = measure(experiment, step, contender);
-          List<MeasurementResult> counted =
-              measured.computeIfAbsent(new Cell(step, contender), _ -> new ArrayList<>());
-          if (round > 0) {
-            figures.ifPresent(counted::add);
-          }
+  BenchReport run(Meters meters, Chains chains) throws IOException, InterruptedException {
+    for (Map.Entry<Integer, List<BenchPlan.Task>> group : plan.tasks().entrySet()) {
+      Deque<BenchPlan.Task> tasks =
+          group.getValue().stream()
+              .filter(task -> !results.has(task) && isAvailable(task.cell().scenario().network()))
+              .collect(Collectors.toCollection(ArrayDeque::new));
+      while (!tasks.isEmpty()) {
+        try (Meter meter = meters.start(group.getKey())) {
+          measureUntilFailure(meter, tasks);
         }
       }
     }
     showProgress("");
-    isWarm = true;
-    List<BenchReport.Row> rows = new ArrayList<>();
-    measured.values().removeIf(List::isEmpty);
-    measured.forEach((cell, figures) -> rows.add(row(cell, figures)));
-    return new BenchReport.ExperimentResult(experiment.title(), experiment.paper(), rows);
+    for (int round = results.chainRounds() + 1; round <= plan.chainRounds(); round++) {
+      try {
+        results.add(chains.measure());
+      } catch (IOException failed) {
+        if (ShutdownHook.isShuttingDown()) {
+          throw failed;
+        }
+        fail("two real chains, round " + round + ": " + failed.getMessage());
+      }
+      saver.save(results.report());
+    }
+    BenchReport report = results.report();
+    saver.save(report);
+    return report;
+  }
+
+  private boolean isAvailable(Network network) {
+    return unavailable
+        .computeIfAbsent(
+            network,
+            _ -> {
+              Optional<String> problem =
+                  network
+                      .unavailableReason()
+                      .map(reason -> network.title() + " was skipped: " + reason);
+              problem.ifPresent(plan.isExplicit() ? this::fail : results::note);
+              return problem;
+            })
+        .isEmpty();
+  }
+
+  /**
+   * Removes and measures tasks. A failure may leave threads running, so the remaining tasks then
+   * need a new JVM.
+   */
+  private void measureUntilFailure(Meter meter, Deque<BenchPlan.Task> tasks)
+      throws IOException, InterruptedException {
+    // Kafka's brokers are new processes in each measurement, and warm up within it.
+    Set<Protocol> warm = EnumSet.of(Protocol.KAFKA);
+    boolean isSound = true;
+    while (isSound && !tasks.isEmpty()) {
+      BenchPlan.Task task = tasks.getFirst();
+      String title = task.title() + ", round " + task.round();
+      try {
+        double offered = offered(task);
+        if (warm.add(task.cell().protocol())) {
+          warmUp(meter, task.cell(), tasks);
+        }
+        showProgress(title + " (" + tasks.size() + " left at this cluster size)");
+        results.add(task, meter.measure(task.cell(), offered));
+      } catch (
+          IOException
+              failed) { // A timeout and a new warm-up take minutes, so the cell's later rounds wait
+                        // for a resume.
+        tasks.removeIf(later -> later.cell().equals(task.cell()));
+        fail(title + ": " + failed.getMessage());
+        isSound = false;
+      }
+      tasks.remove(task);
+      saver.save(results.report());
+    }
+  }
+
+  private double offered(BenchPlan.Task task) throws IOException {
+    Cell cell = task.cell();
+    return cell.load() == 0
+        ? 0
+        : cell.load()
+            * results
+                .round(cell.unlimited(), task.round())
+                .orElseThrow(() -> new IOException("the capacity was not measured in this round"))
+                .messagesASecond();
+  }
+
+  /**
+   * Runs a protocol without counting until the JIT compiler is idle in two consecutive runs. The
+   * runs alternate between its largest messages and those that come next. Small clusters on
+   * loopback execute the code most often.
+   */
+  private void warmUp(Meter meter, Cell next, Collection<BenchPlan.Task> tasks)
+      throws IOException, InterruptedException {
+    showProgress("warming up: " + next.protocol().contender().title());
+    int largest =
+        tasks.stream()
+            .map(BenchPlan.Task::cell)
+            .filter(cell -> cell.protocol() == next.protocol())
+            .mapToInt(cell -> cell.scenario().messageBytes())
+            .max()
+            .orElseThrow();
+    int idleRuns = 0;
+    for (int run = 0; run < warmUpsMax && idleRuns < 2; run++) {
+      BenchScenario scenario =
+          BenchScenario.of(
+              Math.min(WARM_UP_REPLICAS, next.replicas()),
+              run % 2 == 0 ? largest : next.scenario().messageBytes());
+      Meter.Reading reading =
+          meter.measure(new Cell(Cell.Kind.THROUGHPUT, next.protocol(), scenario, 0), 0);
+      idleRuns = reading.result().orElseThrow().compiling() < COMPILER_IDLE ? idleRuns + 1 : 0;
+    }
+  }
+
+  private void fail(String failure) {
+    results.fail(failure);
+    showProgress("");
+    out.println("FAILED: " + failure);
+    out.flush();
   }
 
   /** Prints a progress line. On a terminal, each line replaces the previous one. */
@@ -242,47 +233,5 @@ public final class Bench {
       out.println(line);
     }
     out.flush();
-  }
-
-  /**
-   * Measures one protocol in one scenario of an experiment. If that fails, prints the error and
-   * returns empty, so that the other measurements continue.
-   */
-  private Optional<MeasurementResult> measure(
-      Experiment experiment, Experiment.Step step, Contender contender) {
-    int millis =
-        step.scenario().network().isSlow()
-            ? MILLIS_SLOW
-            : contender.isSlowToSettle() ? MILLIS_WHOLE_RUN : MILLIS;
-    try {
-      return Optional.of(new Measurement(contender, step.scenario(), millis).run());
-    } catch (IOException | IllegalStateException failed) {
-      onFailure(String.join(", ", experiment.title(), step.title(), contender.title()), failed);
-      return Optional.empty();
-    }
-  }
-
-  private void onFailure(String what, Exception failed) {
-    String cause = failed.getCause() == null ? "" : ": " + failed.getCause();
-    out.printf(Locale.ROOT, "%n%s: measurement failed. %s%s%n", what, failed.getMessage(), cause);
-  }
-
-  private static BenchReport.Row row(Cell cell, List<MeasurementResult> measured) {
-    List<MeasurementResult> ordered =
-        measured.stream()
-            .sorted(Comparator.comparingDouble(MeasurementResult::messagesPerSecond))
-            .toList();
-    MeasurementResult median = ordered.get((ordered.size() - 1) / 2);
-    return new BenchReport.Row(
-        cell.step().title(),
-        cell.contender().title(),
-        cell.contender().bundles(),
-        cell.contender().guarantees(),
-        median.messagesPerSecond(),
-        ordered.getFirst().messagesPerSecond(),
-        ordered.getLast().messagesPerSecond(),
-        median.messagesPerSecond() * cell.step().scenario().messageBytes() / 1e6,
-        median.cpuMicros(),
-        median.wireBytes());
   }
 }

@@ -1,17 +1,14 @@
 package dev.mallard.testnet.bench;
 
 import dev.mallard.testnet.bench.cluster.BenchScenario;
-import dev.mallard.testnet.bench.cluster.Contender;
 import dev.mallard.testnet.bench.cluster.FalseAck;
-import dev.mallard.testnet.bench.contender.DirectContender;
-import dev.mallard.testnet.bench.contender.KafkaContender;
-import dev.mallard.testnet.bench.contender.MallardContender;
 import dev.mallard.testnet.bench.network.Network;
+import dev.mallard.testnet.bench.report.BenchSummary;
+import dev.mallard.testnet.bench.report.StrategyFigure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * An experiment modelled on Picsou's evaluation (OSDI'25, section 6): a series of scenarios, each
@@ -19,46 +16,48 @@ import java.util.stream.Stream;
  *
  * @param paper the corresponding result of the paper; empty if it has none
  */
-record Experiment(String title, String paper, List<Step> steps, List<Contender> contenders) {
+record Experiment(
+    Topic topic, String title, String paper, List<Step> steps, List<Protocol> protocols) {
   /** One scenario of an experiment, with a title that names how it differs from the others. */
-  record Step(String title, BenchScenario scenario) {}
+  record Step(String title, BenchScenario scenario, double load) {
+    Step(String title, BenchScenario scenario) {
+      this(title, scenario, 0);
+    }
+
+    Cell cell(Protocol protocol) {
+      return new Cell(Cell.Kind.THROUGHPUT, protocol, scenario, load);
+    }
+  }
 
   static final int SMALL = 100;
   private static final int LARGE = 1_000_000;
   private static final String NIC = "50mbit";
 
-  /** Returns all protocols under test: each configuration of Mallard, and the baselines. */
-  static List<Contender> all() {
-    return Stream.concat(Stream.of(MallardContender.values()), baselines()).toList();
-  }
-
-  private static Stream<Contender> baselines() {
-    return Stream.concat(Stream.of(DirectContender.values()), Stream.of(KafkaContender.KAFKA));
-  }
-
   /**
    * Returns the protocols that the Picsou paper compares: unsigned, in-memory Mallard and the
    * baselines.
    */
-  private static List<Contender> paperContenders() {
-    return Stream.concat(Stream.of(MallardContender.PLAIN), baselines()).toList();
+  private static List<Protocol> paperProtocols() {
+    return List.of(
+        Protocol.PLAIN,
+        Protocol.ONE_SHOT,
+        Protocol.ALL_TO_ALL,
+        Protocol.LEADER_TO_LEADER,
+        Protocol.ONE_TO_QUORUM,
+        Protocol.KAFKA);
   }
 
-  private static List<Contender> withoutHelpers(List<Contender> contenders) {
-    return contenders.stream().filter(contender -> contender.helpers() == 0).toList();
+  static List<Protocol> withoutKafka(List<Protocol> protocols) {
+    return protocols.stream().filter(protocol -> protocol != Protocol.KAFKA).toList();
   }
 
-  /**
-   * Returns a single experiment that measures all protocols except Kafka at each of the given
-   * message sizes. It takes a few minutes.
-   */
+  /** Returns a single experiment with all protocols at each of the given message sizes. */
   static List<Experiment> quick(List<Integer> messageBytes, int replicas, Network network) {
     return List.of(
         bySize(
             replicas + " replicas per cluster, " + network.title(),
             messageBytes,
-            BenchScenario.of(replicas, SMALL).over(network),
-            withoutHelpers(all())));
+            BenchScenario.of(replicas, SMALL).over(network)));
   }
 
   /** Returns all experiments of the full benchmark. */
@@ -67,63 +66,83 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         bySize(
             "4 replicas per cluster, over loopback",
             List.of(SMALL, 1_000, 10_000, LARGE),
-            BenchScenario.of(4, SMALL),
-            all()),
-        byReplicas("small messages, more replicas", SMALL, new Network.Loopback()),
-        byReplicas("large messages, more replicas", LARGE, new Network.Loopback()),
+            BenchScenario.of(4, SMALL)),
+        byReplicas(StrategyFigure.SMALL, SMALL, new Network.Loopback()),
+        byReplicas(StrategyFigure.LARGE, LARGE, new Network.Loopback()),
         byReplicas("large messages, NICs limited to " + NIC, LARGE, new Network.Interfaces(NIC)),
         overWan(),
+        overload(4),
+        overload(19),
         byStake(),
         withCrashed(),
         withByzantine());
   }
 
   private static Experiment bySize(
-      String title,
-      List<Integer> messageBytes,
-      BenchScenario scenario,
-      List<Contender> contenders) {
+      String title, List<Integer> messageBytes, BenchScenario scenario) {
     return new Experiment(
+        Topic.SIZES,
         title,
         scenario.equals(BenchScenario.of(4, SMALL))
             ? "Fig. 7: 2.5x the throughput of all-to-all at 100 B, 3.2x at 1 MB"
             : "",
         messageBytes.stream()
+            .distinct()
             .map(bytes -> new Step(size(bytes) + " messages", scenario.of(bytes)))
             .toList(),
-        contenders);
+        List.of(Protocol.values()));
   }
 
   private static String size(int bytes) {
-    return bytes >= 1_000_000
+    return bytes % 1_000_000 == 0
         ? bytes / 1_000_000 + " MB"
-        : bytes >= 1_000 ? bytes / 1_000 + " kB" : bytes + " B";
+        : bytes % 1_000 == 0 ? bytes / 1_000 + " kB" : bytes + " B";
   }
 
   private static Experiment byReplicas(String title, int bytes, Network network) {
     return new Experiment(
+        network.isSlow() ? Topic.NIC : Topic.REPLICAS,
         title,
         "Fig. 7: with 19 replicas, 6.6x the throughput of all-to-all, 4.4x leader-to-leader and"
             + " 4.9x one-to-(u + 1) at 100 B; 12x each of them at 1 MB",
         IntStream.of(4, 7, 10, 19)
             .mapToObj(n -> new Step(n + " replicas", BenchScenario.of(n, bytes).over(network)))
             .toList(),
-        network.isSlow() ? paperContenders() : withoutHelpers(paperContenders()));
+        network.isSlow() ? paperProtocols() : withoutKafka(paperProtocols()));
   }
 
   private static Experiment overWan() {
     return new Experiment(
+        Topic.WAN,
         Network.Wan.SMALL.title() + ", messages of 10 kB",
         "Fig. 8ii: 12x the throughput of all-to-all with 4 replicas, 44x with 19",
         IntStream.of(4, 10)
             .mapToObj(
                 n -> new Step(n + " replicas", BenchScenario.of(n, 10_000).over(Network.Wan.SMALL)))
             .toList(),
-        paperContenders());
+        paperProtocols());
+  }
+
+  /**
+   * Measures the capacity with an unlimited source, and then offers fractions and multiples of it.
+   */
+  private static Experiment overload(int replicas) {
+    BenchScenario scenario = BenchScenario.of(replicas, SMALL);
+    return new Experiment(
+        Topic.OVERLOAD,
+        "offered load, " + replicas + " replicas per cluster, 100 B",
+        "",
+        List.of(
+            new Step("0.5x capacity", scenario, 0.5),
+            new Step("1x capacity", scenario, 1),
+            new Step(BenchSummary.TWICE_THE_CAPACITY, scenario, 2),
+            new Step(BenchSummary.UNLIMITED, scenario)),
+        List.of(Protocol.VALIDATOR, Protocol.PLAIN));
   }
 
   private static Experiment byStake() {
     return new Experiment(
+        Topic.STAKE,
         "one replica has more stake than the others",
         "Fig. 8i: constant throughput until that replica saturates",
         IntStream.of(1, 2, 4, 8, 16, 32, 64)
@@ -131,7 +150,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
                 new Step(
                     times + "x stake", BenchScenario.of(List.of((long) times, 1L, 1L, 1L), SMALL)))
             .toList(),
-        List.of(MallardContender.PLAIN));
+        List.of(Protocol.PLAIN));
   }
 
   private static Experiment withByzantine() {
@@ -146,14 +165,16 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
       }
     }
     return new Experiment(
+        Topic.FALSE_ACKS,
         "a third sends false acknowledgements",
         "Fig. 9ii: little throughput is lost if phi-lists are long enough",
         steps,
-        List.of(MallardContender.SIGNED));
+        List.of(Protocol.SIGNATURES));
   }
 
   private static Experiment withCrashed() {
     return new Experiment(
+        Topic.CRASHED,
         "a third has crashed",
         "Fig. 9i: 23 to 31 % lower throughput, still 2x to 9x that of the baselines",
         List.of(
@@ -161,6 +182,6 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
             new Step("1 of 4 crashed, 100 B", BenchScenario.of(4, SMALL).withThirdCrashed()),
             new Step("all live, 1 MB", BenchScenario.of(4, LARGE)),
             new Step("1 of 4 crashed, 1 MB", BenchScenario.of(4, LARGE).withThirdCrashed())),
-        withoutHelpers(paperContenders()));
+        withoutKafka(paperProtocols()));
   }
 }

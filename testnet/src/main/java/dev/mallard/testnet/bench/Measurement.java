@@ -9,7 +9,9 @@ import dev.mallard.testnet.bench.cluster.Batches;
 import dev.mallard.testnet.bench.cluster.BenchScenario;
 import dev.mallard.testnet.bench.cluster.Clusters;
 import dev.mallard.testnet.bench.cluster.Contender;
+import dev.mallard.testnet.bench.cluster.Replica;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
+import dev.mallard.testnet.bench.contender.MallardContender;
 import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Checkout;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
 
@@ -30,8 +33,9 @@ import java.util.function.ObjIntConsumer;
  * @param millis the measurement time, which is extended if no message arrives within it. If the
  *     contender {@link Contender#isSlowToSettle is slow to settle}, {@link #run()} also includes
  *     the wait for the last message
+ * @param offered the messages that the source offers each second, or 0 for an unlimited supply
  */
-record Measurement(Contender contender, BenchScenario scenario, int millis) {
+record Measurement(Contender contender, BenchScenario scenario, int millis, double offered) {
 
   /**
    * The longest wait for messages to arrive, such as those still in flight when the source stops
@@ -41,8 +45,30 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
 
   private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A snapshot of elapsed time, CPU time and delivered messages. */
-  private record Sample(long nanos, long cpuNanos, long messages) {}
+  /** Enough batches to average over, because a large message can span several. */
+  private static final int RATE_BATCHES = 1_000_000;
+
+  Measurement(Contender contender, BenchScenario scenario, int millis) {
+    this(contender, scenario, millis, 0);
+  }
+
+  /**
+   * A snapshot of elapsed time, CPU time, delivered messages, bytes between the clusters and
+   * compilation time.
+   */
+  private record Sample(long nanos, long cpuNanos, long messages, long bytes, long compileMillis) {}
+
+  /** The traffic between the clusters, as in {@link MeasurementResult}. */
+  private record Traffic(double wireBytes, double crossings) {}
+
+  /** Returns the start of the names of the folders that the given process measures in. */
+  static String folderPrefix(long pid) {
+    return "bench-" + pid + "-";
+  }
+
+  static Path parentFolder() throws IOException {
+    return Files.createDirectories(Checkout.home().resolve("target"));
+  }
 
   /** The components of a measurement in progress. */
   private record Run(
@@ -56,9 +82,14 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
     }
 
     Sample sample() {
+      var compiler = ManagementFactory.getCompilationMXBean();
       var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
       return new Sample(
-          System.nanoTime(), system.getProcessCpuTime() + running.helperCpuNanos(), delivered());
+          System.nanoTime(),
+          system.getProcessCpuTime() + running.helperCpuNanos(),
+          delivered(),
+          clusters.traffic().bytes(),
+          compiler == null ? 0 : compiler.getTotalCompilationTime());
     }
 
     /**
@@ -116,28 +147,31 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
    */
   private MeasurementResult runWhole() throws IOException {
     Sample[] samples = new Sample[2];
-    double wireBytes =
+    Optional<Traffic> traffic =
         fromStart(run -> {
           Sample now = run.sample();
-          samples[0] = new Sample(now.nanos(), now.cpuNanos(), 0);
+          samples[0] = new Sample(now.nanos(), now.cpuNanos(), 0, 0, now.compileMillis());
           TimeUnit.MILLISECONDS.sleep(millis);
           run.awaitMoreThan(0);
           run.awaitAll();
           samples[1] = run.sample();
         });
-    return result(samples[0], samples[1], wireBytes);
+    return result(samples[0], samples[1], traffic);
   }
 
   private MeasurementResult runSteady() throws IOException {
     Sample[] samples = new Sample[2];
-    double wireBytes =
+    Optional<Traffic> traffic =
         afterWarmUp(run -> {
+          // Both samples follow an arrival, so that a window with few messages has no rounding
+          // error.
+          run.awaitMoreThan(run.delivered());
           samples[0] = run.sample();
           TimeUnit.MILLISECONDS.sleep(millis);
-          run.awaitMoreThan(samples[0].messages());
+          run.awaitMoreThan(run.delivered());
           samples[1] = run.sample();
         });
-    return result(samples[0], samples[1], wireBytes);
+    return result(samples[0], samples[1], traffic);
   }
 
   /**
@@ -210,9 +244,8 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
 
   /**
    * Starts the clusters and the protocol under test, lets them warm up, and then runs the action.
-   * Returns the bytes sent between the clusters for each byte of payload.
    */
-  private double afterWarmUp(Action action) throws IOException {
+  private Optional<Traffic> afterWarmUp(Action action) throws IOException {
     return fromStart(run -> {
       int settleMillis = contender.isSlowToSettle() ? millis : 0;
       TimeUnit.MILLISECONDS.sleep(
@@ -223,15 +256,18 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
   }
 
   /**
-   * Starts the clusters and the contender, runs the action, and then waits for all messages if the
-   * contender is lossless.
+   * Starts the clusters and the contender, runs the action, and then waits for all messages if
+   * {@link #isDrained}.
    *
-   * @return the bytes sent between the clusters for each byte of payload
+   * @return the traffic of the whole run; empty if it did not wait
    */
-  private double fromStart(Action action) throws IOException {
-    Path folder = Files.createTempDirectory(Checkout.home().resolve("target"), "bench");
+  private Optional<Traffic> fromStart(Action action) throws IOException {
+    Path folder =
+        Files.createTempDirectory(parentFolder(), folderPrefix(ProcessHandle.current().pid()));
     Batches batches = contender.batches(scenario.messageBytes());
-    SourceLimit limit = new SourceLimit();
+    SourceLimit limit =
+        new SourceLimit(
+            offered * RATE_BATCHES / batches.messagesUpTo(RATE_BATCHES), System::nanoTime);
     try (ShutdownHook _ =
             new ShutdownHook(() -> Await.until(CLEANUP_TIMEOUT, () -> tryDelete(folder)));
         Clusters clusters = Clusters.connected(scenario, contender, batches, folder);
@@ -239,15 +275,34 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
       Run run = new Run(contender, clusters, running, batches, limit);
       action.perform(run);
       running.check();
-      limit.end();
-      long messages = contender.isLossless() ? run.awaitAll() : run.delivered();
-      return (double) clusters.traffic().bytes() / messages / scenario.messageBytes();
+      long bundles = limit.end();
+      if (!isDrained()) {
+        return Optional.empty();
+      }
+      double payload =
+          (double) (contender.isLossless() ? run.awaitAll() : run.delivered())
+              * scenario.messageBytes();
+      double crossings =
+          !contender.isLossless()
+              ? 0
+              : (double) clusters.destinations().stream().mapToLong(Replica::crossings).sum()
+                  / bundles;
+      return Optional.of(new Traffic(clusters.traffic().bytes() / payload, crossings));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     } finally {
       NetworkFolder.deleteTree(folder);
     }
+  }
+
+  /**
+   * Returns whether the run of a lossless protocol waits for every message that was sent. Mallard
+   * always does. On a limited network, a baseline's send queues take minutes to empty, which cannot
+   * change its throughput.
+   */
+  private boolean isDrained() {
+    return contender instanceof MallardContender || !scenario.network().isSlow();
   }
 
   /**
@@ -263,10 +318,17 @@ record Measurement(Contender contender, BenchScenario scenario, int millis) {
     }
   }
 
-  private static MeasurementResult result(Sample before, Sample after, double wireBytes) {
+  private MeasurementResult result(Sample before, Sample after, Optional<Traffic> whole) {
     double messages = after.messages() - before.messages();
     double seconds = (after.nanos() - before.nanos()) / 1e9;
+    Traffic traffic =
+        whole.orElse(
+            new Traffic((after.bytes() - before.bytes()) / messages / scenario.messageBytes(), 0));
     return new MeasurementResult(
-        messages / seconds, (after.cpuNanos() - before.cpuNanos()) / 1e3 / messages, wireBytes);
+        messages / seconds,
+        (after.cpuNanos() - before.cpuNanos()) / 1e3 / messages,
+        traffic.wireBytes(),
+        traffic.crossings(),
+        (after.compileMillis() - before.compileMillis()) / 1e3 / seconds);
   }
 }

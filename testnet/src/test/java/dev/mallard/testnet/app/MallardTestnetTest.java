@@ -106,6 +106,12 @@ final class MallardTestnetTest {
           demo --chains cometbft,bft               | cometbft is supported only as cometbft,evm
           demo --chains cometbft,evm --halt 2      | omit it with cometbft
           demo --chains evm,cometbft --stakes 1/999999999999 | a stake of at most
+          bench quick --rounds 0                   | --rounds 0 is not between
+          bench quick --nic fast                   | --nic fast is not a rate
+          bench quick --protocols pigeon           | all-to-all
+          bench full --resume                      | --resume needs --json
+          bench full --replicas 4,5                | has 5 replicas
+          bench full --experiments false-acks --protocols one-shot | select no measurement
           bench etcd --members 4                   | --members 4 is not 1, 3 or 5
           bench etcd --keys 10,0                   | --keys 0 is not between
           bench etcd --part snapshot --seconds 2   | --seconds does not apply

@@ -41,7 +41,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that the benchmark's results are meaningful. No test asserts a level of performance. */
 final class MeasurementTest {
   static Stream<Contender> contenders() {
-    return Experiment.all().stream().filter(Predicate.not(KafkaContender.KAFKA::equals));
+    return Stream.of(Protocol.values())
+        .map(Protocol::contender)
+        .filter(Predicate.not(KafkaContender.KAFKA::equals));
   }
 
   @ParameterizedTest
@@ -50,6 +52,9 @@ final class MeasurementTest {
   void everyContenderDeliversTheSourceMessages(Contender contender) throws IOException {
     MeasurementResult figures = new Measurement(contender, BenchScenario.of(4, 1_000), 500).run();
     assertTrue(figures.messagesPerSecond() > 0, () -> contender.title() + " " + figures);
+    assertTrue(
+        figures.crossings() >= 1 || contender.helpers() > 0 || !contender.isLossless(),
+        figures::toString);
     assertTrue(figures.wireBytes() > 1 || contender.helpers() > 0, figures::toString);
   }
 
@@ -100,7 +105,9 @@ final class MeasurementTest {
             2_100,
             0.2,
             3,
-            1.01);
+            1.01,
+            0,
+            List.of());
     BenchReport report =
         new BenchReport(
             "a machine",
@@ -110,7 +117,10 @@ final class MeasurementTest {
                 new BenchReport.TimeSeries("mallard, plain", 500, List.of(10.0, 12.0, 0.0, 9.0))),
             List.of(
                 new BenchReport.TimeSeries("mallard, plain", 500, List.of(10.0, 12.0, 0.0, 9.0))),
-            Optional.of(new BenchReport.RealPath(250, 300, 2, 15_000, 1_100, 1_200)));
+            Optional.of(new BenchReport.RealPath(250, 300, 2, 15_000, 1_100, 1_200)),
+            List.of(),
+            List.of(),
+            List.of());
     Path file = folder.resolve("report.json");
     BenchFile.write(report, file);
     assertEquals(report, BenchFile.read(file));
@@ -164,16 +174,17 @@ final class MeasurementTest {
   }
 
   private static String stepInReport(String step) {
-    return new BenchReport.Row(step, "", "", "", 1, 1, 1, 1, 1, 1).step();
+    return new BenchReport.Row(step, "", "", "", 1, 1, 1, 1, 1, 1, 0, List.of()).step();
   }
 
   @Test
-  void progressHasEscapeCodesOnlyOnATerminal() {
+  void progressHasEscapeCodesOnlyOnATerminal() throws IOException {
+    BenchPlan plan = BenchTest.plan(Topic.SIZES, Protocol.PLAIN);
     StringWriter log = new StringWriter();
     StringWriter terminal = new StringWriter();
     for (String line : List.of("a step", "")) {
-      new Bench(new PrintWriter(log), report -> {}, 1, false).showProgress(line);
-      new Bench(new PrintWriter(terminal), report -> {}, 1, true).showProgress(line);
+      new Bench(plan, 0, new PrintWriter(log), report -> {}, false).showProgress(line);
+      new Bench(plan, 0, new PrintWriter(terminal), report -> {}, true).showProgress(line);
     }
 
     assertEquals("a step" + System.lineSeparator(), log.toString());

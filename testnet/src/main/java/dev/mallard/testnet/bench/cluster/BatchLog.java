@@ -29,11 +29,14 @@ public final class BatchLog {
 
   /**
    * Returns the next blocks of the log, at most {@code blocksMax}. The result has no blocks once
-   * the end that {@link SourceLimit} sets is reached.
+   * the end that {@link SourceLimit} sets is reached. If the source is paced, this waits for the
+   * first block only.
    */
   public OutboxRead.Progress read(int blocksMax) {
     List<BlockEntries> blocks = new ArrayList<>(blocksMax);
-    while (blocks.size() < blocksMax && limit.mayEmit(last + 1)) {
+    while (blocks.size() < blocksMax
+        && (blocks.isEmpty() || limit.isDue(last + 1))
+        && limit.mayEmit(last + 1)) {
       last++;
       List<OutboxEntry> entries = batches.entries(last);
       List<Hash32> accs = accumulator.chain(Clusters.STREAM, acc, entries);

@@ -8,6 +8,7 @@ import dev.mallard.wire.PeerMessage;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public final class Replica implements PeerListener {
   private final int index;
   private final BridgeKey key;
   private final Sink sink;
+  private final LongAdder crossings = new LongAdder();
   private final AtomicReference<PeerListener> listener = new AtomicReference<>(DISCARDING);
   private final AtomicReference<@Nullable PeerNetwork> network = new AtomicReference<>();
 
@@ -61,6 +63,11 @@ public final class Replica implements PeerListener {
     return sink;
   }
 
+  /** Returns the number of bundles received from the other cluster, including duplicates. */
+  public long crossings() {
+    return crossings.sum();
+  }
+
   public PeerNetwork network() {
     return Objects.requireNonNull(network.get());
   }
@@ -88,6 +95,9 @@ public final class Replica implements PeerListener {
 
   @Override
   public void onMessages(ReplicaId from, List<PeerMessage> messages, Runnable processed) {
+    if (!from.rsm().equals(id.rsm())) {
+      crossings.add(messages.stream().filter(PeerMessage.BundleMessage.class::isInstance).count());
+    }
     listener.get().onMessages(from, messages, processed);
   }
 

@@ -30,7 +30,7 @@ final class KafkaBrokers implements AutoCloseable {
    * the broker.
    */
   private static final String START =
-      "\"$0\" -cp \"$1\" kafka.tools.StorageTool format -t \"$2\" -c \"$3\""
+      "\"$0\" -XX:TieredStopAtLevel=1 -cp \"$1\" kafka.tools.StorageTool format -t \"$2\" -c \"$3\""
           + " && exec \"$0\" -Xmx512m -cp \"$1\" kafka.Kafka \"$3\"";
 
   private final List<String> brokers;

@@ -10,6 +10,7 @@ import dev.mallard.testnet.bench.cluster.Sink;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
 import dev.mallard.testnet.bench.network.Hosts;
 import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.state.NetworkState.Running;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,6 +75,17 @@ public final class KafkaContender implements Contender {
     return KafkaBrokers.COUNT;
   }
 
+  /** Counts the messages beyond a gap too, because Kafka does not order its partitions. */
+  @Override
+  public long delivered(Clusters clusters) {
+    List<Long> received =
+        Clusters.alive(clusters.destinations())
+            .map(replica -> replica.sink().receivedMessages())
+            .sorted()
+            .toList();
+    return received.get((received.size() - 1) / 2);
+  }
+
   /** Returns a longer warm-up, because the brokers are newly started JVMs. */
   @Override
   public int warmUpMillis() {
@@ -91,7 +103,8 @@ public final class KafkaContender implements Contender {
     try {
       traffic.createTopic(clusters.hosts(), clusters.all().size());
       for (Replica replica : Clusters.alive(clusters.destinations()).toList()) {
-        traffic.begin(clusters, replica, () -> traffic.read(replica.sink()));
+        traffic.begin(
+            clusters, replica, () -> traffic.read(replica.sink(), scenario.network().isSlow()));
       }
       for (int i = 0; i < sources.size(); i++) {
         int share = i;
@@ -203,11 +216,17 @@ public final class KafkaContender implements Contender {
       }
     }
 
-    void read(Sink sink) {
+    void read(Sink sink, boolean isSlow) {
       Map<String, Object> options =
           Map.of(
               "bootstrap.servers",
               brokers.addresses(),
+              // On a limited network, a response of the default 50 MiB would outlast the
+              // measurement.
+              "fetch.max.bytes",
+              isSlow ? 1 << 20 : 50 << 20,
+              "request.timeout.ms",
+              (int) ARRIVAL_TIMEOUT.toMillis(),
               "fetch.min.bytes",
               1 << 16,
               "max.partition.fetch.bytes",

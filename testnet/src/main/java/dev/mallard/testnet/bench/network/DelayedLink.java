@@ -20,21 +20,27 @@ final class DelayedLink implements AutoCloseable {
   private final List<Process> processes = new ArrayList<>();
 
   /**
-   * Links the two existing Linux network bridges named {@code near} and {@code far}.
+   * Links the two existing Linux network bridges named {@code near} and {@code far} in the given
+   * network namespace.
    *
    * @param roundTripMillis the added round-trip time, half of which applies in each direction
    * @param folder the folder for the control sockets of the {@code vde_switch} processes
    */
-  DelayedLink(String near, String far, int roundTripMillis, Path folder) throws IOException {
+  DelayedLink(String namespace, String near, String far, int roundTripMillis, Path folder)
+      throws IOException {
     try {
       for (String bridge : List.of(near, far)) {
         String socket = folder.resolve(bridge).toString();
         String port = bridge + "w";
-        start("vde_switch", "-s", socket, "-t", port);
-        if (!Await.until(START_TIMEOUT, () -> Files.exists(Path.of(socket, "ctl")))) {
-          throw new IOException("vde_switch did not start");
+        start("ip", "netns", "exec", namespace, "vde_switch", "-s", socket, "-t", port);
+        // The control socket and the interface appear one after the other.
+        List<String> attach =
+            List.of("ip", "-n", namespace, "link", "set", port, "master", bridge, "up");
+        if (!Await.until(
+            START_TIMEOUT,
+            () -> Files.exists(Path.of(socket, "ctl")) && CommandResult.run(attach).isSuccess())) {
+          throw new IOException("vde_switch did not start; it needs /dev/net/tun");
         }
-        CommandResult.runOrThrow("ip", "link", "set", port, "master", bridge, "up");
       }
       start(
           "wirefilter",

@@ -10,6 +10,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives each replica its own Linux network namespace, which requires root and the tools {@code ip}
  * and {@code tc}. A socket belongs to the namespace of the thread that opens it, so all replicas
- * can stay in this process.
+ * can stay in this process. The bridges between the hosts are in one more namespace, so the
+ * machine's own interfaces and firewall play no part.
  */
 final class NamespaceHosts implements Hosts {
   private static final String SUBNET = "10.203.0.";
@@ -40,7 +42,12 @@ final class NamespaceHosts implements Hosts {
       function("setns", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
   private static final MethodHandle CLOSE = function("close", ValueLayout.JAVA_INT);
 
-  private final String prefix = "mb" + ProcessHandle.current().pid();
+  private static final String NEAR = "near";
+  private static final String FAR = "far";
+
+  private final String prefix = prefix(ProcessHandle.current().pid());
+  private final String switches = prefix + "switches";
+  private final Path script;
   private final Network network;
   private final int near;
   private final int hosts;
@@ -59,15 +66,12 @@ final class NamespaceHosts implements Hosts {
    */
   NamespaceHosts(Network network, int near, int far, Path folder) throws IOException {
     this.network = network;
+    this.script = folder.resolve("network-commands");
     this.near = near;
     this.hosts = near + far;
     boolean isCreated = false;
     try {
-      createBridge(prefix + "a");
-      if (network instanceof Network.Wan wan) {
-        createBridge(prefix + "b");
-        link = new DelayedLink(prefix + "a", prefix + "b", wan.roundTripMillis(), folder);
-      }
+      createSwitches(folder);
       for (int i = 0; i < hosts; i++) {
         createHost(i);
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
@@ -98,38 +102,59 @@ final class NamespaceHosts implements Hosts {
   }
 
   private String name(int number) {
-    return prefix + "-" + number;
+    return prefix + number;
   }
 
   private boolean isNear(int number) {
     return number < near;
   }
 
-  private static void createBridge(String name) throws IOException {
-    CommandResult.runOrThrow("ip", "link", "add", name, "type", "bridge");
-    CommandResult.runOrThrow("ip", "link", "set", name, "up");
+  private static String prefix(long pid) {
+    return "mallard-bench-" + pid + "-";
   }
 
-  private synchronized void createHost(int number) throws IOException {
+  private synchronized void createSwitches(Path folder) throws IOException {
+    createNamespace(switches);
+    for (String bridge : List.of(NEAR, FAR)) {
+      batch(
+          "ip",
+          switches,
+          List.of("link add " + bridge + " type bridge", "link set " + bridge + " up"));
+    }
+    if (network instanceof Network.Wan wan) {
+      link = new DelayedLink(switches, NEAR, FAR, wan.roundTripMillis(), folder);
+    }
+  }
+
+  private synchronized void createNamespace(String name) throws IOException {
     if (isRemoved) {
       throw new IOException("the hosts are being removed");
     }
+    CommandResult.runOrThrow("ip", "netns", "add", name);
+  }
+
+  private synchronized void createHost(int number) throws IOException {
     String host = name(number);
-    String bridge = prefix + (network instanceof Network.Wan && !isNear(number) ? "b" : "a");
-    CommandResult.runOrThrow("ip", "netns", "add", host);
-    CommandResult.runOrThrow(
-        "ip", "link", "add", host, "type", "veth", "peer", "name", "eth0", "netns", host);
-    CommandResult.runOrThrow("ip", "link", "set", host, "master", bridge, "up");
-    CommandResult.runOrThrow(
-        "ip", "-n", host, "addr", "add", address(number) + "/24", "dev", "eth0");
-    CommandResult.runOrThrow("ip", "-n", host, "link", "set", "eth0", "up");
-    CommandResult.runOrThrow("ip", "-n", host, "link", "set", "lo", "up");
+    String port = "port" + number;
+    String bridge = network instanceof Network.Wan && !isNear(number) ? FAR : NEAR;
+    createNamespace(host);
+    batch(
+        "ip",
+        switches,
+        List.of(
+            "link add " + port + " type veth peer name eth0 netns " + host,
+            "link set " + port + " master " + bridge + " up"));
+    batch(
+        "ip",
+        host,
+        List.of(
+            "addr add " + address(number) + "/24 dev eth0", "link set eth0 up", "link set lo up"));
     switch (network) {
       case Network.Loopback none -> {}
       case Network.Interfaces(String rate) -> {
         String limit = " root tbf rate " + rate + " burst 64kb latency 100ms";
-        tc("-n " + host + " qdisc add dev eth0" + limit);
-        tc("qdisc add dev " + host + limit);
+        batch("tc", host, List.of("qdisc add dev eth0" + limit));
+        batch("tc", switches, List.of("qdisc add dev " + port + limit));
       }
       case Network.Wan(String rate, int roundTripMillis) -> limitEachPair(number, rate);
     }
@@ -140,20 +165,22 @@ final class NamespaceHosts implements Hosts {
    * {@code tc} queue for each.
    */
   private void limitEachPair(int number, String rate) throws IOException {
-    String host = "-n " + name(number);
-    tc(host + " qdisc add dev eth0 root handle 1: htb");
+    List<String> commands = new ArrayList<>(List.of("qdisc add dev eth0 root handle 1: htb"));
     for (int other = 0; other < hosts; other++) {
       if (isNear(other) != isNear(number)) {
         String queue = "1:" + Integer.toHexString(other + 1);
-        tc(host + " class add dev eth0 parent 1: classid " + queue + " htb rate " + rate);
+        commands.add("class add dev eth0 parent 1: classid " + queue + " htb rate " + rate);
         String match = "u32 match ip dst " + address(other);
-        tc(host + " filter add dev eth0 parent 1: protocol ip " + match + " flowid " + queue);
+        commands.add("filter add dev eth0 parent 1: protocol ip " + match + " flowid " + queue);
       }
     }
+    batch("tc", name(number), commands);
   }
 
-  private static void tc(String arguments) throws IOException {
-    CommandResult.runOrThrow(("tc " + arguments).split(" "));
+  /** Runs commands of {@code ip} or {@code tc} in a namespace, all in one process. */
+  private void batch(String tool, String namespace, List<String> commands) throws IOException {
+    CommandResult.runOrThrow(
+        tool, "-n", namespace, "-batch", Files.write(script, commands).toString());
   }
 
   /** Moves the calling thread into the namespace, to which its new sockets then belong. */
@@ -219,13 +246,16 @@ final class NamespaceHosts implements Hosts {
     if (link != null) {
       link.close();
     }
-    for (int i = 0; i < hosts; i++) {
-      // A namespace and its interface persist while a socket is open, so delete the interface
-      // explicitly.
-      CommandResult _ = CommandResult.run(List.of("ip", "link", "del", name(i)));
-      CommandResult _ = CommandResult.run(List.of("ip", "netns", "del", name(i)));
+    removeAll(ProcessHandle.current().pid());
+  }
+
+  /** Deletes the namespaces of a process, and with them their interfaces. */
+  static void removeAll(long pid) {
+    for (String word :
+        CommandResult.run(List.of("ip", "netns", "list")).output().split("\\s+", -1)) {
+      if (word.startsWith(prefix(pid))) {
+        CommandResult _ = CommandResult.run(List.of("ip", "netns", "del", word));
+      }
     }
-    CommandResult _ = CommandResult.run(List.of("ip", "link", "del", prefix + "a"));
-    CommandResult _ = CommandResult.run(List.of("ip", "link", "del", prefix + "b"));
   }
 }

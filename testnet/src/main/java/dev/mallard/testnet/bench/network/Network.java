@@ -2,7 +2,10 @@ package dev.mallard.testnet.bench.network;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The network conditions between the benchmark's replicas. */
 public sealed interface Network {
@@ -14,7 +17,35 @@ public sealed interface Network {
    *
    * @param rate the bandwidth in {@code tc} syntax, such as {@code 50mbit}
    */
-  record Interfaces(String rate) implements Network {}
+  record Interfaces(String rate) implements Network {
+    private static final Pattern RATE =
+        Pattern.compile("([0-9]*\\.?[0-9]+)(?:(?:([kmgt])(i)?)?(bit|bps))?");
+
+    /** The share of a full Ethernet frame that is TCP payload, with timestamps. */
+    private static final double PAYLOAD_SHARE = 1_448.0 / 1_514;
+
+    public Interfaces {
+      if (bitsASecond(rate) <= 0) {
+        throw new IllegalArgumentException("--nic " + rate + " is not a rate such as 50mbit");
+      }
+    }
+
+    @Override
+    public double boundMegabytes() {
+      return bitsASecond(rate) / 8e6 * PAYLOAD_SHARE;
+    }
+
+    private static double bitsASecond(String rate) {
+      Matcher parts = RATE.matcher(rate.toLowerCase(Locale.ROOT));
+      if (!parts.matches()) {
+        return 0;
+      }
+      int power = parts.group(2) == null ? 0 : 1 + "kmgt".indexOf(parts.group(2));
+      return Double.parseDouble(parts.group(1))
+          * Math.pow(parts.group(3) == null ? 1_000 : 1_024, power)
+          * ("bps".equals(parts.group(4)) ? 8 : 1);
+    }
+  }
 
   /**
    * A wide-area network between the clusters. Traffic within a cluster is unrestricted.
@@ -37,6 +68,19 @@ public sealed interface Network {
       case Wan(String rate, int roundTripMillis) ->
           "WAN: " + rate + " per pair, " + roundTripMillis + " ms RTT";
     };
+  }
+
+  /**
+   * Returns the payload that one interface can receive, in MB/s, or 0 if interfaces are not
+   * limited.
+   */
+  default double boundMegabytes() {
+    return 0;
+  }
+
+  /** Deletes the network namespaces that a killed benchmark process has left behind. */
+  static void removeHostsOf(long pid) {
+    NamespaceHosts.removeAll(pid);
   }
 
   /** Returns whether bandwidth is limited, so that few messages arrive each second. */

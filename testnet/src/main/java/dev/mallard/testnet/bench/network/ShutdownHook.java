@@ -10,6 +10,15 @@ public final class ShutdownHook implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
+  /** Returns whether the JVM has begun to shut down, after which it accepts no hooks. */
+  public static boolean isShuttingDown() {
+    try (ShutdownHook _ = new ShutdownHook(() -> {})) {
+      return false;
+    } catch (IllegalStateException refused) {
+      return true;
+    }
+  }
+
   @Override
   public void close() {
     try {

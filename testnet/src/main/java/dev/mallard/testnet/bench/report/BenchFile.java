@@ -1,8 +1,11 @@
 package dev.mallard.testnet.bench.report;
 
+import dev.mallard.chain.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -23,7 +26,13 @@ public final class BenchFile {
 
   /** Writes the report, replacing any existing file. */
   public static void write(BenchReport report, Path file) throws IOException {
-    Files.writeString(file, JSON.writeValueAsString(report) + "\n");
+    String text = JSON.writeValueAsString(report) + "\n";
+    if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      // An interruption must not destroy the measurements that are already saved.
+      AtomicFile.write(file, text);
+    } else {
+      Files.writeString(file, text);
+    }
   }
 
   /**
@@ -36,10 +45,17 @@ public final class BenchFile {
     try {
       JsonNode report = JSON.readTree(Files.readAllBytes(file));
       for (JsonNode row : report.findParents("guarantees")) {
-        if (row instanceof ObjectNode fields && !fields.has("bundles")) {
-          fields.put("bundles", "");
+        if (row instanceof ObjectNode fields) {
+          fields.putIfAbsent("bundles", fields.stringNode(""));
+          fields.putIfAbsent("boundMegabytes", fields.numberNode(0));
+          fields.putIfAbsent("rounds", fields.arrayNode());
         }
       }
+      if (!(report instanceof ObjectNode root)) {
+        throw new IOException(file + " is not a 'mallard bench' report");
+      }
+      List.of("realPathRounds", "notes", "failures")
+          .forEach(added -> root.putIfAbsent(added, root.arrayNode()));
       return JSON.readValue(JSON.writeValueAsBytes(report), BenchReport.class);
     } catch (JacksonException e) {
       throw new IOException(

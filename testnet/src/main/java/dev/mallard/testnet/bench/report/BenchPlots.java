@@ -26,6 +26,7 @@ public final class BenchPlots {
   /** Returns the plots as SVG documents, keyed by names that are valid file names. */
   public static Map<String, String> of(BenchReport report) {
     Map<String, String> pictures = new LinkedHashMap<>();
+    StrategyFigure.of(report).ifPresent(figure -> pictures.put("throughput", figure));
     for (BenchReport.ExperimentResult result : report.answers()) {
       if (isPlotted(result)) {
         pictures.put(name(result.title()), throughput(result).svg());
@@ -87,7 +88,7 @@ public final class BenchPlots {
     return result.title().substring(0, 1).toUpperCase(Locale.ROOT) + result.title().substring(1);
   }
 
-  private static List<Plot.Line> lines(
+  static List<Plot.Line> lines(
       BenchReport.ExperimentResult result, ToDoubleFunction<BenchReport.Row> figure) {
     List<String> contenders =
         result.rows().stream().map(BenchReport.Row::contender).distinct().toList();

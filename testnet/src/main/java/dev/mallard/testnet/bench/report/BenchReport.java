@@ -13,7 +13,11 @@ import java.util.Optional;
  * @param answers the result of each experiment
  * @param crashes the throughput over time while replicas crashed
  * @param turnovers the throughput over time while the validator set changed
- * @param realPath the results of real nodes between real chains; empty unless measured
+ * @param realPath the results of real nodes between real chains, from the median round; empty
+ *     unless measured
+ * @param realPathRounds the results of each round on real chains
+ * @param notes the conditions of the run, such as JVM options and skipped experiments
+ * @param failures a description of each measurement that failed
  */
 public record BenchReport(
     String machine,
@@ -21,7 +25,10 @@ public record BenchReport(
     List<ExperimentResult> answers,
     List<TimeSeries> crashes,
     List<TimeSeries> turnovers,
-    Optional<RealPath> realPath) {
+    Optional<RealPath> realPath,
+    List<RealPath> realPathRounds,
+    List<String> notes,
+    List<String> failures) {
 
   /**
    * Maps phrases in the titles of older reports to their current wording, because runs are compared
@@ -92,10 +99,20 @@ public record BenchReport(
     }
   }
 
-  /** Returns a copy of this report with the given results for real chains. */
-  public BenchReport with(RealPath measured) {
-    return new BenchReport(machine, measuredAt, answers, crashes, turnovers, Optional.of(measured));
-  }
+  /**
+   * One measurement of a {@link Row}.
+   *
+   * @param number the round, from 1. Ratios compare measurements of the same round
+   * @param crossings how often a bundle crossed between the clusters, on average; 0 if not counted
+   * @param compiling the JIT compiler's elapsed time, as a share of the measurement's
+   */
+  public record Round(
+      int number,
+      double messagesASecond,
+      double cpuMicros,
+      double wireBytes,
+      double crossings,
+      double compiling) {}
 
   /**
    * One contender's throughput over time.
@@ -157,6 +174,10 @@ public record BenchReport(
       return rows.stream().map(Row::step).distinct().toList();
     }
 
+    Optional<Row> row(String step, String contender) {
+      return rowsOf(step).stream().filter(row -> row.contender().equals(contender)).findFirst();
+    }
+
     /** Returns each protocol's result in the scenario with the given title. */
     List<Row> rowsOf(String step) {
       return rows.stream().filter(row -> row.step().equals(step)).toList();
@@ -175,6 +196,9 @@ public record BenchReport(
    * @param cpuMicros the CPU time for each message, summed over all replicas, any Kafka brokers and
    *     the benchmark itself
    * @param wireBytes the bytes sent between the clusters for each byte of payload
+   * @param boundMegabytes the most that the network interfaces allow, in MB/s; 0 if there is no
+   *     bound
+   * @param rounds the single measurements; empty in reports up to version 0.2.0
    */
   public record Row(
       String step,
@@ -186,7 +210,9 @@ public record BenchReport(
       double fastest,
       double megabytesASecond,
       double cpuMicros,
-      double wireBytes) {
+      double wireBytes,
+      double boundMegabytes,
+      List<Round> rounds) {
     public Row {
       step = currentWording(step);
     }

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.bench.report;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /** Prints benchmark results as text tables. */
@@ -9,45 +11,90 @@ public final class BenchText {
 
   /** Prints the whole report. */
   public static void print(BenchReport report, PrintWriter out) {
+    out.printf(Locale.ROOT, "%n%s, %s%n", report.machine(), report.measuredAt());
+    out.println("Figures are medians of the rounds, with their range in parentheses.");
     report.answers().forEach(result -> print(result, out));
-    out.println();
-    report.crashes().forEach(crash -> out.println(crash.crashLine()));
-    report.turnovers().forEach(turnover -> out.println(turnover.turnoverLine()));
-    report.realPath().ifPresent(real -> real.lines().forEach(out::println));
+    section(
+        "Protocols",
+        report.answers().stream()
+            .flatMap(result -> result.rows().stream())
+            .map(row ->
+                String.format(
+                    Locale.ROOT,
+                    "%-20s %-27s %s",
+                    row.contender(),
+                    row.bundles(),
+                    row.guarantees()))
+            .distinct()
+            .toList(),
+        out);
+    BenchSummary.sections(report).forEach((title, lines) -> section(title, lines, out));
     out.flush();
   }
 
-  public static void print(BenchReport.ExperimentResult result, PrintWriter out) {
+  private static void print(BenchReport.ExperimentResult result, PrintWriter out) {
     out.printf(Locale.ROOT, "%n%s%n", result.title());
     if (!result.paper().isEmpty()) {
       out.printf(Locale.ROOT, "(Picsou, %s)%n", result.paper());
     }
-    String step = "";
-    for (BenchReport.Row row : result.rows()) {
-      if (!row.step().equals(step)) {
-        step = row.step();
-        out.printf(
-            Locale.ROOT,
-            "%n  %-24s %12s %10s %12s %12s  %s%n",
-            step,
-            "messages/s",
-            "MB/s",
-            "CPU µs/msg",
-            "wire bytes",
-            "hash, bundles");
+    for (String step : result.steps()) {
+      List<List<String>> table = new ArrayList<>();
+      table.add(
+          List.of(
+              step,
+              "rounds",
+              "messages/s",
+              "MB/s",
+              "CPU µs/msg",
+              "x all to all",
+              "of the bound",
+              "crossings",
+              "wire bytes",
+              "JIT busy"));
+      for (BenchReport.Row row : result.rowsOf(step)) {
+        table.add(
+            List.of(
+                row.contender(),
+                row.rounds().isEmpty() ? "" : Integer.toString(row.rounds().size()),
+                BenchSummary.rate(row).text(),
+                Spread.number(row.megabytesASecond()),
+                BenchSummary.cpuMicros(row),
+                BenchSummary.toAllToAll(result, row),
+                BenchSummary.shareOfBound(row),
+                BenchSummary.crossings(row),
+                wireBytes(row),
+                row.rounds().isEmpty()
+                    ? ""
+                    : Spread.number(
+                        Spread.of(row.rounds(), BenchReport.Round::compiling).median())));
       }
-      out.printf(
-          Locale.ROOT,
-          "  %-24s %12s %10.1f %12.2f %12s  %-26s  %s%n",
-          row.contender(),
-          rate(row.messagesASecond()),
-          row.megabytesASecond(),
-          row.cpuMicros(),
-          wireBytes(row),
-          row.bundles(),
-          row.guarantees());
+      out.println();
+      table.forEach(cells -> out.println(aligned(cells, table)));
     }
-    out.flush();
+  }
+
+  /**
+   * Pads a line's cells to the width of their columns, and omits columns that have only a heading.
+   */
+  private static String aligned(List<String> cells, List<List<String>> table) {
+    StringBuilder line = new StringBuilder();
+    for (int i = 0; i < cells.size(); i++) {
+      int column = i;
+      int width = table.stream().skip(1).mapToInt(row -> row.get(column).length()).max().orElse(0);
+      if (width > 0) {
+        String padding =
+            " ".repeat(Math.max(width, table.getFirst().get(i).length()) - cells.get(i).length());
+        line.append("  ").append(i == 0 ? cells.get(i) + padding : padding + cells.get(i));
+      }
+    }
+    return line.toString();
+  }
+
+  private static void section(String title, List<String> lines, PrintWriter out) {
+    if (!lines.isEmpty()) {
+      out.printf(Locale.ROOT, "%n%s%n", title);
+      lines.forEach(line -> out.println("  " + line));
+    }
   }
 
   /**
@@ -56,10 +103,5 @@ public final class BenchText {
    */
   private static String wireBytes(BenchReport.Row row) {
     return row.wireBytes() < 0.5 ? "?" : String.format(Locale.ROOT, "%.2f", row.wireBytes());
-  }
-
-  /** Formats a message rate, with one decimal place if it is below 100. */
-  static String rate(double messagesASecond) {
-    return String.format(Locale.ROOT, messagesASecond < 100 ? "%.1f" : "%,.0f", messagesASecond);
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.bench.report;
 
 import dev.mallard.testnet.sim.trace.view.Svg;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,9 +16,19 @@ import java.util.stream.IntStream;
  * @param unit the unit of the values
  * @param steps the labels of the x-axis, some of which may be empty
  * @param isLogarithmic whether the y-axis is logarithmic
+ * @param width the width in pixels, including the labels
  */
 record Plot(
-    String title, String unit, List<String> steps, List<Line> lines, boolean isLogarithmic) {
+    String title,
+    String unit,
+    List<String> steps,
+    List<Line> lines,
+    boolean isLogarithmic,
+    int width) {
+  Plot(String title, String unit, List<String> steps, List<Line> lines, boolean isLogarithmic) {
+    this(title, unit, steps, lines, isLogarithmic, WIDTH);
+  }
+
   /**
    * One line of the chart.
    *
@@ -25,22 +37,22 @@ record Plot(
   record Line(String name, List<Double> values) {}
 
   private static final int WIDTH = 880;
-  private static final int HEIGHT = 400;
+  static final int HEIGHT = 400;
   private static final int LEFT = 64;
-  private static final int RIGHT = 170;
-  private static final int TOP = 52;
+  private static final int RIGHT = 150;
+  private static final int TOP = 60;
   private static final int BOTTOM = 36;
   private static final int LABEL_DISTANCE = 15;
 
   private static final List<String> MALLARD_COLOURS =
-      List.of("#059669", "#0891b2", "#2563eb", "#4338ca");
+      List.of("#059669", "#0891b2", "#2563eb", "#4338ca", "#0f172a");
   private static final List<String> BASELINE_COLOURS =
-      List.of("#94a3b8", "#dc2626", "#d97706", "#a16207", "#be185d");
+      List.of("#64748b", "#dc2626", "#b45309", "#9333ea", "#be185d");
 
   private static final String STYLE =
       """
       <style>
-      text{font:12px system-ui,'Segoe UI',Helvetica,Arial,sans-serif;fill:#64748b}
+      text{font:12px system-ui,'Segoe UI',Helvetica,Arial,sans-serif;fill:#475569}
       .title{font-size:16px;font-weight:600;fill:#0f172a}
       .grid{stroke:#e2e8f0}.line{fill:none;stroke-width:2.2;stroke-linejoin:round}
       </style>\
@@ -48,8 +60,19 @@ record Plot(
 
   /** Returns the chart as an SVG document. */
   String svg() {
-    Svg svg = new Svg().begin(WIDTH, HEIGHT, /* isFixedSize= */ false, title).raw(STYLE);
-    svg.rect(0, 0, WIDTH, HEIGHT, "rx=\"8\" fill=\"#fff\"");
+    Svg svg = card(width, HEIGHT, title);
+    draw(svg);
+    return svg.end();
+  }
+
+  /** Begins a document with its own background, so that it is legible on light and dark pages. */
+  static Svg card(int width, int height, String label) {
+    Svg svg = new Svg().begin(width, height, /* isFixedSize= */ false, label).raw(STYLE);
+    svg.rect(0, 0, width, height, "rx=\"8\" fill=\"#fff\"");
+    return svg;
+  }
+
+  void draw(Svg svg) {
     svg.text(LEFT, 24, "class=\"title\"", title);
     svg.text(LEFT, 42, "", unit);
     grid(svg);
@@ -58,7 +81,6 @@ record Plot(
       line(svg, lines.get(i), colours.get(i));
     }
     labels(svg, colours);
-    return svg.end();
   }
 
   private List<String> colours() {
@@ -75,8 +97,8 @@ record Plot(
   }
 
   private double highest() {
-    double highest = values().max().orElse(1);
-    return isLogarithmic ? Math.pow(10, Math.ceil(Math.log10(highest))) : 1.1 * highest;
+    double highest = values().filter(value -> value > 0).max().orElse(1);
+    return isLogarithmic ? Math.pow(10, Math.floor(Math.log10(highest)) + 1) : 1.1 * highest;
   }
 
   private double lowest() {
@@ -92,8 +114,8 @@ record Plot(
         .filter(Double::isFinite);
   }
 
-  private double x(int step) {
-    return LEFT + (double) step * (WIDTH - LEFT - RIGHT) / Math.max(1, steps.size() - 1);
+  double x(int step) {
+    return LEFT + (double) step * (width - LEFT - RIGHT) / Math.max(1, steps.size() - 1);
   }
 
   private double y(double value) {
@@ -106,7 +128,7 @@ record Plot(
 
   private void grid(Svg svg) {
     for (double tick : ticks()) {
-      svg.line(LEFT, y(tick), (double) WIDTH - RIGHT, y(tick), "class=\"grid\"");
+      svg.line(LEFT, y(tick), (double) width - RIGHT, y(tick), "class=\"grid\"");
       svg.text(LEFT - 8.0, y(tick) + 4, "text-anchor=\"end\"", number(tick));
     }
     for (int step = 0; step < steps.size(); step++) {
@@ -131,11 +153,11 @@ record Plot(
   }
 
   private static String number(double value) {
-    return value >= 1e6
-        ? String.format(Locale.ROOT, "%.3g M", value / 1e6).replaceAll("\\.?0+ M", " M")
-        : value >= 1 || value == 0
-            ? String.format(Locale.ROOT, "%,.0f", value)
-            : Double.toString(value);
+    BigDecimal rounded =
+        BigDecimal.valueOf(value >= 1e6 ? value / 1e6 : value).round(new MathContext(3));
+    return value >= 1e3 && value < 1e6
+        ? String.format(Locale.ROOT, "%,.0f", value)
+        : rounded.stripTrailingZeros().toPlainString() + (value >= 1e6 ? " M" : "");
   }
 
   private void line(Svg svg, Line line, String colour) {
@@ -145,6 +167,7 @@ record Plot(
       if (Double.isFinite(value) && (value > 0 || !isLogarithmic)) {
         path.append(path.isEmpty() ? "M" : "L")
             .append(String.format(Locale.ROOT, "%.1f %.1f", x(step), y(value)));
+        svg.rect(x(step) - 3, y(value) - 3, 6, 6, "rx=\"3\" fill=\"" + colour + "\"");
       }
     }
     svg.path(path.toString(), "class=\"line\" stroke=\"" + colour + "\"");
@@ -163,7 +186,7 @@ record Plot(
       double y = Math.max(free, y(lastValue(lines.get(i))) + 4);
       free = y + LABEL_DISTANCE;
       svg.text(
-          WIDTH - RIGHT + 10.0, y, "style=\"fill:" + colours.get(i) + "\"", lines.get(i).name());
+          width - RIGHT + 10.0, y, "style=\"fill:" + colours.get(i) + "\"", lines.get(i).name());
     }
   }
 

@@ -1,0 +1,138 @@
+package dev.mallard.testnet.bench;
+
+import dev.mallard.testnet.bench.network.Network;
+import dev.mallard.testnet.bench.network.ShutdownHook;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/** A running {@link BenchWorker}, with a node's JVM options and the memory of all its replicas. */
+final class WorkerProcess implements Meter {
+  /** Longer than all waits of a measurement together, so it ends only a JVM that hangs. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+  private final Path temporary;
+  private final Process process;
+  private final ShutdownHook exit;
+
+  /** The worker's brokers and switches, which it cannot stop itself if it runs out of memory. */
+  private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean isStopped;
+
+  /** Starts a JVM for two clusters of the given size. */
+  WorkerProcess(int replicas) throws IOException {
+    this.temporary =
+        Files.createTempDirectory(
+            Measurement.parentFolder(), Measurement.folderPrefix(ProcessHandle.current().pid()));
+    List<String> command = JavaCommand.shippedJvm(temporary);
+    command.addAll(JvmOptions.shipped(2 * replicas));
+    command.add("-Dmallard.home=" + Checkout.home());
+    command.add("-Dlogback.configurationFile=dev/mallard/testnet/sim/quiet.xml");
+    Stream.of(System.getenv().getOrDefault("MALLARD_JAVA_OPTIONS", "").split("\\s+", -1))
+        .filter(option -> !option.isEmpty())
+        .forEach(command::add);
+    command.add(BenchWorker.class.getName());
+    this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    this.exit = new ShutdownHook(this::stop);
+  }
+
+  @Override
+  public Reading measure(Cell cell, double offered) throws IOException, InterruptedException {
+    FutureTask<Reading> reply = new FutureTask<>(() -> exchange(BenchWorker.Job.of(cell, offered)));
+    Thread.ofPlatform().daemon().name("bench-worker").start(reply);
+    descendants.removeIf(child -> !child.isAlive());
+    for (long second = 0; second < TIMEOUT.toSeconds(); second++) {
+      try {
+        return reply.get(1, TimeUnit.SECONDS);
+      } catch (TimeoutException running) {
+        process.descendants().forEach(descendants::add);
+      } catch (ExecutionException failed) {
+        // Ctrl-C reaches both processes, and may end the worker first.
+        if (Await.until(Duration.ofSeconds(1), () -> isStopped)) {
+          throw new InterruptedException("stopped");
+        }
+        throw new IOException(Objects.requireNonNull(failed.getCause()).getMessage(), failed);
+      }
+    }
+    throw new IOException("no result within " + TIMEOUT.toMinutes() + " minutes");
+  }
+
+  private Reading exchange(BenchWorker.Job job) throws IOException, InterruptedException {
+    process
+        .outputWriter(StandardCharsets.UTF_8)
+        .append(BenchWorker.JSON.writeValueAsString(job))
+        .append('\n')
+        .flush();
+    BufferedReader in = process.inputReader(StandardCharsets.UTF_8);
+    String lastOutput = "";
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      int start = line.indexOf(BenchWorker.READING + "{");
+      if (start >= 0) {
+        Reading reading =
+            BenchWorker.JSON.readValue(
+                line.substring(start + BenchWorker.READING.length()), Reading.class);
+        if (!reading.error().isEmpty()) {
+          throw new IOException(reading.error());
+        }
+        return reading;
+      }
+      lastOutput = ": " + line;
+    }
+    throw new IOException("the replicas' JVM exited with code " + process.waitFor() + lastOutput);
+  }
+
+  private synchronized void stop() {
+    isStopped = true;
+    process.destroy();
+    if (!Await.until(STOP_TIMEOUT, () -> !process.isAlive())) {
+      process.destroyForcibly().onExit().join();
+    }
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    Network.removeHostsOf(process.pid());
+    // A broker that is being killed may still write to its folder.
+    Await.until(
+        STOP_TIMEOUT,
+        () -> {
+          deleteFolders();
+          return true;
+        });
+  }
+
+  private void deleteFolders() throws IOException {
+    NetworkFolder.deleteTree(temporary);
+    try (DirectoryStream<Path> folders =
+        Files.newDirectoryStream(
+            Measurement.parentFolder(), Measurement.folderPrefix(process.pid()) + "*")) {
+      for (Path folder : folders) {
+        NetworkFolder.deleteTree(folder);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    stop();
+    exit.close();
+  }
+}
