@@ -1,5 +1,6 @@
 package dev.mallard.bundle;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.chain.OutboxEntry;
 import java.math.BigInteger;
@@ -40,28 +41,38 @@ public final class EntriesCodec {
 
   private EntriesCodec() {}
 
-  /** Encodes entries in the canonical form in which they are transmitted and stored. */
-  public static EncodedEntries encode(List<OutboxEntry> entries) {
-    return new EncodedEntries(Bytes.wrap(encoded(entries)));
-  }
-
   /**
-   * Returns the RLP encoding of the entries, written directly into one array. The RLP library's
-   * writer is not used, because it concatenates many small arrays and is several times slower.
+   * Encodes entries in the canonical form in which they are transmitted and stored, as {@link
+   * PooledBytes} that the caller owns. The RLP library's writer is not used, because it
+   * concatenates many small arrays and is several times slower.
    */
-  private static byte[] encoded(List<OutboxEntry> entries) {
+  public static EncodedEntries encode(List<OutboxEntry> entries) {
     long contentBytes = entriesBytes(entries);
-    ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(listBytes(contentBytes)));
-    putLength(out, LIST_TAG, contentBytes);
-    entries.forEach(entry -> put(out, entry));
-    return out.array();
+    return new EncodedEntries(
+        PooledBytes.write(
+            Math.toIntExact(listBytes(contentBytes)),
+            out -> {
+              putLength(out, LIST_TAG, contentBytes);
+              entries.forEach(entry -> put(out, entry));
+            }));
   }
 
   /**
    * Decodes untrusted bytes. Returns empty unless they hold exactly {@code count} entries numbered
-   * from {@code firstIndex}, in the canonical form that {@link #encode} writes.
+   * from {@code firstIndex}, in the canonical form that {@link #encode} writes. The entries share
+   * no memory with the input, so they may be passed to connectors.
    */
   public static Optional<List<OutboxEntry>> decode(Bytes encoded, long firstIndex, long count) {
+    return PooledBytes.read(
+        encoded,
+        (array, at, length) ->
+            length == 0
+                ? Optional.empty()
+                : decodeView(Bytes.wrap(array, at, length), firstIndex, count));
+  }
+
+  private static Optional<List<OutboxEntry>> decodeView(
+      Bytes encoded, long firstIndex, long count) {
     try {
       List<OutboxEntry> entries =
           RLP.decodeList(
@@ -193,13 +204,13 @@ public final class EntriesCodec {
     OutboxEntry entry =
         new OutboxEntry(
             reader.readLong(),
-            account(reader.readValue()),
-            account(reader.readValue()),
+            account(copyOfValue(reader)),
+            account(copyOfValue(reader)),
             reader.readLong(),
             reader.readInt(),
             deadline(reader.readBigInteger()),
             fee(reader.readBigInteger()),
-            reader.readValue());
+            copyOfValue(reader));
     if (!reader.isComplete()
         || entry.gasLimit() < 0
         || entry.flags() < 0
@@ -207,6 +218,10 @@ public final class EntriesCodec {
       throw new IllegalArgumentException("not the " + FIELDS + " fields of an entry");
     }
     return entry;
+  }
+
+  private static Bytes copyOfValue(RLPReader reader) {
+    return Bytes.wrap(reader.readValue().toArray());
   }
 
   private static Bytes account(Bytes bytes) {

@@ -81,9 +81,9 @@ public final class PeerProbe {
                   .getSocketFactory()
                   .createSocket(plain, endpoint.host(), endpoint.port(), true)) {
         socket.startHandshake();
-        for (byte[] part :
+        for (Bytes part :
             codec.encode(List.of(handshake.hello(Introduction.anyValidator(rsm)))).parts()) {
-          socket.getOutputStream().write(part);
+          socket.getOutputStream().write(part.toArrayUnsafe());
         }
         return readResponse(socket);
       }

@@ -18,7 +18,7 @@ public interface PeerTransport {
 
   /**
    * Queues a message for a peer. Messages to one peer keep their order, and several may share a
-   * frame.
+   * frame. The caller may release a pooled bundle body once the call returns.
    *
    * @return false if the message was dropped, for example because the peer is disconnected or its
    *     queue is full. The protocol recovers from dropped messages

@@ -1,7 +1,7 @@
 package dev.mallard.wire;
 
+import dev.mallard.buffer.GrowingBuffer;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -10,8 +10,6 @@ import org.apache.tuweni.bytes.Bytes;
  * thread-safe.
  */
 public final class FrameAssembler {
-  private static final int CONTENT_BYTES_FIRST = 16 << 10;
-  private static final byte[] NONE = {};
 
   /** The result of a call to {@link #read}. */
   public sealed interface Step {
@@ -21,7 +19,7 @@ public final class FrameAssembler {
     /**
      * A frame is complete. Any bytes after it remain in the input buffer.
      *
-     * @param content the frame without its length prefix; the caller owns these bytes
+     * @param content the frame without its length prefix; the caller owns these pooled bytes
      */
     record Complete(Bytes content) implements Step {}
 
@@ -32,9 +30,8 @@ public final class FrameAssembler {
   private static final Step NEEDS_MORE = new Step.NeedsMore();
 
   private final ByteBuffer prefix = ByteBuffer.allocate(WireFormat.FRAME_PREFIX_BYTES);
-  private byte[] content = NONE;
+  private final GrowingBuffer content = new GrowingBuffer();
   private int expected;
-  private int arrived;
 
   /**
    * Returns whether an incomplete frame has begun. A peer that stalls in this state is slow or
@@ -46,7 +43,7 @@ public final class FrameAssembler {
 
   /** Returns the size of the buffer for the incomplete frame. */
   public int heldBytes() {
-    return content.length;
+    return content.capacity();
   }
 
   /**
@@ -65,29 +62,12 @@ public final class FrameAssembler {
         if (expected < 1 || expected > frameBytesMax) {
           return new Step.BadLength(expected);
         }
-        content = new byte[Math.min(expected, Math.max(in.remaining(), CONTENT_BYTES_FIRST))];
-        arrived = 0;
       }
     }
-    takeContent(in);
-    return arrived == expected ? complete() : NEEDS_MORE;
-  }
-
-  private void takeContent(ByteBuffer in) {
-    int taken = Math.min(in.remaining(), expected - arrived);
-    if (content.length - arrived < taken) {
-      long doubled = 2L * content.length;
-      content =
-          Arrays.copyOf(content, (int) Math.min(expected, Math.max(doubled, arrived + taken)));
+    if (!content.fill(in, expected)) {
+      return NEEDS_MORE;
     }
-    in.get(content, arrived, taken);
-    arrived += taken;
-  }
-
-  private Step complete() {
-    byte[] whole = content;
-    content = NONE;
     prefix.clear();
-    return new Step.Complete(Bytes.wrap(whole));
+    return new Step.Complete(content.take());
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.wire;
 
+import dev.mallard.buffer.PooledBytes;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
@@ -60,15 +61,19 @@ public final class FrameCodec {
    * Decodes the messages of one frame, either all or none of them. Never throws, whatever the
    * input.
    *
-   * @param content the frame without its length prefix; the decoded messages hold copies of its
-   *     bytes
+   * @param content the frame without its length prefix; the decoded messages outlive its release.
+   *     The caller owns their bundle bodies, which are {@link PooledBytes}
    */
   public DecodedFrame decode(Bytes content) {
     if (content.size() > limits.frameBytesMax()) {
       return new DecodedFrame.Malformed("a frame of " + content.size() + " bytes");
     }
+    return PooledBytes.read(content, (array, at, _) -> decode(new WireReader(content, array, at)));
+  }
+
+  private DecodedFrame decode(WireReader in) {
     try {
-      return new DecodedFrame.Decoded(readAll(new WireReader(content.toArrayUnsafe())));
+      return new DecodedFrame.Decoded(readAll(in));
     } catch (MalformedException e) {
       return new DecodedFrame.Malformed(String.valueOf(e.getMessage()));
     }

@@ -199,7 +199,7 @@ final class MessageDecoder {
     long quacked = in.atLeast("quacked", 0);
     Certificate certificate = CertificateLayout.read(in, limits.signersMax());
     int entriesBytes = in.size("bytes of entries", 0, limits.bundleBytesMax());
-    EncodedEntries entries = new EncodedEntries(in.payload(entriesBytes));
+    EncodedEntries entries = new EncodedEntries(in.pooled(entriesBytes));
     return new PeerMessage.BundleMessage(
         new OfferedBundle(header, entries, certificate), top, quacked);
   }

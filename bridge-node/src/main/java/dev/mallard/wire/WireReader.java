@@ -1,5 +1,6 @@
 package dev.mallard.wire;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -18,15 +19,20 @@ final class WireReader {
   private static final VarHandle INTS =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
+  private final Bytes frame;
+  private final int frameStart;
   private final byte[] bytes;
   private final int end;
   private int position;
 
-  WireReader(byte[] bytes) {
-    this(bytes, 0, bytes.length);
+  /** Creates a reader of a frame, whose content is in {@code bytes} from {@code frameStart} on. */
+  WireReader(Bytes frame, byte[] bytes, int frameStart) {
+    this(frame, bytes, frameStart, frameStart, frameStart + frame.size());
   }
 
-  private WireReader(byte[] bytes, int from, int end) {
+  private WireReader(Bytes frame, byte[] bytes, int frameStart, int from, int end) {
+    this.frame = frame;
+    this.frameStart = frameStart;
     this.bytes = bytes;
     this.position = from;
     this.end = end;
@@ -35,7 +41,7 @@ final class WireReader {
   /** Returns a reader of the next {@code length} bytes, and advances this reader past them. */
   WireReader slice(int length) throws MalformedException {
     int from = take(length);
-    return new WireReader(bytes, from, from + length);
+    return new WireReader(frame, bytes, frameStart, from, from + length);
   }
 
   int remaining() {
@@ -122,6 +128,11 @@ final class WireReader {
    */
   Bytes payload(int length) throws MalformedException {
     return Bytes.wrap(copy(length));
+  }
+
+  /** Reads the next bytes into pooled memory, without a copy if they nearly fill the frame. */
+  PooledBytes pooled(int length) throws MalformedException {
+    return PooledBytes.range(frame, take(length) - frameStart, length);
   }
 
   void checkEnd(String description) throws MalformedException {

@@ -1,5 +1,6 @@
 package dev.mallard.wire;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -30,7 +31,7 @@ final class WireWriter {
   private static final VarHandle INTS =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-  private final List<byte[]> parts = new ArrayList<>();
+  private final List<Bytes> parts = new ArrayList<>();
   private byte[] chunk = new byte[CHUNK_BYTES_FIRST];
   private int used;
 
@@ -89,26 +90,26 @@ final class WireWriter {
   }
 
   WireWriter bytes(Bytes value) {
-    byte[] array = value.toArrayUnsafe();
-    if (array.length >= WRAPPED_BYTES_MIN) {
+    if (value.size() >= WRAPPED_BYTES_MIN) {
       endChunk();
-      parts.add(array);
+      // A view is copied here once, instead of for each slice that is written.
+      parts.add(value instanceof PooledBytes ? value : Bytes.wrap(value.toArrayUnsafe()));
     } else {
-      int offset = reserve(array.length);
-      System.arraycopy(array, 0, chunk, offset, array.length);
+      int offset = reserve(value.size());
+      System.arraycopy(value.toArrayUnsafe(), 0, chunk, offset, value.size());
     }
     return this;
   }
 
   /** Returns all written bytes, in order. Nothing may be written afterwards. */
-  List<byte[]> parts() {
+  List<Bytes> parts() {
     endChunk();
     return parts;
   }
 
   private void endChunk() {
     if (used > 0) {
-      parts.add(used == chunk.length ? chunk : Arrays.copyOf(chunk, used));
+      parts.add(Bytes.wrap(used == chunk.length ? chunk : Arrays.copyOf(chunk, used)));
       chunk = new byte[CHUNK_BYTES_FIRST];
       used = 0;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
@@ -171,5 +172,15 @@ class EntriesCodecTest {
           w.writeBigInteger(fee);
           w.writeValue(Bytes.EMPTY);
         }));
+  }
+
+  @Test
+  void decodedEntriesShareNoMemoryWithTheBody() {
+    byte[] body = bundle.body().encoded().toArray();
+    Optional<List<OutboxEntry>> decoded = EntriesCodec.decode(Bytes.wrap(body), 1, 3);
+
+    Arrays.fill(body, (byte) 0xee);
+
+    assertEquals(Optional.of(bundle.entries()), decoded);
   }
 }

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.EncodedEntries;
+import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.net.flow.NetLimits;
@@ -346,5 +349,34 @@ class PeerNetworkTest {
             networks.stream()
                 .flatMap(network -> network.statuses().stream())
                 .allMatch(PeerStatus::connected));
+  }
+
+  @Test
+  void bodiesThatAreReleasedAfterSendingReachEveryPeerIntact() {
+    List<FakeListener> listeners = List.of(new FakeListener(), new FakeListener());
+    PeerNetwork sender = fixture.start(0, new FakeListener());
+    awaitAllConnected(
+        List.of(sender, fixture.start(1, listeners.get(0)), fixture.start(2, listeners.get(1))));
+    List<PeerMessage> expected = new ArrayList<>();
+
+    for (int i = 1; i <= 24; i++) {
+      PeerMessage.BundleMessage message =
+          NetworkFixture.messages(i).bundle(i, List.of(100, 9_000, 9_000, 600_000).get(i % 4));
+      expected.add(message);
+      OfferedBundle bundle = message.bundle();
+      Bytes body = PooledBytes.write(bundle.body().sizeBytes(), bundle.body().encoded()::appendTo);
+      PeerMessage pooled =
+          new PeerMessage.BundleMessage(
+              new OfferedBundle(bundle.header(), new EncodedEntries(body), bundle.proof()),
+              message.top(),
+              message.quacked());
+      assertTrue(sender.send(id(1), pooled) && sender.send(id(2), pooled));
+      PooledBytes.release(body);
+    }
+
+    for (FakeListener listener : listeners) {
+      waitFor("arrived", () -> listener.count() == expected.size());
+      assertEquals(expected, listener.messages(id(0)));
+    }
   }
 }

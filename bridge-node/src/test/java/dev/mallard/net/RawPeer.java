@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** A minimal peer on a blocking socket, with which tests can violate the protocol. */
@@ -76,16 +77,16 @@ public final class RawPeer implements AutoCloseable {
 
   public void send(List<PeerMessage> messages) throws IOException {
     EncodedFrame frame = CODEC.encode(messages);
-    for (byte[] part : frame.parts()) {
-      out.write(part);
+    for (Bytes part : frame.parts()) {
+      out.write(part.toArrayUnsafe());
     }
     out.flush();
   }
 
   /** Sends the messages with each byte in its own TLS record. */
   public void sendByteByByte(List<PeerMessage> messages) throws IOException {
-    for (byte[] part : CODEC.encode(messages).parts()) {
-      for (byte value : part) {
+    for (Bytes part : CODEC.encode(messages).parts()) {
+      for (byte value : part.toArrayUnsafe()) {
         out.write(value);
       }
     }

@@ -1,10 +1,13 @@
 package dev.mallard.replica;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.c3b.stream.EncodedEntries;
+import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.certify.Routing;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.BlockRef;
@@ -102,7 +105,7 @@ final class ManualReplica implements PeerTransport, LinkListener, Journal {
   }
 
   void receive(ReplicaId from, PeerMessage message) {
-    router.onMessages(from, List.of(message), () -> {});
+    router.onMessages(from, List.of(withOwnBody(message)), () -> {});
     settle();
   }
 
@@ -215,5 +218,17 @@ final class ManualReplica implements PeerTransport, LinkListener, Journal {
   @Override
   public Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException {
     return store.readAttested(stream, sequence);
+  }
+
+  /** Gives the receiver a pooled copy of a bundle's body to release, as a connection does. */
+  private static PeerMessage withOwnBody(PeerMessage message) {
+    if (!(message instanceof PeerMessage.BundleMessage(var bundle, long top, long quacked))) {
+      return message;
+    }
+    EncodedEntries body =
+        new EncodedEntries(
+            PooledBytes.write(bundle.body().sizeBytes(), bundle.body().encoded()::appendTo));
+    return new PeerMessage.BundleMessage(
+        new OfferedBundle(bundle.header(), body, bundle.proof()), top, quacked);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.Signature;
@@ -159,16 +160,20 @@ class FrameCodecTest {
 
   @Test
   @Tag("SEND-1")
-  void largePayloadsAreEncodedWithoutACopyAndDecodedWithOne() {
+  void largePayloadsAreEncodedAndDecodedWithoutACopy() {
     PeerMessage.BundleMessage bundle = new PeerMessages(1).bundle(1, 1 << 20);
     byte[] payload = entries(bundle).toArrayUnsafe();
 
     EncodedFrame frame = codec.encode(List.of(bundle, new PeerMessage.Ping()));
 
-    assertSame(payload, frame.parts().get(1));
-    Bytes decoded = entries(decode(content(frame)).get(0));
+    assertSame(payload, frame.parts().get(1).toArrayUnsafe());
+    Bytes sent = Bytes.wrap(content(frame));
+    Bytes received = PooledBytes.write(sent.size(), sent::appendTo);
+    byte[] frameArray = PooledBytes.read(received, (array, _, _) -> array);
+    Bytes decoded = entries(((DecodedFrame.Decoded) codec.decode(received)).messages().getFirst());
+    PooledBytes.release(received);
     assertEquals(entries(bundle), decoded);
-    assertSame(decoded.toArrayUnsafe(), decoded.toArrayUnsafe(), "an array of its own");
+    assertSame(frameArray, PooledBytes.read(decoded, (array, _, _) -> array));
   }
 
   @Test
@@ -259,7 +264,7 @@ class FrameCodecTest {
 
   static byte[] join(EncodedFrame frame) {
     ByteBuffer all = ByteBuffer.allocate(frame.sizeBytes());
-    frame.parts().forEach(all::put);
+    frame.parts().forEach(part -> part.appendTo(all));
     assertEquals(0, all.remaining());
     return all.array();
   }

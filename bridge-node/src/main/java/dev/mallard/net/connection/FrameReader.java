@@ -1,5 +1,6 @@
 package dev.mallard.net.connection;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.wire.FrameAssembler;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ final class FrameReader {
     /** Returns the size limit of the next frame. */
     int frameBytesMax();
 
+    /** Handles a frame, whose bytes are readable only during the call. */
     void onFrame(Bytes content);
 
     void onBadLength(int lengthBytes);
@@ -101,6 +103,7 @@ final class FrameReader {
         case FrameAssembler.Step.Complete(Bytes content) -> {
           midFrame = false;
           sink.onFrame(content);
+          PooledBytes.release(content);
         }
         case FrameAssembler.Step.BadLength(int lengthBytes) -> {
           sink.onBadLength(lengthBytes);

@@ -3,11 +3,9 @@ package dev.mallard.net.connection;
 import dev.mallard.net.flow.NetLimits;
 import dev.mallard.net.flow.OutboundQueue;
 import dev.mallard.net.vertx.VertxInternals;
-import dev.mallard.wire.EncodedFrame;
 import dev.mallard.wire.FrameCodec;
 import dev.mallard.wire.PeerMessage;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
@@ -34,8 +32,8 @@ final class FrameWriter {
   private final IntSupplier inFlightShare;
   private int inFlightBytes;
 
-  /** The unwritten remainder of the current frame. */
-  private ByteBuf remainder = Unpooled.EMPTY_BUFFER;
+  /** The frame that is partly written, if any. */
+  private @Nullable OutgoingFrame unfinished;
 
   private @Nullable OutboundQueue queue;
   private boolean closed;
@@ -76,12 +74,12 @@ final class FrameWriter {
    * announcement and peer discovery.
    */
   void sendDirectly(List<PeerMessage> messages) {
-    write(encode(messages));
+    write(new OutgoingFrame(codec.encode(messages), List.of()), Integer.MAX_VALUE);
   }
 
   void close() {
     closed = true;
-    remainder = Unpooled.EMPTY_BUFFER;
+    unfinished = null;
   }
 
   long idleNanos(long nowNanos) {
@@ -90,7 +88,7 @@ final class FrameWriter {
 
   /**
    * Writes queued messages until the queue is empty or the socket is full. Large frames are written
-   * in slices to bound memory: TLS copies whatever is written, so a broadcast would otherwise be
+   * in slices to bound memory: whatever is written is copied, so a broadcast would otherwise be
    * copied in full for every peer.
    */
   private void drain() {
@@ -105,33 +103,22 @@ final class FrameWriter {
         sendSoon();
         return;
       }
-      if (!remainder.isReadable()) {
-        List<PeerMessage> messages =
+      OutgoingFrame frame = unfinished;
+      if (frame == null) {
+        OutboundQueue.Frame next =
             queue.takeFrame(limits.frameBytes(), codec.limits().frameMessagesMax());
-        if (messages.isEmpty()) {
+        if (next.messages().isEmpty()) {
           return;
         }
-        remainder = encode(messages);
+        frame = new OutgoingFrame(codec.encode(next.messages()), next.bodies());
       }
-      write(nextSlice());
+      write(frame, inFlightBytes);
+      unfinished = frame.hasRemaining() ? frame : null;
     }
   }
 
-  private ByteBuf nextSlice() {
-    if (remainder.readableBytes() > inFlightBytes) {
-      return remainder.readRetainedSlice(inFlightBytes);
-    }
-    ByteBuf last = remainder;
-    remainder = Unpooled.EMPTY_BUFFER;
-    return last;
-  }
-
-  private ByteBuf encode(List<PeerMessage> messages) {
-    EncodedFrame frame = codec.encode(messages);
-    return Unpooled.wrappedBuffer(frame.parts().toArray(byte[][]::new));
-  }
-
-  private void write(ByteBuf bytes) {
+  private void write(OutgoingFrame frame, int bytesMax) {
+    ByteBuf bytes = frame.nextSlice(VertxInternals.netty(socket).alloc(), bytesMax);
     // A failed write surfaces as a closed connection.
     VertxInternals.write(socket, bytes);
     lastWriteNanos = System.nanoTime();

@@ -1,5 +1,7 @@
 package dev.mallard.net.flow;
 
+import dev.mallard.buffer.Hold;
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,7 +15,14 @@ import org.jspecify.annotations.Nullable;
  * with all other queues. It rejects messages while closed. Thread-safe.
  */
 public final class OutboundQueue {
-  private record Waiting(PeerMessage message, int sizeBytes) {}
+  private record Waiting(PeerMessage message, int sizeBytes, Hold body) {}
+
+  /**
+   * The messages of one frame.
+   *
+   * @param bodies the holds on their bundle bodies, which the writer of the frame takes over
+   */
+  public record Frame(List<PeerMessage> messages, List<Hold> bodies) {}
 
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
@@ -49,14 +58,19 @@ public final class OutboundQueue {
    * exhausted.
    */
   public boolean offer(PeerMessage message, int sizeBytes) {
+    Hold body =
+        message instanceof PeerMessage.BundleMessage sent
+            ? PooledBytes.hold(sent.bundle().body().encoded())
+            : Hold.NONE;
     synchronized (budget) {
       if (onStalled == null
           || waiting.size() >= messagesMax
           || queuedBytes + sizeBytes > bytesMax.getAsInt()
           || !budget.take(this, message, sizeBytes)) {
+        body.release();
         return false;
       }
-      waiting.add(new Waiting(message, sizeBytes));
+      waiting.add(new Waiting(message, sizeBytes, body));
       queuedBytes += sizeBytes;
       return true;
     }
@@ -67,10 +81,11 @@ public final class OutboundQueue {
    * not empty. Call it only after the previous frame has been written, because it releases that
    * frame's memory.
    */
-  public List<PeerMessage> takeFrame(int frameBytes, int frameMessagesMax) {
+  public Frame takeFrame(int frameBytes, int frameMessagesMax) {
     synchronized (budget) {
       release(writing);
       List<PeerMessage> frame = new ArrayList<>();
+      List<Hold> bodies = new ArrayList<>();
       int bytes = 0;
       Waiting next = waiting.peek();
       while (next != null
@@ -78,12 +93,13 @@ public final class OutboundQueue {
           && (frame.isEmpty() || bytes + next.sizeBytes <= frameBytes)) {
         writing.add(waiting.remove());
         frame.add(next.message);
+        bodies.add(next.body);
         bytes += next.sizeBytes;
         next = waiting.peek();
       }
       queuedBytes -= bytes;
       writingSinceNanos = System.nanoTime();
-      return frame;
+      return new Frame(frame, bodies);
     }
   }
 

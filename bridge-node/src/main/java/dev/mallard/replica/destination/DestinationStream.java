@@ -1,5 +1,7 @@
 package dev.mallard.replica.destination;
 
+import dev.mallard.buffer.Hold;
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.bundle.EpochEnd;
 import dev.mallard.c3b.Effect;
 import dev.mallard.c3b.Input;
@@ -279,6 +281,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
    */
   private void checkForForgery(OfferedBundle bundle) {
     if (!isCheckingForgery && inbox.divergence().isEmpty() && inbox.contradicts(bundle.header())) {
+      // Never released: this is rare, and the garbage collector frees the body.
+      Hold _ = PooledBytes.hold(bundle.body().encoded());
       isCheckingForgery =
           workers.offer(
               () ->
@@ -466,6 +470,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
         () -> {
           recordStage(bundle, MessageStage.HELD);
           step(new Input.BundlesJournaled(List.of(bundle)));
+          // The send queues hold the body for the broadcast. All later uses read it from disk.
+          PooledBytes.release(bundle.body().encoded());
         });
   }
 

@@ -1,5 +1,7 @@
 package dev.mallard.replica.source;
 
+import dev.mallard.buffer.Hold;
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.bundle.BundleBuilder;
 import dev.mallard.c3b.Effect;
@@ -94,7 +96,11 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private long statusDueAt = Long.MIN_VALUE;
 
   /** A bundle that the destination may not hold yet. */
-  private record Unquacked(BundleHeader header, int bytes) {}
+  private record Unquacked(BundleHeader header, EncodedEntries body) {
+    int bytes() {
+      return body.sizeBytes();
+    }
+  }
 
   /**
    * Creates the stream from its stored state. Sending will resume after the last bundle that {@code
@@ -322,8 +328,27 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
       }
     }
     for (BundleIntake.Commit commit : built.commits()) {
-      disk.commit(commit.writes(), () -> certification.onBuilt(commit.bundles()));
+      store(commit);
     }
+  }
+
+  /**
+   * Makes bundles durable and then attests them. Faster replicas may get them quacked meanwhile.
+   */
+  private void store(BundleIntake.Commit commit) {
+    List<Hold> bodies = new ArrayList<>();
+    for (BuiltBundle bundle : commit.bundles()) {
+      bodies.add(PooledBytes.hold(bundle.body().encoded()));
+      if (!unquacked.containsKey(bundle.header().sequence())) {
+        PooledBytes.release(bundle.body().encoded());
+      }
+    }
+    disk.commit(
+        commit.writes(),
+        () -> {
+          certification.onBuilt(commit.bundles());
+          bodies.forEach(Hold::release);
+        });
   }
 
   /**
@@ -353,7 +378,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   }
 
   private void trackUnquacked(BundleHeader header, EncodedEntries body) {
-    Unquacked before = unquacked.put(header.sequence(), new Unquacked(header, body.sizeBytes()));
+    Unquacked before = unquacked.put(header.sequence(), new Unquacked(header, body));
     window.add(body.sizeBytes() - (before == null ? 0 : before.bytes()));
   }
 
@@ -446,6 +471,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     for (Unquacked bundle : done.values()) {
       recordStage(bundle.header(), MessageStage.QUACKED, wall);
       bytes += bundle.bytes();
+      PooledBytes.release(bundle.body().encoded());
     }
     done.clear();
     window.add(-bytes);

@@ -18,7 +18,8 @@ public interface Journal {
    * Makes the writes durable atomically. Concurrent commits share fsyncs ([RECV-3]), and become
    * durable in call order. A commit is accepted even if the queue is over the limits that {@link
    * #hasCapacity} checks. To keep the queue bounded, callers must call that method before they
-   * accept new bundles or read more of the Outbox; flow control bounds all other commits.
+   * accept new bundles or read more of the Outbox; flow control bounds all other commits. Pooled
+   * bundle bodies must stay readable until the commit completes.
    *
    * @return a future that completes on the journal thread after the fsync. It fails with {@link
    *     StoreException} if the write fails; every later commit then fails too, because nothing may

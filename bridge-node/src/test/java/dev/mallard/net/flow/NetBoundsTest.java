@@ -35,7 +35,7 @@ class NetBoundsTest {
     assertTrue(queue.offer(PING, 1));
     assertTrue(queue.offer(PING, 1));
     assertFalse(queue.offer(PING, 1));
-    assertEquals(1, queue.takeFrame(1, 10).size());
+    assertEquals(1, queue.takeFrame(1, 10).messages().size());
     assertTrue(queue.offer(PING, 1));
   }
 
@@ -58,7 +58,7 @@ class NetBoundsTest {
     assertEquals(1, queue.close());
     assertEquals(0, queue.queuedBytes());
     queue.open(() -> {});
-    assertEquals(List.of(), queue.takeFrame(100, 100));
+    assertEquals(List.of(), queue.takeFrame(100, 100).messages());
   }
 
   @Test
@@ -69,10 +69,10 @@ class NetBoundsTest {
     for (int size : new int[] {40, 40, 40, 500, 10}) {
       assertTrue(queue.offer(PING, size));
     }
-    assertEquals(2, queue.takeFrame(100, 100).size());
-    assertEquals(1, queue.takeFrame(100, 100).size());
-    assertEquals(1, queue.takeFrame(100, 100).size());
-    assertEquals(1, queue.takeFrame(100, 100).size());
+    assertEquals(2, queue.takeFrame(100, 100).messages().size());
+    assertEquals(1, queue.takeFrame(100, 100).messages().size());
+    assertEquals(1, queue.takeFrame(100, 100).messages().size());
+    assertEquals(1, queue.takeFrame(100, 100).messages().size());
     assertEquals(0, queue.queuedBytes());
   }
 

@@ -38,7 +38,7 @@ class NetBudgetTest {
   void aBroadcastCountsOnceUntilItsLastCopyIsWritten() {
     PeerMessage bundle = newMessage();
     queues.forEach(queue -> assertTrue(queue.offer(bundle, 2 * MIB)));
-    queues.forEach(queue -> assertEquals(1, queue.takeFrame(1, 1).size()));
+    queues.forEach(queue -> assertEquals(1, queue.takeFrame(1, 1).messages().size()));
     queues.subList(1, PEERS).forEach(queue -> queue.takeFrame(1, 1));
     assertEquals(2 * MIB, budget.bytes());
 

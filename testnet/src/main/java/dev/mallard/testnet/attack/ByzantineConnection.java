@@ -149,8 +149,8 @@ final class ByzantineConnection implements Closeable {
   }
 
   void send(List<? extends PeerMessage> messages) throws IOException {
-    for (byte[] part : CODEC.encode(List.copyOf(messages)).parts()) {
-      out.write(part);
+    for (Bytes part : CODEC.encode(List.copyOf(messages)).parts()) {
+      out.write(part.toArrayUnsafe());
     }
     out.flush();
   }

@@ -18,11 +18,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.mallard.buffer.PooledBytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -161,6 +163,19 @@ final class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.vertx.core.internal..", "io.vertx.core..impl..")
+        .check(all);
+  }
+
+  /** A view of a pooled array is the only way to see another bundle's bytes. */
+  @Test
+  void onlyTheCodecsReadPooledArrays() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("dev.mallard.buffer", "dev.mallard.testnet.bench..")
+        .and()
+        .haveNameNotMatching(".*[.](FrameCodec|EntriesCodec|OutgoingFrame)")
+        .should()
+        .callMethod(PooledBytes.class, "read", Bytes.class, PooledBytes.Reader.class)
         .check(all);
   }
 

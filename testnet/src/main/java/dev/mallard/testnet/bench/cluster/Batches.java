@@ -1,5 +1,6 @@
 package dev.mallard.testnet.bench.cluster;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.stake.Epoch;
@@ -7,10 +8,12 @@ import dev.mallard.stake.StakeTable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Random;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -39,7 +42,7 @@ public class Batches {
   private final int messageBytes;
   private final int messages;
 
-  /** The template of a batch, with all message numbers set to 0. */
+  /** The template of a batch, in which the message numbers are not yet set. */
   private final byte[] pattern;
 
   /** The encoded validator set updates, by the number of the batch that each replaces. */
@@ -59,9 +62,8 @@ public class Batches {
     this.messageBytes = messageBytes;
     this.messages = messages;
     this.pattern = new byte[messages * messageBytes];
-    for (int i = 0; i < pattern.length; i++) {
-      pattern[i] = (byte) (i % messageBytes < NUMBER_BYTES ? 0 : 31 * i + 7);
-    }
+    // Random content, because the store would compress a regular pattern.
+    new Random(messageBytes).nextBytes(pattern);
   }
 
   private static int checked(int messageBytes) {
@@ -133,11 +135,20 @@ public class Batches {
   /** Returns the bytes of the given batch. Batches are numbered from 1. */
   public Bytes batch(long number) {
     byte[] batch = pattern.clone();
+    putNumbers(ByteBuffer.wrap(batch), number);
+    return Bytes.wrap(batch);
+  }
+
+  /** Returns the bytes of the given batch in pooled memory, which the caller owns. */
+  public PooledBytes pooledBatch(long number) {
+    return PooledBytes.write(pattern.length, out -> putNumbers(out.put(pattern), number));
+  }
+
+  private void putNumbers(ByteBuffer batch, long number) {
     long first = (number - 1) * messages;
     for (int i = 0; i < messages; i++) {
-      LONG.set(batch, i * messageBytes, first + i + 1);
+      batch.putLong(i * messageBytes, first + i + 1);
     }
-    return Bytes.wrap(batch);
   }
 
   /**
@@ -153,10 +164,14 @@ public class Batches {
       return received.size() >= table.size()
           && received.slice(received.size() - table.size()).equals(table);
     }
-    byte[] batch = received.toArrayUnsafe();
+    return received.size() >= pattern.length
+        && PooledBytes.read(
+            received, (array, at, length) -> matches(number, array, at + length - pattern.length));
+  }
+
+  private boolean matches(long number, byte[] batch, int begin) {
     long first = (number - 1) * messages;
-    int begin = batch.length - pattern.length;
-    boolean matches = begin >= 0;
+    boolean matches = true;
     for (int i = 0; matches && i < messages; i++) {
       int at = begin + i * messageBytes;
       int end = at + messageBytes;

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.bench.contender;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.Certificate;
@@ -45,7 +46,8 @@ public enum DirectContender implements Contender {
    */
   ONE_TO_U_AND_ONE("one to u + 1", "no loss while the leader is up");
 
-  private static final long PARK_NANOS = 100_000;
+  /** The wait for room in a full send queue, which takes many times as long to drain. */
+  private static final long PARK_NANOS = 2_000_000;
 
   private final String title;
   private final String guarantees;
@@ -154,10 +156,12 @@ public enum DirectContender implements Contender {
       for (long batch = 1; !isClosed && limit.mayEmit(batch); batch++) {
         int[] receivers = receivers(clusters, replica.index(), batch);
         if (receivers.length > 0) {
-          PeerMessage message = message(batch, new EncodedEntries(batches.batch(batch)));
+          PooledBytes body = batches.pooledBatch(batch);
+          PeerMessage message = message(batch, new EncodedEntries(body));
           for (int receiver : receivers) {
             send(replica, clusters.destinations().get(receiver).id(), message);
           }
+          PooledBytes.release(body);
         }
       }
     }
@@ -196,6 +200,7 @@ public enum DirectContender implements Contender {
             }
           }
         }
+        PooledBytes.release(sent.bundle().body().encoded());
       }
     }
 

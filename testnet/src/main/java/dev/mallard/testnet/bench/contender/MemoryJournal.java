@@ -1,7 +1,9 @@
 package dev.mallard.testnet.bench.contender;
 
+import dev.mallard.buffer.PooledBytes;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.journal.Journal;
@@ -11,27 +13,44 @@ import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A journal without persistence. It keeps only inbound bundles, which peers may fetch, in memory.
  */
 final class MemoryJournal implements Journal {
-  private final ConcurrentSkipListMap<Long, CertifiedBundle> inbound =
-      new ConcurrentSkipListMap<>();
+  private final NavigableMap<Long, CertifiedBundle> inbound = new TreeMap<>();
 
   @Override
-  public CompletableFuture<Void> commit(List<StoreWrite> writes) {
+  public synchronized CompletableFuture<Void> commit(List<StoreWrite> writes) {
     for (StoreWrite write : writes) {
       switch (write) {
-        case StoreWrite.Inbound(CertifiedBundle bundle) -> inbound.put(bundle.sequence(), bundle);
-        case StoreWrite.InboundDropped dropped -> inbound.headMap(dropped.sequence(), true).clear();
+        case StoreWrite.Inbound(CertifiedBundle bundle) ->
+            inbound.put(bundle.sequence(), retained(bundle));
+        case StoreWrite.InboundDropped dropped -> dropUpTo(dropped.sequence());
         default -> {} // The benchmark reads back only inbound bundles, so other writes are dropped.
       }
     }
     return CompletableFuture.completedFuture(null);
+  }
+
+  /** Returns the same bundle with a body that outlives the release of the original's. */
+  private static CertifiedBundle retained(CertifiedBundle bundle) {
+    Bytes body = bundle.body().encoded();
+    return new CertifiedBundle(
+        bundle.header(),
+        new EncodedEntries(PooledBytes.range(body, 0, body.size())),
+        bundle.proof());
+  }
+
+  private void dropUpTo(long sequence) {
+    Map<Long, CertifiedBundle> dropped = inbound.headMap(sequence, true);
+    dropped.values().forEach(bundle -> PooledBytes.release(bundle.body().encoded()));
+    dropped.clear();
   }
 
   @Override
@@ -55,8 +74,8 @@ final class MemoryJournal implements Journal {
   }
 
   @Override
-  public Optional<CertifiedBundle> readInbound(StreamId stream, long sequence) {
-    return Optional.ofNullable(inbound.get(sequence));
+  public synchronized Optional<CertifiedBundle> readInbound(StreamId stream, long sequence) {
+    return Optional.ofNullable(inbound.get(sequence)).map(MemoryJournal::retained);
   }
 
   @Override

@@ -40,6 +40,7 @@ import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.forward.ForwardingLoop;
+import dev.mallard.testnet.sim.forward.PooledBodies;
 import dev.mallard.testnet.sim.time.VirtualWorkers;
 import dev.mallard.testnet.sim.world.VirtualLoop;
 import java.io.IOException;
@@ -202,7 +203,7 @@ public final class NodeProcess {
             chain.bundleLimits(outgoing),
             chain.namedOutboxes(outgoing),
             Routing.ALL_TO_ALL_MAX);
-    BridgeReplica created = new BridgeReplica(values, ports(outgoing));
+    BridgeReplica created = new BridgeReplica(values, PooledBodies.copying(ports(outgoing)));
     topology.remotes().settle(trusted);
     topology.remotes().onTime(environment.wallMillis());
     monitor.add(new ChainMonitor.Link(created, Optional.of(registry), 0, false, set -> {}));

@@ -15,6 +15,7 @@ import dev.mallard.store.kv.StoreException;
 import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.disk.VirtualDisk;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
+import dev.mallard.testnet.sim.forward.PooledBodies;
 import dev.mallard.testnet.sim.time.FollowerTimer;
 import dev.mallard.testnet.sim.time.VirtualWorkers;
 import dev.mallard.wire.PeerMessage;
@@ -168,7 +169,7 @@ public final class SimNode {
     PeerMessage delivered = pair.replica(pair.nodeOf(number)).onArrival(pair.nodeOf(from), message);
     if (delivered != null) {
       ReplicaId sender = mutant().apparentSender(this, world.plan.replicaOf(from), delivered);
-      routes.onMessages(sender, List.of(delivered), () -> {});
+      routes.onMessages(sender, List.of(PooledBodies.received(delivered)), () -> {});
     }
   }
 

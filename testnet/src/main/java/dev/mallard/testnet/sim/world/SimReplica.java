@@ -34,6 +34,7 @@ import dev.mallard.testnet.sim.chain.VirtualRpc;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.forward.ForwardingSubmitter;
+import dev.mallard.testnet.sim.forward.PooledBodies;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.time.VirtualWorkers;
 import dev.mallard.wire.PeerMessage;
@@ -130,7 +131,7 @@ public final class SimReplica {
     BridgeReplica created =
         new BridgeReplica(
             mutant.values(this, values),
-            mutant.ports(this, ports),
+            PooledBodies.copying(mutant.ports(this, ports)),
             mutant.machines(this, world.machines()));
     replica = created;
     held = disk.loadDestination(values.incoming());

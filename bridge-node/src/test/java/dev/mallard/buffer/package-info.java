@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.buffer;
+
+import org.jspecify.annotations.NullMarked;
