@@ -24,6 +24,9 @@ final class FrameWriter {
    */
   private static final int FRAMES_PER_TURN_MAX = 16;
 
+  /** The largest write. A slice of this size is still in the processor's cache when it is sent. */
+  private static final int SLICE_BYTES_MAX = 64 << 10;
+
   private final NetSocket socket;
   private final EventLoop loop;
   private final FrameCodec codec;
@@ -112,7 +115,7 @@ final class FrameWriter {
         }
         frame = new OutgoingFrame(codec.encode(next.messages()), next.bodies());
       }
-      write(frame, inFlightBytes);
+      write(frame, Math.min(inFlightBytes, SLICE_BYTES_MAX));
       unfinished = frame.hasRemaining() ? frame : null;
     }
   }
