@@ -17,7 +17,9 @@ public sealed class Family permits Column {
    */
   public enum Size {
     SMALL,
-    LARGE
+    LARGE,
+    /** As large, for bundle bodies. They are pruned soon, so they are never compressed. */
+    BODIES
   }
 
   private final String title;
