@@ -327,7 +327,7 @@ paths:
       summary: An account's messages and token transfers by its role, newest first, a page at a time.
       description: |
         Matches `sender` and `recipient` of a message, and of its `transfer`. A page may be short or empty and still have a
-        `next` cursor: each request reads at most 1000 messages, and skips those that earlier searches have ruled out.
+        `next` cursor: each request reads at most 1000 messages, and skips those that do not name the account.
       parameters:
         - name: account
           in: query

@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
+import dev.mallard.store.index.IndexColumns;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.journal.JournalColumns;
@@ -38,6 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ReleasedStoreTest {
+  private static final List<Family> EMPTIED =
+      List.of(IndexColumns.MESSAGE, IndexColumns.ARRIVAL, IndexColumns.SENDER);
+
   @TempDir Path folder;
 
   static List<Path> releases() {
@@ -87,12 +91,24 @@ class ReleasedStoreTest {
     assertSameRecords(WITH_FINALIZED_STATE, fresh);
   }
 
+  /** Compares the index's messages after their conversion, and all other records before it too. */
   private void assertSameRecords(Path release, Path fresh) throws Exception {
-    try (StoreDatabase released = openDatabase(unpack(release, folder.resolve("released")));
+    Path store = unpack(release, folder.resolve("released"));
+    List<Family> unconverted = new ArrayList<>(BridgeStore.FAMILIES);
+    unconverted.removeAll(EMPTIED);
+    unconverted.removeAll(List.of(Family.DEFAULT, IndexColumns.TRANSACTION));
+    assertSameRecords(store, fresh, unconverted);
+    open(store).close();
+    assertSameRecords(store, fresh, BridgeStore.FAMILIES);
+  }
+
+  private static void assertSameRecords(Path store, Path fresh, List<Family> families)
+      throws Exception {
+    try (StoreDatabase released = openDatabase(store);
         StoreDatabase current = openDatabase(fresh)) {
-      for (Family family : BridgeStore.FAMILIES) {
+      for (Family family : families) {
         List<String> expected = records(released, family);
-        assertEquals(family == Family.DEFAULT, expected.isEmpty(), family.title());
+        assertEquals(EMPTIED.contains(family), expected.isEmpty(), family.title());
         assertEquals(
             expected,
             records(current, family),

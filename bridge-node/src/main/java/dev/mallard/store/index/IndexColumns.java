@@ -17,6 +17,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Declares the column families of the message index, with the key and the encoding of each record.
+ * {@link RunTable} declares the rows that hold the messages themselves.
  */
 public final class IndexColumns {
   /**
@@ -25,18 +26,17 @@ public final class IndexColumns {
    */
   static final int ACCOUNT_BYTES_MAX = 128;
 
-  /**
-   * The maximum number of bytes of a sender's address that go into a key. Two longer addresses may
-   * thus get the same key prefix, so searches also compare the sender in the message's record.
-   */
-  private static final int SENDER_BYTES_MAX = 64;
+  static final int RECORD_BYTES_MAX = 64 << 10;
 
   private static final int MESSAGE_VERSION = 5;
   private static final int STAGE_VERSION = 3;
   private static final int HAS_TRANSACTION = 1;
   private static final int HAS_TRANSFER = 2;
 
-  /** The immutable fields of each message, keyed by stream and index. */
+  /**
+   * The immutable fields of each message, keyed by stream and index, as releases up to 0.2.0 store
+   * them. {@link RowMigration} empties it.
+   */
   public static final Column<StoredMessage> MESSAGE =
       new Column<>(
           "message",
@@ -62,22 +62,19 @@ public final class IndexColumns {
 
   /**
    * Maps each message's arrival number (its position in the order of indexing) to its key in {@link
-   * #MESSAGE}. Searches over all messages, and pruning, follow this order.
+   * #MESSAGE}. {@link RowMigration} empties it.
    */
   public static final Family ARRIVAL = new Family("message_arrival", Size.SMALL);
 
   /**
    * Maps a transaction to the ranges of messages that it sent, delivered or brought receipts for. A
    * key holds the transaction hash, the stream and the range's first message index; the value is
-   * the range's last index.
+   * the range's last index. A source transaction has a row only if remote nodes reported it; {@link
+   * Fingerprints} finds the others.
    */
   public static final Family TRANSACTION = new Family("message_transaction", Size.SMALL);
 
-  /**
-   * Lists messages by sender: maps a sender's address and a message's position in indexing order to
-   * the message's key in {@link #MESSAGE}. A token transfer is also listed under each account that
-   * it names.
-   */
+  /** Lists the keys of {@link #MESSAGE} by account. {@link RowMigration} empties it. */
   public static final Family SENDER = new Family("message_sender", Size.SMALL);
 
   /**
@@ -108,13 +105,6 @@ public final class IndexColumns {
         .put(transaction.toBytes())
         .put(StoreKeys.numbered(stream, first))
         .array();
-  }
-
-  static byte[] sender(Bytes sender, long arrival) {
-    int length = Math.min(sender.size(), SENDER_BYTES_MAX);
-    ByteBuffer key = ByteBuffer.allocate(1 + length + Long.BYTES).put((byte) length);
-    sender.slice(0, length).appendTo(key);
-    return key.putLong(arrival).array();
   }
 
   /**

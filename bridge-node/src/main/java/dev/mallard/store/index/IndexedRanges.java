@@ -37,9 +37,10 @@ final class IndexedRanges {
     return first > exactAbove;
   }
 
-  boolean contains(long index) {
-    Map.Entry<Long, Long> before = ranges.floorEntry(index);
-    return before != null && before.getValue() >= index;
+  /** Returns false only if no message from {@code first} to {@code last} has a record. */
+  boolean mayOverlap(long first, long last) {
+    Map.Entry<Long, Long> before = ranges.floorEntry(last);
+    return !isExactFrom(first) || (before != null && before.getValue() >= first);
   }
 
   /** Returns the parts of {@code range} that no cached range covers. */

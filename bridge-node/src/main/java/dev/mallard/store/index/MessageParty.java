@@ -32,14 +32,14 @@ public record MessageParty(Bytes account, Role role) {
   }
 
   /** The sender of a transfer with a ticket is known by the prefix of its address. */
-  static List<Bytes> senders(MessageRecord message) {
+  private static List<Bytes> senders(MessageRecord message) {
     return message
         .ticket()
         .map(ticket -> List.of(message.sender(), TransferAccounts.prefix(ticket)))
         .orElseGet(() -> both(message.sender(), message, TokenTransfer::sender));
   }
 
-  static List<Bytes> recipients(MessageRecord message) {
+  private static List<Bytes> recipients(MessageRecord message) {
     return both(message.recipient(), message, TokenTransfer::recipient);
   }
 

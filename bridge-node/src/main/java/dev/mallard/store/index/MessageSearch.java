@@ -7,15 +7,14 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreKeys;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -34,25 +33,40 @@ final class MessageSearch {
   private final StoreDatabase database;
   private final int scanMax;
   private final TokenBridges bridges;
-  private final PartyFingerprints fingerprints = new PartyFingerprints();
+  private final RunTable runs;
+  private final Fingerprints fingerprints;
 
-  MessageSearch(StoreDatabase database, int scanMax, TokenBridges bridges) {
+  MessageSearch(
+      StoreDatabase database, int scanMax, TokenBridges bridges, Fingerprints fingerprints) {
+    this.runs = new RunTable(database);
+    this.fingerprints = fingerprints;
     this.bridges = bridges;
     this.database = database;
     this.scanMax = scanMax;
   }
 
   /**
-   * The key range that a search scans.
+   * The messages that a search scans.
    *
-   * @param prefix the bytes with which all keys of the range begin; the rest of a key is a number
-   *     that orders the messages
    * @param tag the first character of continuation tokens, which identifies the kind of search, so
    *     that a token from a different kind of search is rejected
    */
-  private record Listing(Family family, Bytes prefix, char tag) {
-    byte[] key(long number) {
-      return StoreKeys.numbered(prefix, number);
+  private record Listing(char tag, Scan scan) {}
+
+  /** Passes messages to a collector, descending from the index or arrival number {@code newest}. */
+  private interface Scan {
+    void run(long newest, PageCollector collector) throws StoreException;
+  }
+
+  /** Reads messages by arrival number, and decodes a run only once for adjacent ones. */
+  private final class ArrivalReader {
+    private Optional<MessageRun> current = Optional.empty();
+
+    Optional<IndexColumns.StoredMessage> read(long arrival) throws StoreException {
+      if (current.flatMap(run -> run.atArrival(arrival)).isEmpty()) {
+        current = runs.fromArrival(arrival);
+      }
+      return current.flatMap(run -> run.atArrival(arrival));
     }
   }
 
@@ -103,7 +117,7 @@ final class MessageSearch {
   }
 
   Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
-    Optional<IndexColumns.StoredMessage> stored = readMessage(StoreKeys.numbered(stream, index));
+    Optional<IndexColumns.StoredMessage> stored = runs.find(stream, index);
     StageTable stages = new StageTable(database);
     return stored.isEmpty()
         ? Optional.empty()
@@ -141,68 +155,9 @@ final class MessageSearch {
     PageCollector collector =
         new PageCollector(
             query, before, query.before().isEmpty() ? notYetStored(query, unfinalized) : List.of());
-    if (query.transaction().isPresent()) {
-      scanTransaction(query.transaction().get(), before, collector);
-    } else if (query.party().isPresent() && listing.family() == IndexColumns.ARRIVAL) {
-      scanCandidates(query.party().get().account(), before, collector);
-    } else if (listing.family() == IndexColumns.SENDER && query.sender().isEmpty()) {
-      scanWithTickets(listing, before, collector);
-    } else {
-      database.scanDown(
-          listing.family(),
-          listing.key(before),
-          listing.key(0),
-          row -> {
-            long number = StoreKeys.numberAtEnd(row.key());
-            return listing.family() == IndexColumns.MESSAGE
-                ? collector.visit(number, Optional.of(IndexColumns.MESSAGE.decode(database, row)))
-                : collector.visit(number, readMessage(row.value()));
-          });
-    }
+    // Tokens are unsigned, so a negative number is above every message.
+    listing.scan().run(before < 0 ? Long.MAX_VALUE : before - 1, collector);
     return collector.page(listing);
-  }
-
-  /**
-   * Scans an account's messages together with those whose ticket begins like its address, newest
-   * first.
-   */
-  private void scanWithTickets(Listing account, long before, PageCollector collector)
-      throws StoreException {
-    // A key begins with the length of the address.
-    Listing prefixed =
-        bySender(
-            IndexColumns.sender(TransferAccounts.prefix(account.prefix().slice(1)), 0),
-            account.tag());
-    NavigableMap<Long, byte[]> waiting = new TreeMap<>();
-    database.scanDown(
-        IndexColumns.SENDER,
-        prefixed.key(before),
-        prefixed.key(0),
-        row -> {
-          waiting.put(StoreKeys.numberAtEnd(row.key()), row.value());
-          return waiting.size() <= scanMax;
-        });
-    database.scanDown(
-        IndexColumns.SENDER,
-        account.key(before),
-        account.key(0),
-        row -> {
-          long arrival = StoreKeys.numberAtEnd(row.key());
-          waiting.put(arrival, row.value());
-          return drain(waiting.tailMap(arrival, true), collector);
-        });
-    boolean _ = drain(waiting, collector);
-  }
-
-  /** Removes and visits messages, newest first, and returns false when the page has ended. */
-  private boolean drain(NavigableMap<Long, byte[]> keys, PageCollector collector)
-      throws StoreException {
-    for (var row = keys.pollLastEntry(); row != null; row = keys.pollLastEntry()) {
-      if (!collector.visit(row.getKey(), readMessage(row.getValue()))) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Returns those unfinalized messages that are not stored yet, up to the query's limit. */
@@ -211,35 +166,61 @@ final class MessageSearch {
     List<MessageRecord> notStored = new ArrayList<>();
     for (MessageRecord message : unfinalized) {
       if (notStored.size() < query.limit()
-          && readMessage(StoreKeys.numbered(message.stream(), message.index())).isEmpty()) {
+          && runs.find(message.stream(), message.index()).isEmpty()) {
         notStored.add(message);
       }
     }
     return notStored;
   }
 
-  private static Listing listing(MessageQuery query) {
+  private Listing listing(MessageQuery query) {
     if (query.transaction().isPresent()) {
-      return new Listing(IndexColumns.TRANSACTION, Bytes.EMPTY, 't');
+      return new Listing(
+          't', (newest, page) -> scanTransaction(query.transaction().get(), newest, page));
     }
     if (query.sender().isPresent()) {
-      return bySender(IndexColumns.sender(query.sender().get(), 0), 's');
+      return matching('s', Fingerprints.Probe.sender(query.sender().get()));
     }
     if (query.account().isPresent()) {
-      return bySender(IndexColumns.sender(Bytes.wrap(query.account().get().toBytes()), 0), 'c');
+      return matching('c', Fingerprints.Probe.account(Bytes.wrap(query.account().get().toBytes())));
     }
     if (query.party().filter(party -> party.role() == MessageParty.Role.SENDER).isPresent()) {
-      return bySender(IndexColumns.sender(query.party().get().account(), 0), 'p');
+      return matching('p', Fingerprints.Probe.account(query.party().get().account()));
     }
     if (query.stream().isPresent()) {
+      StreamId stream = query.stream().get();
       return new Listing(
-          IndexColumns.MESSAGE, Bytes.wrap(StoreKeys.stream(query.stream().get())), 'i');
+          'i',
+          (newest, page) ->
+              runs.scanDown(
+                  stream,
+                  newest,
+                  stored -> page.visit(stored.message().index(), Optional.of(stored))));
     }
-    return new Listing(IndexColumns.ARRIVAL, Bytes.EMPTY, 'a');
+    if (query.party().isPresent()) {
+      return matching('a', Fingerprints.Probe.anyRole(query.party().get().account()));
+    }
+    return new Listing(
+        'a',
+        (newest, page) ->
+            runs.scanNewest(newest, stored -> page.visit(stored.arrival(), Optional.of(stored))));
   }
 
-  private static Listing bySender(byte[] first, char tag) {
-    return new Listing(IndexColumns.SENDER, Bytes.wrap(first, 0, first.length - Long.BYTES), tag);
+  private Listing matching(char tag, Fingerprints.Probe probe) {
+    return new Listing(
+        tag,
+        (newest, page) -> {
+          ArrivalReader reader = new ArrivalReader();
+          long arrival = firstMatch(probe, newest);
+          while (arrival > 0 && page.visit(arrival, reader.read(arrival))) {
+            arrival = fingerprints.previous(probe, arrival - 1);
+          }
+        });
+  }
+
+  /** Skips the messages that have fingerprints already, but are still in the pending batch. */
+  private long firstMatch(Fingerprints.Probe probe, long newest) throws StoreException {
+    return fingerprints.previous(probe, Math.min(newest, runs.lastArrival()));
   }
 
   private static long parseToken(Listing listing, String token) {
@@ -254,35 +235,42 @@ final class MessageSearch {
   }
 
   /**
-   * Scans all messages, newest first, skipping those whose cached sender and recipient hashes rule
-   * out the account.
+   * Scans the messages that a transaction sent, merged with those that it moved to a later stage,
+   * most recently indexed first.
    */
-  private void scanCandidates(Bytes account, long before, PageCollector collector)
+  private void scanTransaction(Hash32 transaction, long newest, PageCollector collector)
       throws StoreException {
-    byte[] from = IndexColumns.arrival(0);
-    byte[] to = IndexColumns.arrival(before);
-    long newest = database.lastNumber(IndexColumns.ARRIVAL, from, to).orElse(0);
-    long oldest = database.firstNumber(IndexColumns.ARRIVAL, from, to).orElse(1);
-    long arrival = fingerprints.nextCandidate(account, newest, oldest);
-    while (arrival >= oldest) {
-      Optional<byte[]> key = database.get(IndexColumns.ARRIVAL, IndexColumns.arrival(arrival));
-      Optional<IndexColumns.StoredMessage> stored =
-          key.isEmpty() ? Optional.empty() : readMessage(key.get());
-      fingerprints.put(arrival, stored.map(IndexColumns.StoredMessage::message));
+    NavigableMap<Long, IndexColumns.StoredMessage> staged = stagedBy(transaction);
+    Fingerprints.Probe probe = Fingerprints.Probe.transaction(transaction);
+    ArrivalReader reader = new ArrivalReader();
+    long sent = firstMatch(probe, newest);
+    long arrival = Math.max(sent, Objects.requireNonNullElse(staged.floorKey(newest), 0L));
+    while (arrival > 0) {
+      Optional<IndexColumns.StoredMessage> stored = Optional.ofNullable(staged.get(arrival));
+      if (stored.isEmpty()) {
+        stored =
+            reader
+                .read(arrival)
+                .filter(
+                    found -> found.message().sourceTransaction().equals(Optional.of(transaction)));
+      }
       if (!collector.visit(arrival, stored)) {
         return;
       }
-      arrival = fingerprints.nextCandidate(account, arrival - 1, oldest);
+      if (arrival == sent) {
+        sent = fingerprints.previous(probe, arrival - 1);
+      }
+      arrival = Math.max(sent, Objects.requireNonNullElse(staged.lowerKey(arrival), 0L));
     }
   }
 
   /**
-   * Scans the messages of a transaction, most recently indexed first. It loads up to {@code
-   * scanMax} of them into memory for sorting; any further ones are not found.
+   * Returns the messages whose stages name a transaction, by arrival number. It loads up to {@code
+   * scanMax} of them; any further ones are not found.
    */
-  private void scanTransaction(Hash32 transaction, long before, PageCollector collector)
+  private NavigableMap<Long, IndexColumns.StoredMessage> stagedBy(Hash32 transaction)
       throws StoreException {
-    List<IndexColumns.StoredMessage> rows = new ArrayList<>();
+    NavigableMap<Long, IndexColumns.StoredMessage> rows = new TreeMap<>();
     Bytes prefix = Bytes.wrap(transaction.toBytes());
     byte[] end =
         Bytes.concatenate(prefix, Bytes.repeat((byte) 0xff, StoreKeys.SEQUENCE_BYTES + 1))
@@ -292,29 +280,26 @@ final class MessageSearch {
         prefix.toArrayUnsafe(),
         end,
         range -> {
-          byte[] first = Bytes.wrap(range.key()).slice(prefix.size()).toArray();
+          byte[] key = Bytes.wrap(range.key()).slice(prefix.size()).toArray();
+          long first = StoreKeys.numberAtEnd(key);
           long last = StoreKeys.numberAtEnd(range.value());
-          database.scan(
-              IndexColumns.MESSAGE,
+          runs.scan(
+              StoreKeys.streamOf(key),
               first,
-              StoreKeys.numbered(StoreKeys.streamOf(first), last + 1),
-              row -> {
-                rows.add(IndexColumns.MESSAGE.decode(database, row));
+              last,
+              run -> {
+                long to = Math.min(last, run.last());
+                for (long at = Math.max(first, run.first());
+                    at <= to && rows.size() < scanMax;
+                    at++) {
+                  IndexColumns.StoredMessage stored = run.get(at);
+                  rows.put(stored.arrival(), stored);
+                }
                 return rows.size() < scanMax;
               });
           return rows.size() < scanMax;
         });
-    rows.sort(Comparator.comparingLong(IndexColumns.StoredMessage::arrival).reversed());
-    for (IndexColumns.StoredMessage row : rows) {
-      if (Long.compareUnsigned(row.arrival(), before) < 0
-          && !collector.visit(row.arrival(), Optional.of(row))) {
-        return;
-      }
-    }
-  }
-
-  private Optional<IndexColumns.StoredMessage> readMessage(byte[] key) throws StoreException {
-    return IndexColumns.MESSAGE.get(database, key);
+    return rows;
   }
 
   /**
@@ -385,7 +370,7 @@ final class MessageSearch {
 
   /** Implements {@link MessageIndex#isRetryable}. */
   boolean isRetryable(StreamId stream, long index) throws StoreException {
-    Optional<IndexColumns.StoredMessage> stored = readMessage(StoreKeys.numbered(stream, index));
+    Optional<IndexColumns.StoredMessage> stored = runs.find(stream, index);
     return stored.isPresent() && hasKeepFlag(stored.get().message());
   }
 
@@ -406,8 +391,7 @@ final class MessageSearch {
     }
     Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
     Optional<Hash32> transaction =
-        readMessage(StoreKeys.numbered(stream, index))
-            .flatMap(stored -> stored.message().sourceTransaction());
+        runs.find(stream, index).flatMap(stored -> stored.message().sourceTransaction());
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }

@@ -98,18 +98,28 @@ sealed interface MessageUpdate {
       List<Hash32> transactions,
       Predicate<Bytes> isBridge) {
     List<MessageRecord> messages = new ArrayList<>(entries.size());
+    Bytes sender = Bytes.EMPTY;
+    Bytes recipient = Bytes.EMPTY;
+    boolean isTransfer = false;
     for (int i = 0; i < entries.size(); i++) {
       OutboxEntry entry = entries.get(i);
+      if (i == 0 || !sender.equals(entry.sender())) {
+        sender = account(entry.sender());
+        isTransfer = isBridge.test(entry.sender());
+      }
+      if (!recipient.equals(entry.recipient())) {
+        recipient = account(entry.recipient());
+      }
       Optional<TokenTransfer> transfer =
-          isBridge.test(entry.sender()) ? TokenTransfer.read(entry.payload()) : Optional.empty();
+          isTransfer ? TokenTransfer.read(entry.payload()) : Optional.empty();
       messages.add(
           new MessageRecord(
               stream,
               entry.index(),
               sequence,
               epoch,
-              account(entry.sender()),
-              account(entry.recipient()),
+              sender,
+              recipient,
               entry.flags(),
               entry.deadlineSeconds(),
               entry.payload().size(),

@@ -37,7 +37,8 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   private final int queueMessagesMax;
   private final MessageTable table;
   private final MessageSearch search;
-  private final DrainingThread<List<MessageUpdate>> thread;
+  private final DrainingThread<Batch> thread;
+  private final WritePacer pacer = new WritePacer(System::nanoTime);
   private final ArrayDeque<MessageUpdate> queue = new ArrayDeque<>();
   private final TokenBridges tokenBridges = new TokenBridges();
   private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
@@ -49,8 +50,11 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   /** The messages of unfinalized blocks, newest first. */
   private final UnfinalizedMessages unfinalized = new UnfinalizedMessages();
 
+  private record Batch(List<MessageUpdate> updates, boolean mayDefer) {}
+
   /**
-   * Creates the index without starting its thread.
+   * Opens the index without starting its thread, and converts an earlier release's messages. A
+   * damaged record stops only the index: see {@link #failure}.
    *
    * @param tokenBridges the TokenBridge address of each chain; messages from these senders are
    *     parsed as token transfers
@@ -65,10 +69,28 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     this.database = database;
     this.metrics = metrics;
     this.queueMessagesMax = limits.indexQueueMessagesMax();
-    this.table = new MessageTable(database, metrics, limits.messagesMax());
-    this.search = new MessageSearch(database, limits.searchScanMax(), this.tokenBridges);
+    Fingerprints fingerprints = new Fingerprints(new RunTable(database));
+    this.table = new MessageTable(database, metrics, limits.messagesMax(), fingerprints);
+    this.search =
+        new MessageSearch(database, limits.searchScanMax(), this.tokenBridges, fingerprints);
     this.thread =
-        new DrainingThread<>("mallard-index", queue::isEmpty, this::takeUpdates, this::write);
+        new DrainingThread<>(
+            "mallard-index",
+            () -> queue.isEmpty() && !pacer.hasDeferred(),
+            this::takeBatch,
+            batch -> {
+              write(batch.updates(), batch.mayDefer());
+              pacer.endBatch(batch.mayDefer());
+            });
+    try {
+      table.recover();
+    } catch (StoreException e) {
+      if (database.failure().isPresent()) {
+        table.close();
+        throw e;
+      }
+      failure.set(e);
+    }
   }
 
   /** Starts the writer thread. */
@@ -174,7 +196,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public boolean isRetryable(StreamId stream, long index) throws StoreException {
-    return search.isRetryable(stream, index);
+    return reader().isRetryable(stream, index);
   }
 
   @Override
@@ -211,17 +233,17 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public List<EntryFact> facts(StreamId stream, long index) throws StoreException {
-    return search.facts(stream, index);
+    return reader().facts(stream, index);
   }
 
   @Override
   public Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
-    return search.delayed(stream, isFinal);
+    return reader().delayed(stream, isFinal);
   }
 
   @Override
   public Map<Long, Long> unhandledResponses(StreamId stream) throws StoreException {
-    return search.unhandledResponses(stream);
+    return reader().unhandledResponses(stream);
   }
 
   @Override
@@ -231,7 +253,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
-    Optional<MessageRecord> kept = search.find(stream, index);
+    Optional<MessageRecord> kept = reader().find(stream, index);
     kept.ifPresent(readListener);
     kept.ifPresent(this::reportTicket);
     return kept.isPresent()
@@ -244,8 +266,10 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   @Override
   public Page search(MessageQuery query) throws StoreException {
     Page page =
-        search.search(
-            query, unfinalized.newestFirst().stream().filter(query::matchesUnfinalized).toList());
+        reader()
+            .search(
+                query,
+                unfinalized.newestFirst().stream().filter(query::matchesUnfinalized).toList());
     page.messages().forEach(this::reportTicket);
     return page;
   }
@@ -258,11 +282,17 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     return Optional.ofNullable(failure.get());
   }
 
-  private List<MessageUpdate> takeUpdates() {
-    List<MessageUpdate> updates = new ArrayList<>(queue);
+  /** Returns the read side, once any deferred updates are written. */
+  private MessageSearch reader() {
+    pacer.beforeRead();
+    return search;
+  }
+
+  private Batch takeBatch() {
+    Batch batch = new Batch(new ArrayList<>(queue), pacer.beginBatch(queuedMessages));
     queue.clear();
     queuedMessages = 0;
-    return updates;
+    return batch;
   }
 
   private void enqueueNote(StreamId stream, int kind, StageRange single) {
@@ -284,6 +314,9 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     }
     queue.add(update);
     queuedMessages += update.weight();
+    if (queuedMessages > queueMessagesMax / 8) {
+      pacer.onQueueFilling();
+    }
     return true;
   }
 
@@ -316,14 +349,16 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     }
   }
 
-  private void write(List<MessageUpdate> updates) {
+  private void write(List<MessageUpdate> updates, boolean mayDefer) {
     try {
       if (failure.get() == null && database.failure().isEmpty()) {
         for (MessageUpdate update : updates) {
           apply(update);
         }
-        table.flush();
-        changeListener.accept(table.takeChanges());
+        table.flush(mayDefer);
+        if (!updates.isEmpty()) {
+          changeListener.accept(table.takeChanges());
+        }
         return;
       }
     } catch (StoreException e) {
@@ -349,6 +384,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   /** Writes the queued updates, then stops the writer thread. */
   @Override
   public void close() {
+    pacer.close();
     thread.close();
     table.close();
   }

@@ -51,8 +51,8 @@ final class StageTable {
   static final int UNHANDLED_RESPONSE = 15;
 
   /**
-   * The kinds of the {@link TransferAccounts}. They are no part of a message's record, so that
-   * earlier releases can read that.
+   * The kinds of the {@link TransferAccounts}. Only migrated messages have a record for the
+   * recipient; a {@link MessageRun} holds it for the others.
    */
   static final int SENDER_ACCOUNT = 16;
 
@@ -195,7 +195,9 @@ final class StageTable {
     return hasAny
         ? new TransferAccounts(
             note(message, SENDER_ACCOUNT),
-            note(message, RECIPIENT_ACCOUNT),
+            message.accounts().recipient().isEmpty()
+                ? note(message, RECIPIENT_ACCOUNT)
+                : message.accounts().recipient(),
             note(message, REFUND_ACCOUNT))
         : TransferAccounts.NONE;
   }

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
  * Family} instance can reach its records.
  */
 public sealed class Family permits Column {
-  /** The default column family, which RocksDB requires. It stays empty. */
+  /**
+   * The default column family, which RocksDB requires. The message index stores its bundles there.
+   */
   public static final Family DEFAULT = new Family("default", Size.SMALL);
 
   /**

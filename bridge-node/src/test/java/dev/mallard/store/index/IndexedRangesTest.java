@@ -35,7 +35,8 @@ class IndexedRangesTest {
           missing.set((int) part.first(), (int) part.last() + 1);
         }
         assertEquals(expected, missing);
-        assertEquals(added.get(last), ranges.contains(last));
+        assertEquals(added.get(last), ranges.mayOverlap(last, last));
+        assertEquals(!added.get(first, last + 1).isEmpty(), ranges.mayOverlap(first, last));
         ranges.add(first, last);
         added.or(expected);
       }

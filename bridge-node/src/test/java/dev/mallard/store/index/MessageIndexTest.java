@@ -148,13 +148,15 @@ class MessageIndexTest {
   }
 
   @Test
-  void aSearchByRecipientIsBoundedAndSkipsWhatItHasRead() throws Exception {
+  void aSearchByRecipientSkipsOtherMessages() throws Exception {
     Bytes rare = sender(7);
     assertEquals(List.of(List.of()), pagesOf(rare));
     addMessageTo(OUT, 1, rare);
     addMessages(OUT, 2, 700);
     addMessageTo(OUT, 701, rare);
-    assertEquals(List.of(List.of(701L), List.of(), List.of(1L)), pagesOf(rare));
+    assertEquals(List.of(List.of(701L, 1L)), pagesOf(rare));
+    close();
+    open();
     assertEquals(List.of(List.of(701L, 1L)), pagesOf(rare));
     assertEquals(List.of(List.of()), pagesOf(sender(8)));
     addMessageTo(OUT, 702, rare);

@@ -2,13 +2,19 @@ package dev.mallard.store.index;
 
 import static dev.mallard.store.StoreFixtures.IN;
 import static dev.mallard.store.StoreFixtures.OUT;
+import static dev.mallard.store.StoreFixtures.hash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.StoreFixtures;
 import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.RecordWriter;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreDatabase.Mode;
 import dev.mallard.store.kv.StoreException;
@@ -19,67 +25,318 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.rocksdb.RocksDB;
 
+/** Tests the index's tables without its thread, against {@link IndexModel}. */
 class MessageTableTest {
   private static final int KEPT = 300;
-  private static final int EACH_STREAM = 600;
+  private static final Bytes CONTRACT = Bytes.repeat((byte) 1, 20);
+  private static final Bytes APPLICATION =
+      Bytes.concatenate(Bytes.repeat((byte) 0, 19), Bytes.of(5));
 
-  /**
-   * {@code step} is the number of messages added to each stream between flushes. Small values make
-   * pruning delete row by row, and large values make it use range deletions.
-   */
-  @ParameterizedTest
-  @ValueSource(ints = {1, 10, 200})
-  @Tag("G-4")
-  void exactlyTheNewestMessagesStayInEveryListing(int step, @TempDir Path folder) throws Exception {
+  /** The last address is a ticket of the one before it. */
+  private static final List<Bytes> ADDRESSES =
+      List.of(
+          CONTRACT,
+          APPLICATION,
+          Bytes.repeat((byte) 2, 20),
+          Bytes.repeat((byte) 3, 20),
+          Bytes.concatenate(Bytes.repeat((byte) 3, 19), Bytes.of(9)));
+
+  private final Random random = new Random(0);
+  private final IndexModel model = new IndexModel();
+  private final TokenBridges bridges = new TokenBridges();
+  private StoreDatabase database;
+  private MessageTable table;
+  private MessageSearch search;
+
+  @BeforeEach
+  void create(@TempDir Path folder) throws StoreException {
     RocksDB.loadLibrary();
-    try (StoreDatabase database =
-            StoreDatabase.open(
-                folder, folder, StoreLimits.defaults(), BridgeStore.FAMILIES, Mode.CREATE);
-        MessageTable table = new MessageTable(database, new StoreMetrics(), KEPT)) {
-      List<Bytes> arrived = new ArrayList<>();
-      for (int first = 1; first <= EACH_STREAM; first += step) {
-        for (StreamId stream : List.of(OUT, IN)) {
-          for (int index = first + step - 1; index >= first; index--) {
-            table.apply(message(stream, index));
-            arrived.add(Bytes.wrap(StoreKeys.numbered(stream, index)));
-          }
-        }
-        table.flush();
-      }
+    bridges.add(OUT.source(), BridgeAddress.of(CONTRACT.toArray()));
+    bridges.add(IN.source(), BridgeAddress.of(APPLICATION.toArray()));
+    database =
+        StoreDatabase.open(
+            folder, folder, StoreLimits.defaults(), BridgeStore.FAMILIES, Mode.CREATE);
+    open(KEPT);
+  }
 
-      List<Bytes> newest = arrived.reversed().stream().limit(KEPT).sorted().toList();
-      assertEquals(newest, listed(database, IndexColumns.MESSAGE));
-      assertEquals(newest, listed(database, IndexColumns.ARRIVAL));
-      assertEquals(newest, listed(database, IndexColumns.SENDER));
-      assertEquals(newest, listed(database, IndexColumns.TRANSACTION));
+  private void open(int kept) throws StoreException {
+    Fingerprints fingerprints = new Fingerprints(new RunTable(database));
+    table = new MessageTable(database, new StoreMetrics(), kept, fingerprints);
+    search = new MessageSearch(database, 200, bridges, fingerprints);
+    table.recover();
+  }
+
+  @AfterEach
+  void close() {
+    table.close();
+    database.close();
+  }
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Long.getLong("mallard.index.seeds", 3));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void searchesAndChangesMatchTheModel(long seed) throws StoreException {
+    random.setSeed(seed);
+    for (int step = 0; step < 200; step++) {
+      for (int left = random.nextInt(4); left >= 0; left--) {
+        StreamId stream = pick(List.of(OUT, IN));
+        long first = 1 + 20L * step + random.nextInt(300);
+        if (random.nextInt(12) == 0) {
+          table.apply(new MessageUpdate.Rewound(stream, first - 1, true));
+          model.remove(stream, first, Long.MAX_VALUE);
+        } else {
+          add(bundle(stream, first, pick(List.of(1, 2, 9, 63, 64, 65, 130))));
+        }
+      }
+      table.flush(false);
+      model.prune(KEPT);
+      if (random.nextInt(10) == 0) {
+        table.close();
+        model.reopen();
+        if (random.nextBoolean()) {
+          writeAsRelease(bundle(IN, 1 + 20L * step + random.nextInt(300), 1 + random.nextInt(99)));
+        }
+        open(KEPT);
+        model.prune(KEPT);
+      }
+      assertMatchesModel(20L * step + random.nextInt(300));
     }
   }
 
-  /** Returns an update that adds one message. Six of every seven messages share a sender. */
-  private static MessageUpdate message(StreamId stream, int index) {
-    Bytes sender = Bytes.wrap(StoreFixtures.address(index % 7 == 0 ? index : 1).toBytes());
-    OutboxEntry entry = new OutboxEntry(index, sender, sender, 0, 0, 0, BigInteger.ZERO, sender);
-    return MessageUpdate.of(
-        stream, index, 1, List.of(entry), List.of(StoreFixtures.hash(index)), _ -> false);
+  /** Small steps make pruning delete row by row, and large ones make it use range deletions. */
+  @ParameterizedTest
+  @CsvSource({"1,false", "10,false", "200,false", "1,true", "200,true"})
+  @Tag("G-4")
+  void onlyTheRowsOfTheNewestMessagesStay(int step, boolean hasRepeats) throws StoreException {
+    for (int index = 1; index <= 600; index++) {
+      for (StreamId stream : List.of(OUT, IN)) {
+        add(bundle(stream, index, 1));
+        addOutcome(stream, index);
+        if (hasRepeats) {
+          addOutcome(stream, 1 + random.nextInt(index));
+        }
+      }
+      if (index % step == 0) {
+        table.flush(index < 600);
+        assertTrue(rows(RunTable.FAMILY) <= 2 * (KEPT + KEPT / 8));
+      }
+    }
+
+    assertEquals(2 * KEPT, rows(RunTable.FAMILY));
+    assertEquals(KEPT, rows(IndexColumns.STAGE));
+    int unswept = rows(IndexColumns.TRANSACTION) - KEPT;
+    assertTrue(unswept >= 0 && unswept <= (hasRepeats ? KEPT / 3 : 0), unswept + " rows remain");
   }
 
-  /** Returns the sorted keys of the messages that a column family refers to. */
-  private static List<Bytes> listed(StoreDatabase database, Family family) throws StoreException {
-    boolean isInKey = family == IndexColumns.MESSAGE || family == IndexColumns.TRANSACTION;
-    List<Bytes> keys = new ArrayList<>();
-    database.scanAll(
-        family,
-        row -> {
-          Bytes named = Bytes.wrap(isInKey ? row.key() : row.value());
-          return keys.add(named.slice(named.size() - StoreKeys.SEQUENCE_BYTES));
-        });
-    return keys.stream().sorted().toList();
+  @Test
+  void aBundleTakesTwoRows() throws StoreException {
+    add(bundle(OUT, 1, 64));
+    table.flush(false);
+
+    int rows = 0;
+    for (Family family : BridgeStore.FAMILIES) {
+      rows += rows(family);
+    }
+    assertEquals(2, rows);
+  }
+
+  @Test
+  void unwrittenMessagesDoNotShortenAPage() throws StoreException {
+    add(bundle(OUT, 1, 50));
+    table.flush(false);
+    MessageQuery query =
+        MessageQuery.of(new MessageParty(CONTRACT, MessageParty.Role.ANY), Optional.empty(), 5);
+    MessageIndex.Page before = search.search(query, List.of());
+
+    add(bundle(OUT, 51, 2_000));
+
+    assertEquals(before, search.search(query, List.of()));
+  }
+
+  @Test
+  void anInterruptedMigrationContinues() throws StoreException {
+    table.close();
+    writeAsRelease(bundle(OUT, 1, 2 * RowMigration.STEP_MESSAGES + 1));
+    try (IndexBatch batch = new IndexBatch(database, new StoreMetrics())) {
+      RunTable runs = new RunTable(database);
+      RunWriter writer = new RunWriter(runs, batch, new Fingerprints(runs));
+      writer.recover();
+      assertTrue(new RowMigration(database, batch, writer).step());
+    }
+
+    open(10_000);
+
+    assertIterableEquals(
+        model.stored().reversed().stream().map(MessageTableTest::position).toList(), positions());
+    assertEquals(model.find(OUT, 7), search.find(OUT, 7));
+    for (Family family :
+        List.of(
+            IndexColumns.MESSAGE,
+            IndexColumns.ARRIVAL,
+            IndexColumns.SENDER,
+            IndexColumns.TRANSACTION)) {
+      assertEquals(0, rows(family), family.title());
+    }
+  }
+
+  @Test
+  void aDamagedRowOfAReleaseStopsOnlyTheIndex() throws StoreException {
+    writeAsRelease(bundle(OUT, 1, 3));
+    database.putDurably(IndexColumns.MESSAGE, StoreKeys.numbered(OUT, 2), new byte[] {5});
+
+    try (RocksMessageIndex index =
+        new RocksMessageIndex(database, StoreLimits.defaults(), new StoreMetrics(), Map.of())) {
+      assertTrue(index.failure().orElseThrow().toString().contains("is damaged"));
+    }
+    assertEquals(Optional.empty(), database.failure());
+    assertEquals(3, rows(IndexColumns.MESSAGE));
+  }
+
+  private void add(List<MessageRecord> messages) throws StoreException {
+    MessageRecord last = messages.getLast();
+    List<MessageIndex.Change> expected = new ArrayList<>();
+    if (model.find(last.stream(), last.index()).isEmpty()) {
+      model.put(messages);
+      expected.add(
+          new MessageIndex.Change(last.stream(), messages.getFirst().index(), last.index()));
+    }
+    table.apply(new MessageUpdate.Entries(messages));
+    assertEquals(expected, table.takeChanges());
+  }
+
+  private void addOutcome(StreamId stream, long index) throws StoreException {
+    StageRange range = StageRange.of(index, List.of(Outcome.EXECUTED), hash(-index), 1);
+    table.apply(new MessageUpdate.Outcomes(stream, MessageStage.EXECUTED.code(), range));
+    assertEquals(List.of(new MessageIndex.Change(stream, index, index)), table.takeChanges());
+  }
+
+  /** Writes rows for each message, as an earlier release does. */
+  private void writeAsRelease(List<MessageRecord> bundle) throws StoreException {
+    List<MessageRecord> messages =
+        bundle.stream()
+            .map(each -> each.withTransfer(each.transfer(), TransferAccounts.NONE))
+            .toList();
+    RecordWriter out = new RecordWriter(IndexColumns.RECORD_BYTES_MAX);
+    try (RecordBatch batch = database.newBatch()) {
+      long arrival = 1;
+      for (MessageRecord message : messages) {
+        byte[] key = StoreKeys.numbered(message.stream(), message.index());
+        new JournalOneMessage(arrival, message).write(out, batch);
+        batch.put(IndexColumns.SENDER, StoreKeys.numbered(CONTRACT, arrival), key);
+        batch.put(IndexColumns.ARRIVAL, IndexColumns.arrival(arrival++), key);
+      }
+      database.write(batch, false);
+    }
+    model.put(messages);
+  }
+
+  private void assertMatchesModel(long index) throws StoreException {
+    StreamId stream = pick(List.of(OUT, IN));
+    assertEquals(model.find(stream, index), search.find(stream, index));
+    assertIterableEquals(
+        model.stored().reversed().stream().map(MessageTableTest::position).toList(), positions());
+    assertEquals(2 * new RunTable(database).pointers(0, -1).size(), rows(RunTable.FAMILY));
+    int criterion = random.nextInt(6);
+    Bytes account = account();
+    BridgeAddress address = BridgeAddress.of(pick(ADDRESSES).toArray());
+    MessageParty party = new MessageParty(account, pick(List.of(MessageParty.Role.values())));
+    List<MessageRecord> found = new ArrayList<>();
+    Optional<String> before = Optional.empty();
+    MessageQuery query;
+    do {
+      query =
+          new MessageQuery(
+              Optional.of(stream).filter(_ -> criterion == 1),
+              Optional.of(hash(index / 50)).filter(_ -> criterion == 2),
+              Optional.of(account).filter(_ -> criterion == 3),
+              Optional.of(address).filter(_ -> criterion == 4),
+              Optional.of(party).filter(_ -> criterion == 5),
+              Optional.empty(),
+              before,
+              pick(List.of(1, 30, 200)));
+      MessageIndex.Page page = search.search(query, List.of());
+      found.addAll(page.messages());
+      before = page.next();
+    } while (before.isPresent());
+    assertIterableEquals(model.search(query), found);
+  }
+
+  private List<String> positions() throws StoreException {
+    List<String> positions = new ArrayList<>();
+    new RunTable(database).scanNewest(Long.MAX_VALUE, stored -> positions.add(position(stored)));
+    return positions;
+  }
+
+  private static String position(IndexColumns.StoredMessage stored) {
+    return stored.arrival() + " " + stored.message().id();
+  }
+
+  private List<MessageRecord> bundle(StreamId stream, long first, int size) {
+    List<OutboxEntry> entries =
+        LongStream.range(first, first + size).mapToObj(this::entry).toList();
+    return MessageUpdate.of(
+            stream,
+            first,
+            1,
+            entries,
+            entries.stream()
+                .limit(stream.equals(OUT) ? size : 0)
+                .map(entry -> hash(entry.index() / 50))
+                .toList(),
+            sender -> bridges.mayBeTransfer(stream, sender))
+        .messages();
+  }
+
+  private OutboxEntry entry(long index) {
+    Bytes payload =
+        Bytes.concatenate(
+            Bytes.random(60, random),
+            pick(ADDRESSES),
+            pick(ADDRESSES),
+            pick(ADDRESSES),
+            Bytes.random(32, random));
+    return new OutboxEntry(
+        index,
+        account(),
+        account(),
+        0,
+        random.nextInt(),
+        random.nextLong(),
+        BigInteger.ZERO,
+        payload.slice(0, pick(List.of(0, 100, 120, 152))));
+  }
+
+  private Bytes account() {
+    return random.nextInt(5) == 0
+        ? Bytes.repeat((byte) 3, pick(List.of(0, 12, 128, 200)))
+        : pick(ADDRESSES);
+  }
+
+  private <T> T pick(List<T> values) {
+    return values.get(random.nextInt(values.size()));
+  }
+
+  private int rows(Family family) throws StoreException {
+    List<byte[]> keys = new ArrayList<>();
+    database.scanAll(family, row -> keys.add(row.key()));
+    return keys.size();
   }
 }

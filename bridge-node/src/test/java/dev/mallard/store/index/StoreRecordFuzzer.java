@@ -12,6 +12,7 @@ import dev.mallard.store.StoreSample;
 import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.RecordReader;
+import dev.mallard.store.kv.RecordWriter;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreKeys;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class StoreRecordFuzzer {
           in -> JournalColumns.EVIDENCE.decode(key(), in),
           in -> JournalColumns.STAKES.decode(StoreKeys.numbered(OUT, Epoch.FIRST.number()), in),
           in -> IndexColumns.MESSAGE.decode(key(), in).message().transfer().map(String::valueOf),
+          in -> MessageRun.decode(OUT, 64, in).get(64).message().ticket(),
           in -> callAccessors(IndexColumns.STAGE.decode(DELAYS.key(1), in).range()),
           in -> in.decodeAll(1, r -> JournalOneMessage.read(key(), r)));
 
@@ -76,6 +78,7 @@ public final class StoreRecordFuzzer {
         bytes(
             JournalColumns.STAKES,
             new StoreWrite.Stakes(OUT, new EpochStart(StoreSample.table(), 1))),
+        new MessageRun(1, List.of(message)).encode(new RecordWriter(1_024)),
         bytes(IndexColumns.MESSAGE, new IndexColumns.StoredMessage(1, message)),
         bytes(
             IndexColumns.STAGE,

@@ -6,6 +6,7 @@ import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,6 +65,25 @@ public enum ReleasedProgram {
 
   /** Returns the command line that runs this release with the given arguments. */
   public List<String> command(String... arguments) throws IOException {
+    return javaCommand(classPath(), "dev.mallard.testnet.app.MallardTestnet", List.of(arguments));
+  }
+
+  /**
+   * Runs a test class's {@code main} method on this release's jars, and asserts that it succeeds.
+   */
+  void runClass(Class<?> main, Object... arguments) throws IOException, URISyntaxException {
+    Path tests = Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
+    CommandResult done =
+        CommandResult.run(
+            javaCommand(
+                classPath() + File.pathSeparator + tests,
+                main.getName(),
+                Stream.of(arguments).map(String::valueOf).toList()));
+    assertTrue(done.isSuccess(), done::output);
+  }
+
+  private static List<String> javaCommand(String classPath, String main, List<String> arguments)
+      throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -73,9 +93,9 @@ public enum ReleasedProgram {
                 "-XX:+UseSerialGC",
                 "-Dmallard.home=" + Checkout.home(),
                 "-cp",
-                classPath(),
-                "dev.mallard.testnet.app.MallardTestnet"));
-    command.addAll(List.of(arguments));
+                classPath,
+                main));
+    command.addAll(arguments);
     return command;
   }
 

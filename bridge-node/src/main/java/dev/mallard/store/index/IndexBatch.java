@@ -1,0 +1,58 @@
+package dev.mallard.store.index;
+
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreMetrics;
+import java.util.Arrays;
+import java.util.List;
+
+/** The index's pending changes. Reads do not see them before {@link #write}. */
+final class IndexBatch implements AutoCloseable {
+  /**
+   * The minimum number of adjacent rows for a range deletion. Fewer rows are deleted one by one,
+   * because many range tombstones slow down reads.
+   */
+  private static final int RANGE_ROWS_MIN = 64;
+
+  private final StoreDatabase database;
+  private final StoreMetrics metrics;
+  private final RecordBatch rows;
+
+  IndexBatch(StoreDatabase database, StoreMetrics metrics) {
+    this.database = database;
+    this.metrics = metrics;
+    this.rows = database.newBatch();
+  }
+
+  RecordBatch rows() {
+    return rows;
+  }
+
+  /** Deletes rows. The keys must ascend, and no other row may be between them. */
+  void deleteAdjacent(Family family, List<byte[]> keys) throws StoreException {
+    if (keys.size() >= RANGE_ROWS_MIN) {
+      rows.deleteRange(
+          family, keys.getFirst(), Arrays.copyOf(keys.getLast(), keys.getLast().length + 1));
+      return;
+    }
+    for (byte[] key : keys) {
+      rows.delete(family, key);
+    }
+  }
+
+  /** Writes the pending changes atomically, without fsync. */
+  void write() throws StoreException {
+    if (rows.count() > 0) {
+      database.write(rows, /* sync= */ false);
+      metrics.add(StoreMetrics.Counter.INDEX_BATCHES, 1);
+      rows.clear();
+    }
+  }
+
+  @Override
+  public void close() {
+    rows.close();
+  }
+}

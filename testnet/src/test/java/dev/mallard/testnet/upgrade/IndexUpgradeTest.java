@@ -1,0 +1,95 @@
+package dev.mallard.testnet.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageQuery;
+import dev.mallard.store.kv.StoreException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares the message index with that of release 0.2.0, which has rows for each message. */
+@Tag("system")
+final class IndexUpgradeTest {
+  private static final int FEW = 500;
+  private static final int ALL = 100_000;
+
+  @TempDir Path temp;
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Long.getLong("mallard.index.seeds", 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void anUpgradedIndexRespondsAsTheReleaseDoes(long seed) throws Exception {
+    List<String> expected = runRelease(temp.resolve("released"), seed, FEW, 0, 200);
+    Path upgraded = temp.resolve("upgraded");
+
+    List<String> responses = new ArrayList<>(runRelease(upgraded, seed, FEW, 0, 100));
+    responses.addAll(IndexScript.run(upgraded, seed, FEW, 100, 200));
+
+    assertTrue(expected.size() > 10_000, "the queries find messages");
+    assertIterableEquals(expected, responses);
+  }
+
+  @Test
+  void theMessagesFromBeforeAndDuringARollbackAreKept() throws Exception {
+    Path steady = temp.resolve("steady");
+    Path rolledBack = temp.resolve("rolled-back");
+    IndexScript.run(steady, 1, ALL, 0, IndexScript.FIRST_REWIND);
+
+    IndexScript.run(rolledBack, 1, ALL, 0, 20);
+    runRelease(rolledBack, 1, ALL, 20, 40);
+    IndexScript.run(rolledBack, 1, ALL, 40, IndexScript.FIRST_REWIND);
+
+    List<String> expected = messages(steady);
+    assertTrue(expected.size() > FEW);
+    assertIterableEquals(expected, messages(rolledBack));
+  }
+
+  private List<String> runRelease(Path store, long seed, int kept, int from, int end)
+      throws Exception {
+    Path responses = temp.resolve("responses.txt");
+    ReleasedProgram.V0_2_0.runClass(IndexScript.class, store, seed, kept, from, end, responses);
+    return Files.readAllLines(responses);
+  }
+
+  /** Returns each message's id and number of stages, sorted. */
+  private static List<String> messages(Path folder) throws StoreException {
+    List<String> found = new ArrayList<>();
+    try (BridgeStore store = IndexScript.open(folder, ALL)) {
+      assertEquals(Optional.empty(), store.indexFailure());
+      Optional<String> before = Optional.empty();
+      do {
+        MessageIndex.Page page =
+            store
+                .messages()
+                .search(
+                    new MessageQuery(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        before,
+                        200));
+        page.messages()
+            .forEach(message -> found.add(message.id() + " " + message.status().times().size()));
+        before = page.next();
+      } while (before.isPresent());
+    }
+    return found.stream().sorted().toList();
+  }
+}
