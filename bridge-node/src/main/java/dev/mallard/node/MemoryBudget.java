@@ -10,7 +10,7 @@ import dev.mallard.store.kv.StoreLimits;
  * ([G-4]). The network queues, the journal's queue and the streams each get a fixed share, so that
  * a full buffer cannot take the memory that is needed to empty it.
  */
-record MemoryBudget(long bytes) {
+public record MemoryBudget(long bytes) {
   private static final long MIB = 1L << 20;
 
   /**
@@ -29,7 +29,7 @@ record MemoryBudget(long bytes) {
    * Returns a budget of 3/4 of the heap, but at least the minimum. The remainder is for
    * connections, validator sets and the REST API.
    */
-  static MemoryBudget ofHeap(long heapBytes) {
+  public static MemoryBudget ofHeap(long heapBytes) {
     return new MemoryBudget(Math.max(BYTES_MIN, heapBytes / 4 * 3));
   }
 
@@ -38,15 +38,15 @@ record MemoryBudget(long bytes) {
   }
 
   /**
-   * Returns the network limits: 4/24 of the budget for send queues, 4/24 for unprocessed messages,
-   * and another 2/24 for partially received frames.
+   * Returns the network limits: 4/24 of the budget for send queues, 3/24 for unprocessed messages,
+   * and another 3/24 for partially received frames.
    */
-  NetLimits net() {
-    return NetLimits.defaults().withMemoryLimit(parts(4));
+  public NetLimits net() {
+    return NetLimits.defaults().withMemoryLimits(parts(4), parts(3));
   }
 
   /** Returns the store limits, with 5/24 of the budget for the journal's queue. */
-  StoreLimits store() {
+  public StoreLimits store() {
     return StoreLimits.defaults().withQueueBytesAtMost(parts(5));
   }
 
@@ -54,7 +54,7 @@ record MemoryBudget(long bytes) {
    * Returns the memory that all streams share: 4/24 of the budget for unquacked bundles, and 5/24
    * for unverified bundles.
    */
-  StreamMemory streams(int remotes) {
+  public StreamMemory streams(int remotes) {
     return new StreamMemory(
         new SharedBytes(parts(2), parts(2), remotes), new SharedBytes(parts(1), parts(4), remotes));
   }

@@ -34,7 +34,7 @@ class MemoryBudgetTest {
     StreamMemory streams = budget.streams(remotes);
     long bytes =
         budget.net().outbound().totalBytesMax()
-            + budget.net().inbound().totalBytesMax() * 3 / 2
+            + budget.net().inbound().totalBytesMax() * 2
             + budget.store().journalQueueBytesMax();
     for (int remote = 0; remote < remotes; remote++) {
       bytes += fill(streams.outgoing().open()) + fill(streams.incoming().open());

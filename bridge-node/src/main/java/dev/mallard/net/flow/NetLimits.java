@@ -76,23 +76,25 @@ public record NetLimits(
   }
 
   /**
-   * Returns a copy in which all send queues together, and all unprocessed messages together, are
-   * each limited to at most the given number of bytes.
+   * Returns a copy with lower limits on memory.
+   *
+   * @param outboundBytes the most for all send queues together
+   * @param inboundBytes the most for all unprocessed messages, and again for all partial frames
    */
-  public NetLimits withMemoryLimit(long bytes) {
+  public NetLimits withMemoryLimits(long outboundBytes, long inboundBytes) {
     return new NetLimits(
         wire,
         deadlines,
         admission,
         new Outbound(
             outbound.peerBytesMax,
-            Math.min(bytes, outbound.totalBytesMax),
+            Math.min(outboundBytes, outbound.totalBytesMax),
             outbound.peerMessagesMax,
             outbound.frameBytes,
             outbound.inFlightBytes),
         new Inbound(
             inbound.peerBytesMax,
-            Math.min(bytes, inbound.totalBytesMax),
+            Math.min(inboundBytes, inbound.totalBytesMax),
             inbound.perSecond,
             inbound.burst),
         retry);
