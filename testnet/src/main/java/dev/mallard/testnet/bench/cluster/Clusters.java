@@ -7,6 +7,7 @@ import dev.mallard.keys.SigningDomain;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerNetworkOptions;
 import dev.mallard.net.flow.NetLimits;
+import dev.mallard.node.MemoryBudget;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;
@@ -37,6 +38,9 @@ import java.util.stream.Stream;
 public final class Clusters implements AutoCloseable {
   /** The stream from the source cluster to the destination cluster. */
   public static final StreamId STREAM = new StreamId(new RsmId(1), new RsmId(2));
+
+  /** The limits on memory of each replica: those of a node with the shipped heap. */
+  public static final MemoryBudget MEMORY = MemoryBudget.ofHeap(256L << 20);
 
   private static final int SECONDS_MAX = 60;
 
@@ -183,7 +187,7 @@ public final class Clusters implements AutoCloseable {
    * as flooding.
    */
   private static NetLimits limits() {
-    NetLimits defaults = NetLimits.defaults();
+    NetLimits defaults = MEMORY.net();
     return new NetLimits(
         defaults.wire(),
         defaults.deadlines(),

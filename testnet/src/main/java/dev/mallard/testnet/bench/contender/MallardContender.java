@@ -23,7 +23,6 @@ import dev.mallard.node.thread.ThreadWorkers;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.port.ReplicaPorts;
-import dev.mallard.replica.port.StreamMemory;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.replica.stream.ReplicaValues;
 import dev.mallard.replica.stream.StateMachines;
@@ -41,7 +40,6 @@ import dev.mallard.store.index.NoOpIndex;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreException;
-import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.bench.cluster.BatchLog;
 import dev.mallard.testnet.bench.cluster.Batches;
 import dev.mallard.testnet.bench.cluster.BenchScenario;
@@ -250,7 +248,7 @@ public enum MallardContender implements Contender {
                   signer,
                   recovery,
                   mayRead::release,
-                  StreamMemory.unshared()),
+                  Clusters.MEMORY.streams(1)),
               new LogMachines(accumulator));
       PeerRouter router = new PeerRouter(local.rsm(), Set.of(remote.rsm()));
       router.bind(replica.network());
@@ -277,7 +275,7 @@ public enum MallardContender implements Contender {
           folder.resolve("store of " + replica.id().key()),
           new StoreIdentity(
               replica.id().rsm(), replica.id().key(), List.of(stream, stream.reverse())),
-          StoreLimits.defaults());
+          Clusters.MEMORY.store());
     }
 
     private MessageIndex index() {
