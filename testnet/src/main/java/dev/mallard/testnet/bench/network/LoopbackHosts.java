@@ -6,9 +6,10 @@ import java.io.IOException;
 
 /** Runs all replicas on the loopback interface, where the CPU is the bottleneck. */
 final class LoopbackHosts implements Hosts {
-  private final Vertx vertx =
-      Vertx.vertx(
-          new VertxOptions().setEventLoopPoolSize(Runtime.getRuntime().availableProcessors()));
+  /** With fewer event loops, the busiest connections share one, and a core stays idle. */
+  private static final int EVENT_LOOPS = 2 * Runtime.getRuntime().availableProcessors() + 1;
+
+  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS));
 
   @Override
   public String address(int number) {
