@@ -1,7 +1,5 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.evidence.StreamEvidence;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
@@ -14,12 +12,14 @@ import java.util.Map;
 
 /**
  * Counts the transfers of a burst that the chains have included and executed, over all directions.
+ * It reads the contracts' counters, because reading their logs would slow the chains that it
+ * measures.
  */
 final class BurstProgress {
   private final TokenBridgeClient bridge;
 
-  /** For each stream, the index of the last entry that was executed before the burst. */
-  private final Map<StreamId, Long> lastBefore = new LinkedHashMap<>();
+  /** For each route, the index of the last entry that was executed before the burst. */
+  private final Map<Route, Long> lastBefore = new LinkedHashMap<>();
 
   private long sentBefore;
   private long executedBefore;
@@ -30,28 +30,27 @@ final class BurstProgress {
   BurstProgress(TokenBridgeClient bridge, List<Route> routes) throws IOException {
     this.bridge = bridge;
     for (Route route : routes) {
-      StreamId stream = bridge.stream(route);
-      List<StreamEvidence.Execution> executed = bridge.executions(stream);
-      lastBefore.put(stream, executed.isEmpty() ? 0 : executed.getLast().index());
-      sentBefore += bridge.sent(stream).size();
-      executedBefore += executed.size();
+      long executed = bridge.lastExecuted(route);
+      lastBefore.put(route, executed);
+      sentBefore += bridge.lastSent(route);
+      executedBefore += executed;
     }
   }
 
   /** Returns the number of the burst's transfers that the source chains have included in blocks. */
   long sent() throws IOException {
-    return count(bridge::sent) - sentBefore;
+    return count(bridge::lastSent) - sentBefore;
   }
 
   /** Returns the number of the burst's transfers that the destination chains have executed. */
   long executed() throws IOException {
-    return count(bridge::executions) - executedBefore;
+    return count(bridge::lastExecuted) - executedBefore;
   }
 
-  private long count(Parallel.Task<StreamId, List<?>> entries) throws IOException {
+  private long count(Parallel.Task<Route, Long> lastIndex) throws IOException {
     long count = 0;
-    for (StreamId stream : lastBefore.keySet()) {
-      count += entries.apply(stream).size();
+    for (Route route : lastBefore.keySet()) {
+      count += lastIndex.apply(route);
     }
     return count;
   }
@@ -59,9 +58,9 @@ final class BurstProgress {
   /** Returns the statistics of the burst's delivery transactions. */
   DeliveryStats executions() throws IOException {
     List<List<DeliveryTransaction>> deliveries = new ArrayList<>();
-    for (Map.Entry<StreamId, Long> last : lastBefore.entrySet()) {
+    for (Map.Entry<Route, Long> last : lastBefore.entrySet()) {
       deliveries.add(
-          bridge.deliveries(last.getKey()).stream()
+          bridge.deliveries(bridge.stream(last.getKey())).stream()
               .filter(delivery -> delivery.lastIndex() > last.getValue())
               .toList());
     }

@@ -156,10 +156,11 @@ public final class BurstReplay {
       chain.revertToSnapshot();
       senders.add(() -> chain.submitAll(transactions));
     }
-    try (TokenBridgeClient bridge = TokenBridgeClient.open(network.state())) {
+    try (TokenBridgeClient bridge =
+        new TokenBridgeClient(network.state(), /* knowsPast= */ false)) {
       BurstProgress directions = new BurstProgress(bridge, Burst.Shape.BOTH_WAYS.routes());
       Parallel.forEach(senders, Action::run);
-      if (!Await.until(TIMEOUT, () -> directions.executed() >= transfers)) {
+      if (!Await.until(TIMEOUT, Burst.POLL_INTERVAL, () -> directions.executed() >= transfers)) {
         throw new IOException(
             "the chains replayed only "
                 + directions.executed()

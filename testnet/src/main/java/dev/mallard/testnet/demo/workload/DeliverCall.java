@@ -3,12 +3,10 @@ package dev.mallard.testnet.demo.workload;
 import static java.math.BigInteger.ZERO;
 
 import dev.mallard.contracts.Inbox;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.FunctionReturnDecoder;
-import org.web3j.abi.TypeReference;
-import org.web3j.abi.Utils;
 import org.web3j.abi.datatypes.DynamicArray;
 import org.web3j.abi.datatypes.Function;
 import org.web3j.abi.datatypes.generated.Uint64;
@@ -16,20 +14,26 @@ import org.web3j.abi.datatypes.generated.Uint64;
 /** The source chain and the range of entries in a call of {@code Inbox.deliver}. */
 record DeliverCall(long source, long firstIndex, long lastIndex) {
   private static final String SELECTOR = selector();
+  private static final int WORD_BYTES = 32;
 
   /** Decodes a transaction's input, or returns empty if it calls another function. */
   static Optional<DeliverCall> decode(String input) {
     if (!input.startsWith(SELECTOR)) {
       return Optional.empty();
     }
-    List<TypeReference<?>> types =
-        List.of(new TypeReference<Uint64>() {}, new TypeReference<DynamicArray<Inbox.Entry>>() {});
-    var arguments =
-        FunctionReturnDecoder.decode(input.substring(SELECTOR.length()), Utils.convert(types));
-    long source = ((Uint64) arguments.getFirst()).getValue().longValueExact();
-    List<?> entries = (List<?>) arguments.getLast().getValue();
-    long first = entries.isEmpty() ? 0 : ((Inbox.Entry) entries.getFirst()).index.longValueExact();
-    return Optional.of(new DeliverCall(source, first, first + entries.size() - 1));
+    // Reads only five words, because web3j's decoder takes quadratic time in the number of entries.
+    long source = word(input, 0);
+    long array = word(input, WORD_BYTES);
+    long count = word(input, array);
+    long offsets = array + WORD_BYTES;
+    long first = count == 0 ? 0 : word(input, offsets + word(input, offsets));
+    return Optional.of(new DeliverCall(source, first, first + count - 1));
+  }
+
+  /** Returns the ABI word at a byte offset in the call's arguments. */
+  private static long word(String input, long offset) {
+    int start = Math.toIntExact(SELECTOR.length() + 2 * offset);
+    return new BigInteger(input.substring(start, start + 2 * WORD_BYTES), 16).longValueExact();
   }
 
   private static String selector() {

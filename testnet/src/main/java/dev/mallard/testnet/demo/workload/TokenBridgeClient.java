@@ -205,11 +205,19 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
     return logs(stream.destination()).executions(stream.source().value());
   }
 
+  /** Returns the index of the last entry in the route's Outbox, using one inexpensive call. */
+  public long lastSent(Route route) throws IOException {
+    BigInteger destination = BigInteger.valueOf(stream(route).destination().value());
+    return callView(users.get(route.from()).outbox().stream(destination))
+        .component1()
+        .longValueExact();
+  }
+
   /**
    * Returns the index of the last entry that the route's Inbox has accepted, using one inexpensive
    * call.
    */
-  long lastExecuted(Route route) throws IOException {
+  public long lastExecuted(Route route) throws IOException {
     ChainUser destination = users.get(route.to());
     Inbox inbox = destination.chain().load(Inbox::load, destination.side().deployed().inbox());
     return callView(inbox.stream(BigInteger.valueOf(stream(route).source().value())))
