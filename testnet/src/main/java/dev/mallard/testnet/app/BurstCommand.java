@@ -5,6 +5,8 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.demo.Burst;
 import dev.mallard.testnet.demo.message.MessageBurst;
 import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
 import java.io.IOException;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -78,8 +80,13 @@ final class BurstCommand extends DevCommand {
     require(!isGiven("--messages"), "--messages is for a network with Algorand: use --transfers");
     Burst.Result result = Burst.run(network, transfers, kind.shape(), json::printText);
     result.lines().forEach(json::printText);
+    printJvmNotice();
     json.print(result);
     return ExitCode.OK;
+  }
+
+  private void printJvmNotice() throws IOException {
+    JvmOptions.ofNode(JavaCommand.MAIN).notice("the nodes").ifPresent(json::printText);
   }
 
   private int sendMessages(LocalNetwork network) throws IOException {
@@ -90,6 +97,7 @@ final class BurstCommand extends DevCommand {
     MessageBurst.Result result =
         MessageBurst.run(network, messages, kind.isBothWays, json::printText);
     result.directions().forEach(direction -> json.printText(direction.line()));
+    printJvmNotice();
     json.print(result);
     return ExitCode.OK;
   }

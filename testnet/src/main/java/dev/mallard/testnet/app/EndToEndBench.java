@@ -6,6 +6,8 @@ import dev.mallard.testnet.demo.BurstReplay;
 import dev.mallard.testnet.demo.DeliveryLatency;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,10 +25,14 @@ final class EndToEndBench {
   static BenchReport.RealPath measure(PrintWriter out, PrintWriter err) throws IOException {
     out.println(
         "\nEnd to end: two chains, eight nodes, " + TRANSFERS + " transfers each way at once");
+    out.println("  nodes: " + JvmOptions.ofNode(JavaCommand.INSTALLED).describe());
     NetworkShutdownHook hook = new NetworkShutdownHook(err);
     LocalNetwork network =
         NetworkStarter.start(
-            new StartOptions().plan(NetworkFolder.temporary()), step -> {}, hook::guard);
+            new StartOptions().plan(NetworkFolder.temporary()),
+            JavaCommand.INSTALLED,
+            step -> {},
+            hook::guard);
     try {
       // The first burst warms up all processes.
       Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});

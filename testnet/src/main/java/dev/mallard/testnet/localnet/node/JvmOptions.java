@@ -27,11 +27,14 @@ import java.util.stream.Stream;
  * @param differences each added or changed option, and "no OPTION" for each missing one
  */
 public record JvmOptions(List<String> differences) {
-  /** Options that only name files, choose an encoding or silence a warning. */
+  /** Options that only name or verify files, choose an encoding or redirect warnings. */
   private static final Set<String> IGNORED =
       Set.of(
           "--enable-native-access",
           "--sun-misc-unsafe-memory-access",
+          "-XX:+VerifySharedSpaces",
+          "-Xlog:disable",
+          "-Xlog:all=warning:stderr",
           "-Dstdout.encoding",
           "-Dstderr.encoding",
           "-Djava.io.tmpdir",
@@ -110,9 +113,13 @@ public record JvmOptions(List<String> differences) {
     List<String> differences = new ArrayList<>();
     byName(options.stream())
         .forEach((name, option) -> {
-          if (!option.equals(expected.remove(name)) && !IGNORED.contains(name)) {
-            // Reports get published, and a property can hold a password.
-            boolean isPrivate = name.startsWith("-D") && !option.matches(".*=(true|false)");
+          if (!option.equals(expected.remove(name))
+              && !IGNORED.contains(name)
+              && !IGNORED.contains(option)) {
+            // Reports get published, so they omit values that can hold a password or a path.
+            boolean isPrivate =
+                (name.startsWith("-D") && !option.matches(".*=(true|false)"))
+                    || option.contains("/");
             differences.add(isPrivate ? name : option);
           }
         });
