@@ -19,10 +19,13 @@ import org.apache.tuweni.bytes.Bytes;
  * estimate.
  */
 public final class DeliveryAssembly {
+  private static final long LARGE_BUNDLE_BYTES = 1 << 20;
+
   private final DeliveryLimits limits;
   private final long bytesMax;
   private final List<OutboxEntry> entries = new ArrayList<>();
   private long entriesBytes;
+  private long lastBundleBytes;
   private Optional<CertifiedBundle> first = Optional.empty();
   private Optional<CertifiedBundle> last = Optional.empty();
 
@@ -58,10 +61,19 @@ public final class DeliveryAssembly {
       return false;
     }
     entries.addAll(bundleEntries);
+    lastBundleBytes = bytes - entriesBytes;
     entriesBytes = bytes;
     first = first.or(() -> Optional.of(bundle));
     last = Optional.of(bundle);
     return true;
+  }
+
+  /**
+   * Returns whether the last bundle was large and another of its size would not fit, so that the
+   * next one is not worth reading from disk.
+   */
+  public boolean isNearlyFull() {
+    return lastBundleBytes >= LARGE_BUNDLE_BYTES && entriesBytes + lastBundleBytes > bytesMax;
   }
 
   /** Returns the last bundle added, or empty if there is none. */

@@ -110,4 +110,24 @@ class DeliveryAssemblyTest {
   private static Optional<Delivery> delivery(DeliveryAssembly assembly) {
     return assembly.last().map(last -> assembly.delivery(last.proof()));
   }
+
+  @Test
+  void onlyLargeBundlesEndADeliveryEarly() {
+    for (int bytes : new int[] {8_000, 1_200_000}) {
+      DeliveryAssembly assembly =
+          new DeliveryAssembly(new DeliveryLimits(256, 64, 5), bytes * 5L / 2);
+      List<BuiltBundle> bundles =
+          Blocks.builder(BundleLimits.V1)
+              .build(
+                  0,
+                  Hash32.ZERO,
+                  List.of(
+                      Blocks.block(1, List.of(Blocks.entry(1, bytes, 0))),
+                      Blocks.block(2, List.of(Blocks.entry(2, bytes, 0)))));
+      assertTrue(assembly.add(certified(bundles.getFirst())));
+      assertFalse(assembly.isNearlyFull());
+      assertTrue(assembly.add(certified(bundles.getLast())));
+      assertEquals(bytes > 8_000, assembly.isNearlyFull());
+    }
+  }
 }

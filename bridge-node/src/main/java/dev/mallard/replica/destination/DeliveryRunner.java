@@ -244,7 +244,7 @@ final class DeliveryRunner {
     DeliveryAssembly assembly =
         new DeliveryAssembly(
             limits.withEntriesAtMost(submitter.entriesMax()), submitter.entriesBytesMax());
-    for (long sequence = from; sequence <= to; sequence++) {
+    for (long sequence = from; sequence <= to && !assembly.isNearlyFull(); sequence++) {
       Optional<CertifiedBundle> bundle = journal.readInbound(stream, sequence);
       if (bundle.isEmpty() || !assembly.add(bundle.get())) {
         break;

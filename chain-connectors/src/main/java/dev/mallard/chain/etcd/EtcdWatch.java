@@ -1,6 +1,7 @@
 package dev.mallard.chain.etcd;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import dev.mallard.chain.generated.etcd.Event;
 import dev.mallard.chain.generated.etcd.WatchResponse;
@@ -83,8 +84,7 @@ public final class EtcdWatch implements AutoCloseable {
   private void readField() throws IOException {
     int tag = in.readTag();
     switch (WireFormat.getTagFieldNumber(tag)) {
-      case WatchResponse.EVENTS_FIELD_NUMBER ->
-          next = KeyValue.read(Event.parseFrom(readBounded()).getKv());
+      case WatchResponse.EVENTS_FIELD_NUMBER -> next = readEvent();
       case WatchResponse.CANCELED_FIELD_NUMBER ->
           cancellation = in.readBool() ? new EtcdException("etcd cancelled the watch") : null;
       case WatchResponse.COMPACT_REVISION_FIELD_NUMBER -> {
@@ -97,6 +97,12 @@ public final class EtcdWatch implements AutoCloseable {
                   "etcd cancelled the watch: " + new String(readBounded(), StandardCharsets.UTF_8));
       default -> in.skipField(tag);
     }
+  }
+
+  private KeyValue readEvent() throws IOException {
+    CodedInputStream event = UnsafeByteOperations.unsafeWrap(readBounded()).newCodedInput();
+    event.enableAliasing(true);
+    return KeyValue.read(Event.parseFrom(event).getKv());
   }
 
   private byte[] readBounded() throws IOException {

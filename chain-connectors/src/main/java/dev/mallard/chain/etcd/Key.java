@@ -49,8 +49,8 @@ public record Key(String chars) implements Comparable<Key> {
    * upper bound of all keys that start with this key.
    */
   public Key plus(Key suffix) {
-    if (!suffix.equals(END)) {
-      return new Key(chars + suffix.chars);
+    if (!suffix.chars.equals(END.chars)) {
+      return new Key(chars.concat(suffix.chars));
     }
     for (int at = size() - 1; at >= 0; at--) {
       if (chars.charAt(at) < 0xff) {
@@ -75,7 +75,7 @@ public record Key(String chars) implements Comparable<Key> {
 
   /** Returns the smallest key that is greater than this key. */
   public Key next() {
-    return new Key(chars + '\0');
+    return new Key(chars.concat("\0"));
   }
 
   /** Returns this key, truncated to at most {@code bytesMax} bytes. */

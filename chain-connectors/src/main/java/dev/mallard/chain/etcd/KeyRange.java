@@ -35,6 +35,13 @@ public record KeyRange(Key from, Key to) {
     return !from.isBefore(to) || to.equals(Key.EMPTY.next());
   }
 
+  /** Returns whether the range contains only the key {@code from}. */
+  public boolean isSingleKey() {
+    return to.size() == from.size() + 1
+        && to.chars().charAt(from.size()) == 0
+        && to.startsWith(from);
+  }
+
   /** Returns whether the two ranges intersect. */
   public boolean overlaps(KeyRange other) {
     return from.isBefore(other.to) && other.from.isBefore(to);
@@ -64,8 +71,6 @@ public record KeyRange(Key from, Key to) {
 
   /** Returns the {@code range_end} field for range, delete and watch requests. */
   ByteString wireEnd() {
-    return to.equals(from.next())
-        ? ByteString.EMPTY
-        : (to.equals(Key.END) ? UNBOUNDED : to).toWire();
+    return isSingleKey() ? ByteString.EMPTY : (to.equals(Key.END) ? UNBOUNDED : to).toWire();
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.mallard.chain.generated.etcd.Compare;
 import dev.mallard.chain.generated.etcd.DeleteRangeRequest;
@@ -20,6 +21,9 @@ import org.apache.tuweni.bytes.Bytes;
 public final class Transaction {
 
   private static final int NESTED_MAX = 32;
+
+  /** Half of etcd's operation limit, so that two levels of this width fit. */
+  private static final int TWO_LEVELS_WIDTH = 64;
 
   private final List<Compare> conditions = new ArrayList<>();
   private final List<RequestOp> operations = new ArrayList<>();
@@ -64,13 +68,19 @@ public final class Transaction {
 
   /** Adds a write of a key that is attached to the given lease. */
   public Transaction put(Key key, Bytes value, long lease) {
+    return put(key, UnsafeByteOperations.unsafeWrap(value.toArrayUnsafe()), lease);
+  }
+
+  /** Adds a write of a key without a lease, and does not copy the value. */
+  public Transaction put(Key key, ByteString value) {
+    return put(key, value, 0);
+  }
+
+  private Transaction put(Key key, ByteString value, long lease) {
     return add(
         RequestOp.newBuilder()
             .setRequestPut(
-                PutRequest.newBuilder()
-                    .setKey(key.toWire())
-                    .setValue(UnsafeByteOperations.unsafeWrap(value.toArrayUnsafe()))
-                    .setLease(lease)));
+                PutRequest.newBuilder().setKey(key.toWire()).setValue(value).setLease(lease)));
   }
 
   /** Adds a write that attaches an existing key to a lease, and keeps its value. */
@@ -93,7 +103,7 @@ public final class Transaction {
 
   /** Adds a nested transaction, whose conditions apply only to its own writes. */
   public Transaction nest(Transaction inner) {
-    return add(RequestOp.newBuilder().setRequestTxn(inner.toRequest()));
+    return add(RequestOp.newBuilder().setRequestTxn(inner.toRequest(NESTED_MAX)));
   }
 
   private Transaction add(RequestOp.Builder operation) {
@@ -101,17 +111,29 @@ public final class Transaction {
     return this;
   }
 
+  /**
+   * Returns the request. etcd checks all keys for overlaps again at each level of nesting, so two
+   * wide levels are preferred to three narrow ones.
+   */
   TxnRequest toRequest() {
-    if (operations.size() > NESTED_MAX) {
+    boolean isWide =
+        operations.size() > NESTED_MAX * NESTED_MAX
+            && operations.size() <= TWO_LEVELS_WIDTH * TWO_LEVELS_WIDTH
+            && conditions.size() <= TWO_LEVELS_WIDTH
+            && operations.stream().noneMatch(RequestOp::hasRequestTxn);
+    return toRequest(isWide ? TWO_LEVELS_WIDTH : NESTED_MAX);
+  }
+
+  private TxnRequest toRequest(int width) {
+    if (operations.size() > width) {
       Transaction outer = new Transaction();
       outer.conditions.addAll(conditions);
-      for (int from = 0; from < operations.size(); from += NESTED_MAX) {
-        Transaction inner = new Transaction();
-        inner.operations.addAll(
-            operations.subList(from, Math.min(from + NESTED_MAX, operations.size())));
-        outer.nest(inner);
+      for (int from = 0; from < operations.size(); from += width) {
+        List<RequestOp> inner = operations.subList(from, Math.min(from + width, operations.size()));
+        outer.add(
+            RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder().addAllSuccess(inner)));
       }
-      return outer.toRequest();
+      return outer.toRequest(width);
     }
     return TxnRequest.newBuilder().addAllCompare(conditions).addAllSuccess(operations).build();
   }

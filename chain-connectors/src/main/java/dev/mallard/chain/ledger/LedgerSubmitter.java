@@ -18,12 +18,17 @@ import java.util.Optional;
 
 /** Writes deliveries into a ledger. Each delivery is final when {@link #submit} returns. */
 final class LedgerSubmitter implements DeliverySubmitter {
+  /** The limit for entries that may be stored in the block, or returned to their senders in it. */
   private static final long ENTRIES_BYTES_MAX = 1_200_000;
+
+  /** The limit for entries of which the block records only the outcomes: four full payloads. */
+  private static final long EXECUTED_BYTES_MAX = 6 << 20;
 
   private final LedgerDesk client;
   private final Optional<Recipient> recipient;
   private final BridgeAddress key;
   private final Runnable onWaiting;
+  private volatile boolean isSourceLedger;
 
   LedgerSubmitter(
       LedgerDesk client, Optional<Recipient> recipient, BridgeAddress key, Runnable onWaiting) {
@@ -40,7 +45,7 @@ final class LedgerSubmitter implements DeliverySubmitter {
 
   @Override
   public long entriesBytesMax() {
-    return ENTRIES_BYTES_MAX;
+    return recipient.isPresent() && isSourceLedger ? EXECUTED_BYTES_MAX : ENTRIES_BYTES_MAX;
   }
 
   @Override
@@ -53,8 +58,9 @@ final class LedgerSubmitter implements DeliverySubmitter {
     if (rejection.isPresent()) {
       return rejection.get();
     }
-    List<OutboxEntry> stored =
-        entriesToStore(delivery.entries(), candidate.link(delivery.stream().source()));
+    LinkState link = candidate.link(delivery.stream().source());
+    isSourceLedger = !link.hasContracts();
+    List<OutboxEntry> stored = entriesToStore(delivery.entries(), link);
     LedgerBlock.AcceptedDelivery arrival =
         new LedgerBlock.AcceptedDelivery(
             delivery.stream().source(), key, delivery.firstIndex(), execute(delivery), stored);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the client against a real etcd member. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -185,5 +188,18 @@ final class EtcdClientTest {
       small.restart("--quota-backend-bytes=-1");
       assertEquals(Long.MAX_VALUE, client.status().quotaBytes());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1024, 66", "1025, 64", "4096, 64", "4097, 2"})
+  void nestedTransactionsStayWithinTheOperationLimit(int writes, int conditions)
+      throws IOException {
+    Key prefix = Key.of("nested/" + writes + "-" + conditions + "/");
+    Transaction large = new Transaction();
+    IntStream.range(0, conditions).forEach(i -> large.ifUnchanged(prefix.plus("k" + i), 0));
+    IntStream.range(0, writes).forEach(i -> large.put(prefix.plus("k" + i), "v"));
+    assertTrue(etcd.commit(large).isPresent());
+    assertEquals(writes, etcd.range(KeyRange.below(prefix), 1, EtcdClient.NOW).count());
+    assertTrue(etcd.commit(large).isEmpty());
   }
 }

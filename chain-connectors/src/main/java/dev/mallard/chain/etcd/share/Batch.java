@@ -22,12 +22,6 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
 
   static final int BYTES_MAX = LedgerMessage.PAYLOAD_BYTES_MAX - 100;
 
-  /**
-   * The size in bytes at which a batch counts as full, so that the changes of further etcd
-   * transactions go into the next batch.
-   */
-  static final int BYTES_FULL = 1 << 20;
-
   /** Creates a batch of incremental changes, in the order in which clients made them. */
   Batch(List<Change> changes, RecoveryPoint reached) {
     this(changes, /* isSnapshot= */ false, 0, reached);

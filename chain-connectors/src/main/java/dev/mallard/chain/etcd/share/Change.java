@@ -15,6 +15,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param keys the affected keys without the share's prefix, so that a sender cannot address keys
  *     outside the share. The range spans several keys only when a snapshot deletes a gap between
  *     keys
+ * @param value the new value; in a received change, a view of the message's bytes
  * @param revision the sender's revision; changes with the same revision belong to one transaction
  * @param lease the id of the key's lease; 0 for none. Only a mirror replicates leases
  * @param leaseSeconds the TTL with which that lease was granted; 0 for none
@@ -29,7 +30,7 @@ record Change(
     Kind kind,
     int share,
     KeyRange keys,
-    Bytes value,
+    ByteString value,
     long revision,
     long lease,
     long leaseSeconds,
@@ -46,7 +47,7 @@ record Change(
   static final int VALUE_BYTES_MAX = 1_530_000;
 
   /** An upper bound on the encoded size of a change's tags, lengths and numbers. */
-  private static final int FIXED_BYTES = 80;
+  static final int FIXED_BYTES = 80;
 
   private static final List<Kind> KINDS = List.of(Kind.PUT, Kind.DELETE, Kind.REFUSED);
 
@@ -82,7 +83,7 @@ record Change(
         pair.isDeleted() ? Kind.DELETE : Kind.PUT,
         share,
         KeyRange.of(key),
-        pair.value(),
+        Protos.of(pair.value()),
         pair.revision(),
         lease,
         0,
@@ -92,7 +93,7 @@ record Change(
   }
 
   static Change of(Kind kind, int share, KeyRange keys, Bytes value, long revision) {
-    return new Change(kind, share, keys, value, revision, 0, 0, 0, 0, 0);
+    return new Change(kind, share, keys, Protos.of(value), revision, 0, 0, 0, 0, 0);
   }
 
   Change withLeaseSeconds(long seconds) {
@@ -115,7 +116,7 @@ record Change(
   }
 
   boolean isSingleKey() {
-    return keys.to().equals(keys.from().next());
+    return keys.isSingleKey();
   }
 
   /** Returns an upper bound on the encoded size, in bytes. */
@@ -137,7 +138,7 @@ record Change(
         .setCreateRevision(createRevision)
         .setVersion(version)
         .setSeen(seenRevision)
-        .setValue(Protos.of(value));
+        .setValue(value);
   }
 
   private static <T> T elementAt(List<T> all, long index) {
@@ -161,7 +162,7 @@ record Change(
             elementAt(KINDS, in.getKind()),
             (int) in.getShare(),
             new KeyRange(from, to.size() == 0 ? from.next() : to),
-            Protos.bytes(in.getValue()),
+            in.getValue(),
             in.getRevision(),
             in.getLease(),
             in.getLeaseSeconds(),

@@ -56,6 +56,7 @@ final class ChangeCapture implements AutoCloseable {
 
   private long unconfirmed;
   private boolean isHeartbeatDue;
+  private Duration fillDelay = Duration.ZERO;
   private long snapshotMillis;
   private long snapshotBackoffMillis;
 
@@ -69,7 +70,7 @@ final class ChangeCapture implements AutoCloseable {
    * again.
    */
   enum StepResult {
-    /** There may be more to send, so the caller should call again immediately. */
+    /** There may be more to send, so the caller should call again after {@link #fillDelay}. */
     MORE,
     /** All changes have been sent. {@link #awaitChange} waits for the next change. */
     ALL_SENT,
@@ -98,9 +99,10 @@ final class ChangeCapture implements AutoCloseable {
    * or a heartbeat (an empty batch).
    */
   StepResult step() throws IOException {
+    fillDelay = Duration.ZERO;
     try {
       long now = sharing.desk().clock().millis();
-      LinkState link = sender.link();
+      LinkState link = sender.link(feed != null && feed.isBusyCopy());
       closeFeedUnless(sender.resume(link));
       Sharing.State state = sharing.state();
       if (!link.hasContracts()) {
@@ -221,6 +223,11 @@ final class ChangeCapture implements AutoCloseable {
           sender.send(bookmark, state.rules(), new Batch(outgoing, bookmark.toPoint(asOfMillis))));
       isHeartbeatDue = false;
     }
+    long sent = bookmark.revision() - from.revision();
+    long unsent = until - bookmark.revision();
+    if (!isAllSent && unsent < sent) {
+      fillDelay = BATCH_INTERVAL.multipliedBy(sent - unsent).dividedBy(sent);
+    }
     return isAllSent ? StepResult.ALL_SENT : StepResult.MORE;
   }
 
@@ -278,6 +285,16 @@ final class ChangeCapture implements AutoCloseable {
    */
   Duration batchInterval() {
     return BATCH_INTERVAL.multipliedBy(Math.max(1, unconfirmed / MESSAGES_PER_BATCH_INTERVAL));
+  }
+
+  /**
+   * Returns the minimum time between the starts of two calls of {@link #step()}, if the first call
+   * left changes to send. It is zero if they will probably fill a batch. Otherwise it is the
+   * unfilled fraction of the batch interval, so that a busy cluster does not alternate between full
+   * and nearly empty batches.
+   */
+  Duration fillDelay() {
+    return fillDelay;
   }
 
   /**

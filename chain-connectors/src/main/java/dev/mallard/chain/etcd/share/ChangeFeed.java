@@ -94,6 +94,11 @@ final class ChangeFeed implements AutoCloseable {
     return isWatchingOwnKeysOnly ? state.appliedRevision() : state.revision();
   }
 
+  /** Returns whether this cluster is a copy that currently applies many changes. */
+  boolean isBusyCopy() {
+    return isWatchingOwnKeysOnly;
+  }
+
   private void restartWatch(boolean narrow) throws IOException {
     watch.close();
     isWatchingOwnKeysOnly = narrow;
@@ -122,7 +127,7 @@ final class ChangeFeed implements AutoCloseable {
   List<Change> read(long until) throws IOException {
     List<Change> changes = new ArrayList<>();
     int bytes = 0;
-    while (position.revision() < until && bytes < Batch.BYTES_FULL) {
+    while (position.revision() < until) {
       fill();
       boolean fits =
           isRevisionRead

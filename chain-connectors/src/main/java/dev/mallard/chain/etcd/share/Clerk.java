@@ -239,7 +239,7 @@ public final class Clerk implements AutoCloseable {
   private Duration capture(ChangeCapture capture) throws IOException {
     long begin = System.nanoTime();
     return switch (capture.step()) {
-      case MORE -> Duration.ZERO;
+      case MORE -> capture.fillDelay().minusNanos(System.nanoTime() - begin);
       case HELD_UP -> RETRY_DELAY;
       case NOT_AGREED -> ROUND_INTERVAL;
       case ALL_SENT -> {

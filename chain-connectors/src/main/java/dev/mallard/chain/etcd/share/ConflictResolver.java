@@ -291,6 +291,8 @@ final class ConflictResolver {
   }
 
   private static Optional<Bytes> valueOf(Change change) {
-    return change.kind() == Change.Kind.DELETE ? Optional.empty() : Optional.of(change.value());
+    return change.kind() == Change.Kind.DELETE
+        ? Optional.empty()
+        : Optional.of(Protos.bytes(change.value()));
   }
 }

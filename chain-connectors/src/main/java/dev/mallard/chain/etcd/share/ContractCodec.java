@@ -28,7 +28,7 @@ final class ContractCodec {
         word(3 * WORD + key.size()),
         word(change.kind() == Change.Kind.DELETE ? 1 : 0),
         key,
-        tail(change.value()));
+        tail(Protos.bytes(change.value())));
   }
 
   /** Decodes a change, or returns empty if the payload is malformed or too long. */

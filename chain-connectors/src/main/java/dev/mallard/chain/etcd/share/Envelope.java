@@ -65,12 +65,13 @@ final class Envelope {
    * @throws IllegalArgumentException if the message is malformed or has too many fields
    */
   static SharingProto.Envelope read(Bytes payload) {
+    byte[] bytes = payload.toArrayUnsafe();
     try {
-      ENVELOPE_LIMITS.check(CodedInputStream.newInstance(payload.toArrayUnsafe()));
+      ENVELOPE_LIMITS.check(CodedInputStream.newInstance(bytes));
     } catch (IOException e) {
       throw new IllegalArgumentException("malformed protocol buffer", e);
     }
-    return Protos.parse(SharingProto.Envelope.parser(), payload);
+    return Protos.parse(SharingProto.Envelope.parser(), Bytes.wrap(bytes));
   }
 
   static Bytes of(Batch batch) {

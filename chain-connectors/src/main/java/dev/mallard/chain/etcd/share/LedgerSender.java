@@ -59,10 +59,11 @@ final class LedgerSender {
 
   /**
    * Returns the state of the streams to and from the other chain. Right after this node has sent a
-   * payload's digest, returns a recent but possibly stale state, which is faster to obtain.
+   * payload's digest, or if {@code isBusyCopy} is true, returns a recent but possibly stale state,
+   * which is faster to obtain.
    */
-  LinkState link() throws IOException {
-    boolean isRecent = isLastSendDigest;
+  LinkState link(boolean isBusyCopy) throws IOException {
+    boolean isRecent = isLastSendDigest || isBusyCopy;
     isLastSendDigest = false;
     return isRecent ? ledgerClient.recentLink(sharing.other()) : ledgerClient.link(sharing.other());
   }

@@ -48,7 +48,9 @@ record PageDiff(Predicate<Change> isNeeded, long replacedBytes) {
       Change change = Objects.requireNonNull(byKey.floorEntry(pair.key())).getValue();
       if (pair.key().isBefore(rules.keysOf(change).to())) {
         found.add(change);
-        if (change.lease() == 0 && pair.lease() == 0 && pair.value().equals(change.value())) {
+        if (change.lease() == 0
+            && pair.lease() == 0
+            && Protos.of(pair.value()).equals(change.value())) {
           same.add(change);
         } else if (change.kind() == Change.Kind.PUT) {
           replacedBytes += pair.key().size() + pair.value().size();

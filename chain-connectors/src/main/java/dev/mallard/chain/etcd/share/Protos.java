@@ -1,11 +1,13 @@
 package dev.mallard.chain.etcd.share;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.mallard.chain.etcd.Key;
+import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Converts between the generated protobuf messages and this package's types. */
@@ -14,11 +16,15 @@ final class Protos {
 
   /**
    * Parses a message. Empty input gives a message with default values; malformed input throws an
-   * {@link IllegalArgumentException}.
+   * {@link IllegalArgumentException}. The message's byte fields share the input's array.
    */
   static <T> T parse(Parser<T> parser, Bytes bytes) {
     try {
-      return parser.parseFrom(bytes.toArrayUnsafe());
+      CodedInputStream in = of(bytes).newCodedInput();
+      in.enableAliasing(true);
+      T message = parser.parseFrom(in);
+      in.checkLastTagWas(0);
+      return message;
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("malformed protocol buffer", e);
     }
@@ -33,7 +39,7 @@ final class Protos {
   }
 
   static Key key(ByteString bytes) {
-    return Key.of(bytes(bytes));
+    return new Key(bytes.toString(StandardCharsets.ISO_8859_1));
   }
 
   static ByteString of(Bytes bytes) {

@@ -28,6 +28,15 @@ final class Snapshot {
   private static final int PAGE_KEYS_MIN = 4;
   private static final int PAGE_KEYS_MAX = 1_024;
 
+  /** A mirror's page has up to two changes for each key, within {@link Batch#CHANGES_MAX}. */
+  private static final int MIRROR_PAGE_KEYS_MAX = 4_096;
+
+  /**
+   * The intended size of a page. It leaves a margin, because keys that exceed a batch are read
+   * again.
+   */
+  private static final long PAGE_BYTES = 1 << 20;
+
   /**
    * The bytes reserved in each page of a snapshot for two range deletions, which tell the receiver
    * that no keys exist in a range: the range before a key, and the range after the last key.
@@ -100,14 +109,19 @@ final class Snapshot {
   }
 
   private Page readKeys(Rules rules, Bookmark bookmark, KeyRange rest) throws IOException {
-    int keysMax = rules.kind() == Rules.Kind.CONTRACT ? ContractCodec.CHANGES_MAX : PAGE_KEYS_MAX;
+    int keysMax =
+        switch (rules.kind()) {
+          case CONTRACT -> ContractCodec.CHANGES_MAX;
+          case MIRROR -> MIRROR_PAGE_KEYS_MAX;
+          default -> PAGE_KEYS_MAX;
+        };
     EtcdClient.Reading read = pager.read(rest, Math.min(pageKeys, keysMax), bookmark.snapshotAt());
-    long valueBytes = read.found().values().stream().mapToLong(pair -> pair.value().size()).sum();
+    long pageBytes = read.found().values().stream().mapToLong(Snapshot::sizeWithGap).sum();
     pageKeys =
         Math.clamp(
-            (long) Batch.BYTES_FULL * read.found().size() / (valueBytes + 1),
+            PAGE_BYTES * read.found().size() / (pageBytes + 1),
             PAGE_KEYS_MIN,
-            Math.min(4 * pageKeys, PAGE_KEYS_MAX));
+            Math.min(4 * pageKeys, MIRROR_PAGE_KEYS_MAX));
     int shareIndex = rules.shareIndexOf(rest.from());
     int keyBytesMax = rules.shares().get(shareIndex).here().size() + Change.KEY_BYTES_MAX;
     List<Change> changes = new ArrayList<>();
@@ -131,6 +145,11 @@ final class Snapshot {
     }
     changes.addAll(gap(rules, shareIndex, new KeyRange(from, rest.to())));
     return page(changes, bookmark, rest.to());
+  }
+
+  /** Estimates the size of a key's change together with the deletion of the range before it. */
+  private static long sizeWithGap(KeyValue pair) {
+    return 2L * Change.FIXED_BYTES + 3L * pair.key().size() + pair.value().size();
   }
 
   private static List<Change> gap(Rules rules, int shareIndex, KeyRange emptyRange) {

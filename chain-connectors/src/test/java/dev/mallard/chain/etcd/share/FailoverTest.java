@@ -30,7 +30,7 @@ final class FailoverTest extends TwoClusters {
    * changes.
    */
   private Map<String, String> beginResync() throws IOException {
-    putMany("a/k", 3_000);
+    putMany("a/k", 9_000); // three pages
     start("a/", "b/");
     Map<String, String> before = two.keys("b/");
     Transaction writes = new Transaction().delete(KeyRange.of(Key.of("a/k7")));

@@ -1,6 +1,7 @@
 package dev.mallard.chain.etcd.share;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.etcd.EtcdClient;
@@ -30,6 +33,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -377,5 +381,61 @@ final class MirrorTest extends TwoClusters {
       at = read.next();
     }
     return bundles;
+  }
+
+  @Test
+  void aBacklogFillsBatchesAndOnlyItsSmallRestWaits() throws IOException {
+    start("a/", "a/");
+    for (int i = 0; i < 33; i++) {
+      one.put("a/" + i, Integer.toString(i % 10).repeat(100_000));
+    }
+    assertEquals(ChangeCapture.StepResult.MORE, one.capture.step());
+    assertEquals(Duration.ZERO, one.capture.fillDelay());
+    assertEquals(ChangeCapture.StepResult.MORE, one.capture.step());
+    assertTrue(one.capture.fillDelay().isPositive());
+    assertTrue(one.capture.fillDelay().compareTo(one.capture.batchInterval()) < 0);
+    assertEquals(ChangeCapture.StepResult.ALL_SENT, one.capture.step());
+    settle();
+    assertEquals(one.keys("a/"), two.keys("a/"));
+  }
+
+  @Test
+  void fourFullBatchesAreAppliedInOneDeliveryWithoutSplittingATransaction() throws IOException {
+    start("a/", "a/");
+    DeliverySubmitter submitter = two.connector.submitter(one.outgoing);
+    one.put("a/first", "x");
+    one.capture.step();
+    submitter.submit(one.nextDelivery().orElseThrow());
+    for (int i = 0; i < 12; i++) {
+      String value = Integer.toHexString(i).repeat(220_000);
+      one.etcd.commit(
+          new Transaction().put(Key.of("a/x" + i), value).put(Key.of("a/y" + i), value));
+    }
+    List<Delivery> parts = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      one.capture.step();
+      parts.add(one.nextDelivery().orElseThrow());
+    }
+    List<OutboxEntry> entries = parts.stream().flatMap(part -> part.entries().stream()).toList();
+    assertTrue(
+        entries.stream().mapToLong(entry -> entry.payload().size()).sum()
+            < submitter.entriesBytesMax());
+    Delivery first = parts.getFirst();
+    Delivery all =
+        new Delivery(
+            one.outgoing,
+            first.previousSequence(),
+            first.previousAcc(),
+            entries,
+            first.epoch(),
+            parts.getLast().sequence(),
+            first.header(),
+            Bytes.EMPTY,
+            Bytes.EMPTY);
+    assertInstanceOf(Submission.Sent.class, submitter.submit(all));
+    assertEquals(one.keys("a/"), two.keys("a/"));
+    for (int i = 0; i < 12; i++) {
+      assertEquals(two.get("a/x" + i).revision(), two.get("a/y" + i).revision());
+    }
   }
 }
