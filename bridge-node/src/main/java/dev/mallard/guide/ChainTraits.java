@@ -9,7 +9,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * How a chain's family affects what a node shows, and what it advises. The defaults describe EVM
- * chains, and also serve chains without contracts.
+ * chains, and also serve plug-ins.
  */
 public interface ChainTraits {
   /** The traits with all defaults. */
@@ -81,7 +81,20 @@ public interface ChainTraits {
 
   /** Returns the advice for a chain node that does not respond. */
   default String unreachableRemedy() {
-    return "start the chain node or correct its address, chain.rpc-urls or chain.ledger";
+    return "start the chain node or correct its address, " + rpcKey();
+  }
+
+  /** Returns the advice for a node whose deliveries its chain keeps rejecting. */
+  default String cannotDeliverRemedy() {
+    return "add an RPC that accepts transactions to "
+        + rpcKey()
+        + "; meanwhile only other validators can deliver";
+  }
+
+  /** Returns the advice for bundles that this node holds and no node delivers. */
+  default String undeliveredRemedy() {
+    return "fix the reported error; if it is always another replica's turn to deliver, check"
+        + " the accounts that pay for deliveries, and whether the Inbox is paused";
   }
 
   /** Returns the advice for a chain that shows no new block. */

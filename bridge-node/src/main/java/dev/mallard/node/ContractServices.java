@@ -12,6 +12,7 @@ import dev.mallard.family.node.TransferFeed;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.BridgeTraits;
 import dev.mallard.guide.ChainTraits;
+import dev.mallard.guide.LedgerTraits;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
@@ -76,6 +77,9 @@ public final class ContractServices {
   /** Returns the traits of the local and remote chains. */
   BridgeTraits traits(NodeConfig config) {
     Map<RsmId, ChainTraits> chains = new HashMap<>();
+    if (config.chain().familyConfig().isLedger()) {
+      chains.put(config.chain().id(), new LedgerTraits());
+    }
     Families.of(config.chain())
         .ifPresent(own -> chains.put(config.chain().id(), own.nodeFeeds().traits()));
     feeds.forEach((name, family) ->

@@ -119,6 +119,10 @@ public final class ChainStatus {
     this.traits = settings.traits();
   }
 
+  ChainTraits traits() {
+    return traits;
+  }
+
   /** Returns the configuration key that lists the chain's nodes, for remedies. */
   String rpcKey() {
     return traits.rpcKey();

@@ -83,8 +83,7 @@ final class LinkHealth {
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
           stream.held() > stream.delivered()
-              ? "fix the reported error; if it is always another replica's turn to deliver, check"
-                  + " the accounts that pay for deliveries, and whether the Inbox is paused"
+              ? chainStatus.traits().undeliveredRemedy()
               : "the nodes that hold it do not respond: see /v1/peers";
       return waiting(stream.stream(), waited, stream.waitsOn(), pendingRemedy(stream) + remedy);
     }
@@ -92,9 +91,7 @@ final class LinkHealth {
       return Health.failing(
           "stream " + stream.stream(),
           "this node cannot deliver: " + stream.unable(),
-          "add an RPC that accepts transactions to "
-              + chainStatus.rpcKey()
-              + "; meanwhile only other validators can deliver");
+          chainStatus.traits().cannotDeliverRemedy());
     }
     return stream(stream.stream().toString(), stream.halted());
   }

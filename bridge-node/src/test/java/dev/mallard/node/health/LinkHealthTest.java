@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.Funds;
+import dev.mallard.guide.LedgerTraits;
 import dev.mallard.replica.destination.DestinationStatus;
 import dev.mallard.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.status.NodeStatus;
 import java.math.BigInteger;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -221,5 +223,24 @@ class LinkHealthTest {
 
   private static DestinationStatus executed(long messages) {
     return new DestinationStatus(Blocks.STREAM, 0, 0, 0, 0, messages, 0, 0, 0, "", "", "");
+  }
+
+  @Test
+  void remediesForALedgerNameItsOwnKey() {
+    ChainStatus ledger =
+        new ChainStatus(
+            new ChainMonitor.Settings(BridgeAddress.ZERO, 1_000, 30, 60, 72, new LedgerTraits()),
+            () -> true,
+            List::of,
+            RestoreDiagnosis.NONE);
+    LinkHealth link = new LinkHealth(ledger, 60);
+    DestinationStatus full = destination(2, 2, 1, "the copy is full");
+    ledger.onUnavailable("connection refused", 0);
+    for (NodeStatus.Health check :
+        List.of(
+            ledger.health(0), link.destination(full, 0), link.destination(full, 100 * SECOND))) {
+      assertTrue(check.remedy().contains("chain.ledger"), check.remedy());
+      assertFalse(check.remedy().matches("(?i).*(rpc|accounts).*"), check.remedy());
+    }
   }
 }
