@@ -4,6 +4,7 @@ import dev.mallard.certify.Protection;
 import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.etcd.MirrorBench;
 import dev.mallard.testnet.etcd.SnapshotBench;
+import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.state.ChainFamily;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Option;
     })
 final class EtcdBenchCommand extends DevCommand {
   private static final int SECONDS_MAX = 30;
+  private static final int ROUNDS_MAX = 25;
   private static final int KEYS_MAX = 5_000_000;
 
   @Option(
@@ -56,6 +58,20 @@ final class EtcdBenchCommand extends DevCommand {
   private int seconds;
 
   @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "3",
+      description =
+          "Interleaved throughput rounds; the report has their median and range (default: ${DEFAULT-VALUE}).")
+  private int rounds;
+
+  @Option(
+      names = "--load",
+      paramLabel = "KIND",
+      description = "Writes of the throughput part: single or transactions (default: both).")
+  private MirrorBench.@Nullable Load load;
+
+  @Option(
       names = "--keys",
       paramLabel = "N",
       split = ",",
@@ -75,6 +91,8 @@ final class EtcdBenchCommand extends DevCommand {
   @Override
   public Integer call() throws IOException {
     check("--seconds", List.of(seconds), SECONDS_MAX, Part.SNAPSHOT);
+    check("--rounds", List.of(rounds), ROUNDS_MAX, Part.SNAPSHOT);
+    require(part != Part.SNAPSHOT || load == null, "--load does not apply to this --part");
     check("--keys", keys, KEYS_MAX, Part.THROUGHPUT);
     List<Integer> sizes = members == null ? List.of(1, 3) : List.of(members);
     checkWritable("--json", json);
@@ -82,14 +100,20 @@ final class EtcdBenchCommand extends DevCommand {
     Scorecard report = new Scorecard();
     if (part != Part.SNAPSHOT) {
       Duration each = Duration.ofSeconds(seconds);
+      List<MirrorBench.Load> loads =
+          load == null ? List.of(MirrorBench.Load.values()) : List.of(load);
+      report.note("Throughput rounds: " + rounds + ". A figure with a range is their median.");
       for (int size : sizes) {
         run.play(
-            plan(size), (network, view) -> new MirrorBench(network, view, report, each).play());
+            plan(size),
+            JavaCommand.INSTALLED,
+            (network, view) -> new MirrorBench(network, view, report, each, rounds, loads).play());
       }
     }
     if (part != Part.THROUGHPUT) {
       run.play(
           plan(sizes.getFirst()),
+          JavaCommand.INSTALLED,
           (network, view) -> new SnapshotBench(network, view, report, keys).play());
     }
     return run.finish(report);

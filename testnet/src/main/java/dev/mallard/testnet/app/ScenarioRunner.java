@@ -4,6 +4,7 @@ import dev.mallard.testnet.demo.report.ProgressView;
 import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -37,8 +38,13 @@ final class ScenarioRunner {
   }
 
   Report play(NetworkPlan plan, Scenario scenario) throws IOException {
+    return play(plan, JavaCommand.MAIN, scenario);
+  }
+
+  /** Plays a scenario on nodes that start with the given main class. */
+  Report play(NetworkPlan plan, String main, Scenario scenario) throws IOException {
     try {
-      LocalNetwork network = NetworkStarter.start(plan, view, hook::guard);
+      LocalNetwork network = NetworkStarter.start(plan, main, view, hook::guard);
       String down = " with ./mallard testnet down --dir " + plan.folder().root() + "\n";
       String logs = "Logs are in " + plan.folder().logs() + "; remove them" + down;
       Report report;

@@ -9,7 +9,6 @@ import dev.mallard.testnet.demo.report.ProgressView;
 import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.process.Await;
-import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -56,7 +55,7 @@ public final class SnapshotBench extends TwoClusterScenario {
 
   @Override
   void run() throws IOException {
-    report.section("Snapshot, " + primary.sizeLabel());
+    beginBenchmark("Snapshot");
     primary.killNodes();
     copy.killNodes();
     view.onStep("writing the keys");
@@ -119,9 +118,7 @@ public final class SnapshotBench extends TwoClusterScenario {
           return copy.client().get(key(round, keys - 1)).isPresent() && copy.isCopyOf(primary);
         });
     double seconds = (System.nanoTime() - begin) / 1e9;
-    for (EtcdCluster cluster : List.of(primary, copy)) {
-      CommandResult.mallard("ledger", "unshare", cluster.ledger()).orThrow();
-    }
+    unshare();
     return new Snapshot(seconds, primaryMiB.get(), copyMiB.get());
   }
 

@@ -4,6 +4,8 @@ import dev.mallard.testnet.demo.report.ProgressView;
 import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,5 +67,18 @@ public abstract class TwoClusterScenario {
     copy.startInstalledNodes();
     primary.awaitReady();
     copy.awaitReady();
+  }
+
+  /** Begins a benchmark's section of the report, and names the JVM options of its nodes. */
+  void beginBenchmark(String title) throws IOException {
+    report.section(title + ", " + primary.sizeLabel());
+    report.note("Nodes: " + JvmOptions.ofNode(JavaCommand.INSTALLED).describe());
+  }
+
+  /** Ends the sharing of keys on both clusters. */
+  void unshare() throws IOException {
+    for (EtcdCluster cluster : List.of(primary, copy)) {
+      CommandResult.mallard("ledger", "unshare", cluster.ledger()).orThrow();
+    }
   }
 }

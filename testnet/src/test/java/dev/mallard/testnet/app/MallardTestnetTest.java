@@ -113,6 +113,8 @@ final class MallardTestnetTest {
           bench full --replicas 4,5                | has 5 replicas
           bench full --experiments false-acks --protocols one-shot | select no measurement
           bench etcd --members 4                   | --members 4 is not 1, 3 or 5
+          bench etcd --rounds 0                    | --rounds 0 is not between
+          bench etcd --part snapshot --load single | --load does not apply
           bench etcd --keys 10,0                   | --keys 0 is not between
           bench etcd --part snapshot --seconds 2   | --seconds does not apply
           """)

@@ -3,18 +3,22 @@ package dev.mallard.testnet.demo.report;
 import dev.mallard.testnet.demo.evidence.Check;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A report of named figures and checks, which a scenario adds while it runs. */
 public final class Scorecard implements Report {
   private final List<Figure> figures = new ArrayList<>();
   private final List<Check> checks = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
   private String section = "Figures";
 
-  private record Figure(String name, double value, String unit, String section) {}
+  private record Figure(
+      String name, double value, double min, double max, String unit, String section) {}
 
   /** Sets the heading of the figures that follow. */
   public void section(String heading) {
@@ -23,7 +27,17 @@ public final class Scorecard implements Report {
 
   /** Adds a figure to the current section. */
   public void figure(String name, double value, String unit) {
-    figures.add(new Figure(name, value, unit, section));
+    figure(name, value, value, value, unit);
+  }
+
+  /** Adds the median and the range of repeated measurements to the current section. */
+  public void figure(String name, double median, double min, double max, String unit) {
+    figures.add(new Figure(name, median, min, max, unit, section));
+  }
+
+  /** Adds a line about the conditions of all figures, unless the report already has it. */
+  public void note(String line) {
+    notes.add(line);
   }
 
   /**
@@ -73,24 +87,34 @@ public final class Scorecard implements Report {
         heading = figure.section();
         lines.addAll(lines.isEmpty() ? List.of(heading) : List.of("", heading));
       }
-      boolean isRound = figure.value() >= 100 || figure.value() == Math.rint(figure.value());
+      String range =
+          figure.min() < figure.max()
+              ? " (" + number(figure.min()) + " to " + number(figure.max()) + ")"
+              : "";
       lines.add(
           String.format(
               Locale.ROOT,
-              "  %-54s %,8." + (isRound ? 0 : 2) + "f %s",
+              "  %-54s %8s %s",
               figure.name(),
-              figure.value(),
-              figure.unit()));
+              number(figure.value()),
+              (figure.unit() + range).strip()));
     }
+    notes.forEach(note -> lines.addAll(List.of("", note)));
     lines.addAll(List.of("", "Checks"));
     checks.forEach(check -> lines.add(check.line()));
     return lines;
+  }
+
+  private static String number(double value) {
+    boolean isRound = value >= 100 || value == Math.rint(value);
+    return String.format(Locale.ROOT, isRound ? "%,.0f" : "%,.2f", value);
   }
 
   @Override
   public String toJson() {
     return new JsonMapper()
         .writerWithDefaultPrettyPrinter()
-        .writeValueAsString(Map.of("held", isHeld(), "figures", figures, "checks", checks));
+        .writeValueAsString(
+            Map.of("held", isHeld(), "figures", figures, "checks", checks, "notes", notes));
   }
 }
