@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
       BenchCommand.Quick.class,
       BenchCommand.Full.class,
       ScaleCommand.class,
+      SoakCommand.class,
       EtcdBenchCommand.class,
       BenchCommand.Show.class,
       BenchCommand.Compare.class,

@@ -18,7 +18,7 @@ public record Spread(double median, double min, double max) {
   }
 
   /** Returns the median, followed by the range if the measurements differ. */
-  String text() {
+  public String text() {
     return number(median) + (min == max ? "" : " (" + range() + ")");
   }
 

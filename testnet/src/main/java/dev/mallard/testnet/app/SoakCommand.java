@@ -1,0 +1,52 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.testnet.bench.soak.Soak;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Implements {@code mallard bench soak}. */
+@Command(
+    name = "soak",
+    description = {
+      "Send a million messages between two development chains, through eight node processes with the shipped JVM options, with an outage.",
+      "Exits with 1 unless every message arrives exactly once, memory is flat, disk is bounded, and nodes restart as fast as after the first 10,000 messages."
+    })
+final class SoakCommand extends DevCommand {
+  private static final int MESSAGES_MAX = 10_000_000;
+  private static final int RETENTION_MAX = 10_000_000;
+
+  @Option(
+      names = "--messages",
+      paramLabel = "N",
+      defaultValue = "1000000",
+      description =
+          "Messages to send, 20000 to 10000000. A short run shows growth without judging it (default: ${DEFAULT-VALUE}).")
+  private int messages;
+
+  @Option(
+      names = "--retention-bundles",
+      paramLabel = "N",
+      defaultValue = "1000",
+      description =
+          "The nodes' delivery.retention-bundles. A node's default of 10000 takes 640,000 messages to fill (default: ${DEFAULT-VALUE}).")
+  private int retention;
+
+  @Option(names = "--json", paramLabel = "FILE", description = "Write the results as JSON.")
+  private @Nullable Path json;
+
+  @Override
+  public Integer call() throws IOException {
+    requireInRange("--messages", messages, 2 * Soak.FIRST_MESSAGES, MESSAGES_MAX);
+    requireInRange("--retention-bundles", retention, 0, RETENTION_MAX);
+    checkWritable("--json", json);
+    ScenarioRunner runner = new ScenarioRunner(out(), err(), json, /* isKept= */ false);
+    NetworkPlan plan = NetworkPlan.of(NetworkFolder.temporary(), "25,25,25,25/25,25,25,25");
+    return runner.finish(
+        runner.play(plan, (network, view) -> Soak.run(network, messages, retention, view)));
+  }
+}

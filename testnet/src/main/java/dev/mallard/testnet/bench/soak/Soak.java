@@ -1,0 +1,254 @@
+package dev.mallard.testnet.bench.soak;
+
+import dev.mallard.testnet.bench.report.Spread;
+import dev.mallard.testnet.demo.monitor.ProcessUsage;
+import dev.mallard.testnet.demo.report.Scorecard;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.state.NetworkState;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs a long stream of messages, with an outage and restarts, through two chains of four
+ * validators.
+ */
+public final class Soak {
+  /** The number of messages before the first timed restarts. */
+  public static final int FIRST_MESSAGES = 10_000;
+
+  /** The most messages that are sent but not received: several seconds of work. */
+  private static final int IN_FLIGHT_MAX = 16_384;
+
+  private static final int MESSAGES_PER_POLL_MAX = 1_280;
+
+  /**
+   * The number of messages that follow the last restarts, to show that the restarted nodes work.
+   */
+  private static final int LAST_MESSAGES = 100;
+
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration OUTAGE = Duration.ofSeconds(20);
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+  private static final List<String> SIDES = List.of("source", "destination");
+
+  /** The nodes that fail in the outage, which leaves the destination without a quorum. */
+  private static final List<Position> VICTIMS =
+      List.of(new Position(0, 3), new Position(1, 1), new Position(1, 2), new Position(1, 3));
+
+  private final LocalNetwork network;
+  private final SoakTraffic traffic;
+  private final Progress progress;
+  private final List<Position> nodes = new ArrayList<>();
+  private final List<SoakVerdict.Sample> samples = new ArrayList<>();
+  private long received;
+  private long shownNanos = System.nanoTime();
+
+  private record Position(int side, int index) {}
+
+  private Soak(LocalNetwork network, SoakTraffic traffic, Progress progress) {
+    this.network = network;
+    this.traffic = traffic;
+    this.progress = progress;
+    for (int side = 0; side < SIDES.size(); side++) {
+      for (int index = 0; index < network.state().sides().get(side).nodes().size(); index++) {
+        nodes.add(new Position(side, index));
+      }
+    }
+  }
+
+  /**
+   * Runs the soak. If a node exits or the stream stalls, the report has a failed check and the
+   * samples up to then.
+   *
+   * @param retention the nodes' {@code delivery.retention-bundles}
+   */
+  public static Scorecard run(LocalNetwork network, int messages, int retention, Progress progress)
+      throws IOException {
+    Scorecard card = new Scorecard();
+    card.section("Eight node processes, " + JvmOptions.ofNode(JavaCommand.INSTALLED).describe());
+    try (SoakTraffic traffic = new SoakTraffic(network.state())) {
+      Soak soak = new Soak(network, traffic, progress);
+      try {
+        soak.setRetention(retention);
+        soak.play(messages, card);
+      } catch (IOException failed) {
+        if (network.isClosed() || soak.samples.isEmpty()) {
+          throw failed;
+        }
+        card.check("the run completes", false, String.valueOf(failed.getMessage()));
+      }
+      new SoakVerdict(messages, retention).judgeResources(soak.samples, card);
+    }
+    return card;
+  }
+
+  private void setRetention(int bundles) throws IOException {
+    progress.onStep("restarting the nodes with delivery.retention-bundles = " + bundles);
+    for (Position position : nodes) {
+      Files.writeString(
+          Path.of(node(position).config()),
+          "\n[delivery]\nretention-bundles = " + bundles + "\n",
+          StandardOpenOption.APPEND);
+      kill(position);
+    }
+    start(nodes);
+  }
+
+  private void play(int messages, Scorecard card) throws IOException {
+    long began = System.nanoTime();
+    transferAll(FIRST_MESSAGES);
+    List<Spread> early = List.of(timeRestarts(0), timeRestarts(1));
+    int bulk = messages - LAST_MESSAGES;
+    transfer(bulk, messages / 10);
+    outage(bulk);
+    transferAll(bulk);
+    for (int side = 0; side < SIDES.size(); side++) {
+      SoakVerdict.judgeRestart(SIDES.get(side), early.get(side), timeRestarts(side), card);
+    }
+    // Samples of the restarted nodes would understate their memory.
+    traffic.sendUpTo(messages);
+    network.await(
+        "the last messages and their receipts",
+        () -> traffic.received() >= messages && traffic.hasAllReceipts());
+    card.figure("messages of " + SoakTraffic.PAYLOAD_BYTES + " B", messages, "");
+    card.figure("duration, with the outage and the restarts", secondsSince(began), "s");
+    card.check(
+        "every message arrives exactly once, in order and unaltered",
+        traffic.isExact(),
+        traffic.sent() + " sent, " + traffic.received() + " received");
+  }
+
+  private void outage(long total) throws IOException {
+    progress.onStep(
+        "outage: killing one source node and three destination nodes for "
+            + OUTAGE.toSeconds()
+            + " s");
+    VICTIMS.forEach(this::kill);
+    List<Position> survivors =
+        nodes.stream().filter(position -> !VICTIMS.contains(position)).toList();
+    long began = System.nanoTime();
+    while (secondsSince(began) < OUTAGE.toSeconds()) {
+      poll(total, survivors);
+    }
+    start(VICTIMS);
+    progress.onStep("all nodes are ready again");
+  }
+
+  private void transferAll(long total) throws IOException {
+    transfer(total, total);
+    network.await("all receipts", traffic::hasAllReceipts);
+  }
+
+  /** Sends up to {@code total} messages, and returns once {@code awaited} have arrived. */
+  private void transfer(long total, long awaited) throws IOException {
+    long lastArrival = System.nanoTime();
+    while (received < awaited) {
+      if (poll(total, nodes)) {
+        lastArrival = System.nanoTime();
+      } else if (secondsSince(lastArrival) > STALL_TIMEOUT.toSeconds()) {
+        throw new IOException(
+            "nothing arrived for " + STALL_TIMEOUT.toSeconds() + " s after message " + received);
+      }
+    }
+  }
+
+  /**
+   * Sends more messages, samples the running nodes, and returns whether any message has arrived.
+   */
+  private boolean poll(long total, List<Position> running) throws IOException {
+    traffic.sendUpTo(
+        Math.min(
+            total, Math.min(received + IN_FLIGHT_MAX, traffic.sent() + MESSAGES_PER_POLL_MAX)));
+    LockSupport.parkNanos(POLL.toNanos());
+    long before = received;
+    received = traffic.received();
+    for (Position position : running) {
+      samples.add(sample(position));
+    }
+    if (secondsSince(shownNanos) >= PROGRESS_INTERVAL.toSeconds()) {
+      shownNanos = System.nanoTime();
+      progress.onStep(
+          String.format(
+              Locale.ROOT,
+              "%,d received; memory/disk in MiB: %s",
+              received,
+              samples.subList(samples.size() - running.size(), samples.size()).stream()
+                  .map(
+                      sample -> Math.round(sample.memoryMiB()) + "/" + Math.round(sample.diskMiB()))
+                  .collect(Collectors.joining(" "))));
+    }
+    return received > before;
+  }
+
+  private SoakVerdict.Sample sample(Position position) throws IOException {
+    ChildProcess process = network.process(position.side(), position.index());
+    long memory = ProcessUsage.of(process.pid()).rssMiB();
+    if (!process.isAlive()) {
+      throw new IOException(process.name() + " has exited:\n" + process.logTail());
+    }
+    long disk = bytesIn(Path.of(node(position).config()).resolveSibling("data").toFile());
+    return new SoakVerdict.Sample(
+        process.name(), received, (double) memory, (double) disk / (1 << 20));
+  }
+
+  /** Returns the size of a tree. A file that a compaction deletes meanwhile counts as empty. */
+  private static long bytesIn(File file) {
+    File[] children = file.listFiles();
+    return children == null ? file.length() : Stream.of(children).mapToLong(Soak::bytesIn).sum();
+  }
+
+  /**
+   * Kills and restarts all nodes of a side but the first, one at a time. Each restarts once,
+   * because a second restart would have no write-ahead log to replay.
+   */
+  private Spread timeRestarts(int side) throws IOException {
+    progress.onStep(
+        "timing restarts of " + SIDES.get(side) + " nodes after " + received + " messages");
+    List<Double> seconds = new ArrayList<>();
+    for (Position position : nodes) {
+      if (position.side() == side && position.index() > 0) {
+        kill(position);
+        long began = System.nanoTime();
+        start(List.of(position));
+        seconds.add(secondsSince(began));
+      }
+    }
+    return Spread.of(seconds, Double::doubleValue);
+  }
+
+  private void kill(Position position) {
+    network.killNode(position.side(), position.index());
+  }
+
+  private void start(List<Position> stopped) throws IOException {
+    for (Position position : stopped) {
+      network.restartNode(position.side(), position.index(), JavaCommand.INSTALLED);
+    }
+    for (Position position : stopped) {
+      network.await(node(position).name() + " to be ready", network.api(node(position))::isReady);
+    }
+  }
+
+  private NetworkState.Node node(Position position) {
+    return network.state().sides().get(position.side()).nodes().get(position.index());
+  }
+
+  private static double secondsSince(long nanos) {
+    return (System.nanoTime() - nanos) / 1e9;
+  }
+}
