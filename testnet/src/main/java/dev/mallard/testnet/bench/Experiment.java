@@ -65,7 +65,7 @@ record Experiment(
     return List.of(
         bySize(
             "4 replicas per cluster, over loopback",
-            List.of(SMALL, 1_000, 10_000, LARGE),
+            List.of(SMALL, 10_000, LARGE),
             BenchScenario.of(4, SMALL)),
         byReplicas(StrategyFigure.SMALL, SMALL, new Network.Loopback()),
         byReplicas(StrategyFigure.LARGE, LARGE, new Network.Loopback()),
