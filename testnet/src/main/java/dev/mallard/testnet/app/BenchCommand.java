@@ -13,6 +13,7 @@ import dev.mallard.testnet.bench.report.BenchPage;
 import dev.mallard.testnet.bench.report.BenchPlots;
 import dev.mallard.testnet.bench.report.BenchReport;
 import dev.mallard.testnet.bench.report.BenchText;
+import dev.mallard.testnet.localnet.node.JvmOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,7 +141,7 @@ final class BenchCommand {
       name = "quick",
       description =
           "Benchmark two clusters of four replicas with small and large messages, then two real"
-              + " chains end to end. Takes five minutes. Exits with 1 if a measurement fails.")
+              + " chains end to end. Takes about ten minutes. Exits with 1 if a measurement fails.")
   static final class Quick extends Run {
 
     private static final int REPLICAS_MAX = 30;
@@ -204,7 +205,7 @@ final class BenchCommand {
   @Command(
       name = "full",
       description = {
-        "Run all experiments of Picsou's evaluation (OSDI'25, section 6). Takes 90 minutes on two"
+        "Run all experiments of Picsou's evaluation (OSDI'25, section 6). Takes about 100 minutes on two"
             + " idle cores. Exits with 1 if a measurement fails.",
         "Network emulation needs root, ip, tc and Debian's package vde2; without them, those"
             + " experiments are skipped. Kafka is fetched with Maven (45 MB)."
@@ -290,6 +291,8 @@ final class BenchCommand {
 
     @Override
     public Integer call() throws IOException {
+      // The launcher gives this JVM the memory of two clusters of four.
+      JvmOptions.ofThisJvm(8).notice("the microbenchmarks").ifPresent(this::println);
       PartsBench.run(part);
       return ExitCode.OK;
     }

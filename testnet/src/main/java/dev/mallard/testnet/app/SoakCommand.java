@@ -1,8 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.bench.soak.Soak;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.localnet.node.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +44,11 @@ final class SoakCommand extends DevCommand {
     requireInRange("--retention-bundles", retention, 0, RETENTION_MAX);
     checkWritable("--json", json);
     ScenarioRunner runner = new ScenarioRunner(out(), err(), json, /* isKept= */ false);
-    NetworkPlan plan = NetworkPlan.of(NetworkFolder.temporary(), "25,25,25,25/25,25,25,25");
+
     return runner.finish(
-        runner.play(plan, (network, view) -> Soak.run(network, messages, retention, view)));
+        runner.play(
+            Soak.plan(retention),
+            JavaCommand.INSTALLED,
+            (network, view) -> Soak.run(network, messages, retention, view)));
   }
 }

@@ -170,7 +170,7 @@ public final class Bench {
       } catch (
           IOException
               failed) { // A timeout and a new warm-up take minutes, so the cell's later rounds wait
-                        // for a resume.
+        // for a resume.
         tasks.removeIf(later -> later.cell().equals(task.cell()));
         fail(title + ": " + failed.getMessage());
         isSound = false;
@@ -198,7 +198,7 @@ public final class Bench {
    */
   private void warmUp(Meter meter, Cell next, Collection<BenchPlan.Task> tasks)
       throws IOException, InterruptedException {
-    showProgress("warming up: " + next.protocol().contender().title());
+
     int largest =
         tasks.stream()
             .map(BenchPlan.Task::cell)
@@ -208,6 +208,7 @@ public final class Bench {
             .orElseThrow();
     int idleRuns = 0;
     for (int run = 0; run < warmUpsMax && idleRuns < 2; run++) {
+      showProgress("warming up: " + next.protocol().contender().title() + ", run " + (run + 1));
       BenchScenario scenario =
           BenchScenario.of(
               Math.min(WARM_UP_REPLICAS, next.replicas()),

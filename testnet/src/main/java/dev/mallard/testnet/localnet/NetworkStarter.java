@@ -26,6 +26,8 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,6 +229,8 @@ public final class NetworkStarter {
             } else {
               files.write(side, others, node, keys, plan.ledgers().protection());
             }
+            Files.writeString(
+                Path.of(node.config()), plan.nodeSettings(), StandardOpenOption.APPEND);
           });
     }
   }

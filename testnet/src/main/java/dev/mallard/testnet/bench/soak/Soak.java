@@ -8,12 +8,12 @@ import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Soak {
   /** The most messages that are sent but not received: several seconds of work. */
   private static final int IN_FLIGHT_MAX = 16_384;
 
-  private static final int MESSAGES_PER_POLL_MAX = 1_280;
+  private static final int MESSAGES_PER_POLL_MAX = 2_048;
 
   /**
    * The number of messages that follow the last restarts, to show that the restarted nodes work.
@@ -84,7 +84,7 @@ public final class Soak {
     try (SoakTraffic traffic = new SoakTraffic(network.state())) {
       Soak soak = new Soak(network, traffic, progress);
       try {
-        soak.setRetention(retention);
+
         soak.play(messages, card);
       } catch (IOException failed) {
         if (network.isClosed() || soak.samples.isEmpty()) {
@@ -97,16 +97,10 @@ public final class Soak {
     return card;
   }
 
-  private void setRetention(int bundles) throws IOException {
-    progress.onStep("restarting the nodes with delivery.retention-bundles = " + bundles);
-    for (Position position : nodes) {
-      Files.writeString(
-          Path.of(node(position).config()),
-          "\n[delivery]\nretention-bundles = " + bundles + "\n",
-          StandardOpenOption.APPEND);
-      kill(position);
-    }
-    start(nodes);
+  /** Returns the network that {@link #run} needs. */
+  public static NetworkPlan plan(int retention) {
+    return NetworkPlan.of(NetworkFolder.temporary(), "25,25,25,25/25,25,25,25")
+        .withNodeSettings("\n[delivery]\nretention-bundles = " + retention + "\n");
   }
 
   private void play(int messages, Scorecard card) throws IOException {

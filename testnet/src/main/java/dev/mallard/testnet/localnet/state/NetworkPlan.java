@@ -16,6 +16,7 @@ import java.util.List;
  * @param ledgers the options for etcd clusters
  * @param isShortLived whether the network is needed for less than an hour, which lets Algorand
  *     start sooner
+ * @param nodeSettings TOML tables that are appended to the configuration of each initial node
  */
 public record NetworkPlan(
     NetworkFolder folder,
@@ -23,7 +24,8 @@ public record NetworkPlan(
     List<ChainFamily> chains,
     Duration notice,
     LedgerOptions ledgers,
-    boolean isShortLived) {
+    boolean isShortLived,
+    String nodeSettings) {
   /** The maximum number of chains, which is small because they all run on one machine. */
   public static final int CHAINS_MAX = 4;
 
@@ -79,7 +81,8 @@ public record NetworkPlan(
         chains,
         Safeguards.DEFAULT.notice(),
         LedgerOptions.DEFAULT,
-        /* isShortLived= */ false);
+        /* isShortLived= */ false,
+        "");
   }
 
   private static void requireAlgorandPair(List<ChainFamily> chains) {
@@ -92,17 +95,23 @@ public record NetworkPlan(
 
   /** Returns a copy with the given notice period. */
   public NetworkPlan withNotice(Duration other) {
-    return new NetworkPlan(folder, stakes, chains, other, ledgers, isShortLived);
+    return new NetworkPlan(folder, stakes, chains, other, ledgers, isShortLived, nodeSettings);
   }
 
   /** Returns a copy with the given options for etcd clusters. */
   public NetworkPlan with(LedgerOptions other) {
-    return new NetworkPlan(folder, stakes, chains, notice, other, isShortLived);
+    return new NetworkPlan(folder, stakes, chains, notice, other, isShortLived, nodeSettings);
   }
 
   /** Returns a copy for a network that is needed for less than an hour. */
   public NetworkPlan shortLived() {
-    return new NetworkPlan(folder, stakes, chains, notice, ledgers, /* isShortLived= */ true);
+    return new NetworkPlan(
+        folder, stakes, chains, notice, ledgers, /* isShortLived= */ true, nodeSettings);
+  }
+
+  /** Returns a copy whose nodes also get the given TOML tables. */
+  public NetworkPlan withNodeSettings(String toml) {
+    return new NetworkPlan(folder, stakes, chains, notice, ledgers, isShortLived, toml);
   }
 
   /**

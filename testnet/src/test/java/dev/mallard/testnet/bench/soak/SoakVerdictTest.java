@@ -78,7 +78,8 @@ final class SoakVerdictTest {
 
   @Test
   void missingSamplesFail() {
-    assertEquals(2, failed(judge(new SoakVerdict(MILLION, 1_000), 600_000, _ -> 200, _ -> 200)).size());
+    assertEquals(
+        2, failed(judge(new SoakVerdict(MILLION, 1_000), 600_000, _ -> 200, _ -> 200)).size());
   }
 
   @Test
