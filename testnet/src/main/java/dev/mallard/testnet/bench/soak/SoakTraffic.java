@@ -40,7 +40,7 @@ final class SoakTraffic implements AutoCloseable {
           + "6002575f5ffd"; // loop if it succeeded, else revert
 
   /** The recipient's runtime code, which applies {@link #next} to storage slot 0. */
-  private static final String RECIPIENT =
+  static final String RECIPIENT =
       "0x5f54805f52" // state = sload(0); mstore(0, state)
           + "606460a4602037" // calldatacopy(32, 164, 100)
           + "60010167ffffffffffffffff16" // count = uint64(state + 1)
@@ -109,7 +109,7 @@ final class SoakTraffic implements AutoCloseable {
     }
   }
 
-  private static Bytes next(Bytes state, byte[] payload) {
+  static Bytes next(Bytes state, byte[] payload) {
     Bytes hash =
         Bytes.wrap(Hash.sha3(Bytes.concatenate(state, Bytes.wrap(payload)).toArrayUnsafe()));
     return Bytes.concatenate(
