@@ -206,8 +206,11 @@ public final class Bench {
             .mapToInt(cell -> cell.scenario().messageBytes())
             .max()
             .orElseThrow();
+    // About 30 s of load: with a node's high compile thresholds, the compiler can be idle
+    // before the code is optimized.
+    int runsMin = next.protocol().contender().isSlowToSettle() ? 3 : 7;
     int idleRuns = 0;
-    for (int run = 0; run < warmUpsMax && idleRuns < 2; run++) {
+    for (int run = 0; run < warmUpsMax && (run < runsMin || idleRuns < 2); run++) {
       showProgress("warming up: " + next.protocol().contender().title() + ", run " + (run + 1));
       BenchScenario scenario =
           BenchScenario.of(

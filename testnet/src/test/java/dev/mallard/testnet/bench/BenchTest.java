@@ -165,7 +165,7 @@ final class BenchTest {
 
   @Test
   void warmUpLastsUntilTheCompilerIsIdleOrItsLimit() throws Exception {
-    for (int busyRuns : List.of(3, 99)) {
+    for (int busyRuns : List.of(0, 6, 99)) {
       AtomicLong warmUps = new AtomicLong();
       bench(quick(100))
           .run(
@@ -182,7 +182,7 @@ final class BenchTest {
                         "");
                   },
               BenchTest::noChains);
-      assertEquals(Math.min(busyRuns + 2, 10), warmUps.get());
+      assertEquals(Math.clamp(busyRuns + 2L, 7, 10), warmUps.get());
     }
   }
 
