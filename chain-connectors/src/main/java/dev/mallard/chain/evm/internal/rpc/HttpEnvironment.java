@@ -5,6 +5,9 @@ import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -17,6 +20,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The production {@link RpcEnvironment}, with the JDK's HTTP client and real threads. */
 public final class HttpEnvironment implements RpcEnvironment {
@@ -48,6 +52,13 @@ public final class HttpEnvironment implements RpcEnvironment {
           new ThreadPoolExecutor.CallerRunsPolicy());
 
   private final HttpClient http;
+
+  /**
+   * The client for {@linkplain #isDirect direct} URLs. It writes on the caller's thread and reads
+   * on its selector thread, which saves several thread switches for each request.
+   */
+  private final HttpClient direct;
+
   private final List<NewHeadSubscription> subscriptions = new CopyOnWriteArrayList<>();
 
   /**
@@ -58,6 +69,7 @@ public final class HttpEnvironment implements RpcEnvironment {
     this.limits = limits;
     this.clock = clock;
     this.http = HttpEndpoint.client(limits.connectTimeout()).executor(executor).build();
+    this.direct = HttpEndpoint.client(limits.connectTimeout()).executor(Runnable::run).build();
   }
 
   static Transport transport(HttpEndpoint endpoint) {
@@ -76,7 +88,27 @@ public final class HttpEnvironment implements RpcEnvironment {
 
   @Override
   public Transport connect(URI url, Duration timeout, int responseBytesMax) {
-    return transport(new HttpEndpoint(url, http, timeout, responseBytesMax));
+    return transport(
+        new HttpEndpoint(
+            url,
+            isDirect(url, ProxySelector.getDefault()) ? direct : http,
+            timeout,
+            responseBytesMax));
+  }
+
+  /**
+   * Returns whether a URL is plain HTTP to an IP address, without a proxy. Other requests can block
+   * in a DNS lookup or a certificate check, which would outlast their timeout and stall other
+   * endpoints.
+   */
+  static boolean isDirect(URI url, @Nullable ProxySelector proxies) {
+    try {
+      InetAddress _ = InetAddress.ofLiteral(String.valueOf(url.getHost()));
+    } catch (IllegalArgumentException hostName) {
+      return false;
+    }
+    return "http".equalsIgnoreCase(url.getScheme())
+        && (proxies == null || proxies.select(url).equals(List.of(Proxy.NO_PROXY)));
   }
 
   @Override
@@ -114,6 +146,7 @@ public final class HttpEnvironment implements RpcEnvironment {
   public void close() {
     subscriptions.forEach(NewHeadSubscription::close);
     http.shutdownNow();
+    direct.shutdownNow();
     executor.shutdownNow();
   }
 }

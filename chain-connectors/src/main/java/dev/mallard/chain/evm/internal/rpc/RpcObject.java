@@ -74,7 +74,10 @@ public record RpcObject(JsonNode node) {
     String text = text();
     int digits = text.length() - 2;
     boolean hex = text.startsWith("0x") && digits > 0 && digits <= QUANTITY_DIGITS_MAX;
-    if (!hex || !text.chars().skip(2).allMatch(HexFormat::isHexDigit)) {
+    for (int i = 2; hex && i < text.length(); i++) {
+      hex = HexFormat.isHexDigit(text.charAt(i));
+    }
+    if (!hex) {
       throw malformed("a quantity");
     }
     return new BigInteger(text.substring(2), 16);
