@@ -30,8 +30,12 @@ class_path+=$(<"$root/testnet/target/mallard.classpath")
   fi
   printf -- '-cp "%s"\n' "$(quoted "$class_path")"
 } >"$home/mallard.args"
+# Cached adapters are machine code, which JDK 25 would run even on a processor that lacks its instructions.
 if "$JAVA_HOME/bin/java" "@$home/mallard.args" "-XX:AOTCacheOutput=$home/mallard.aot" -Xlog:disable \
+  -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
   dev.mallard.testnet.app.MallardTestnet warm-up && [ -s "$home/mallard.aot" ]; then
   printf -- '-XX:AOTCache="%s"\n' "$(quoted "$home/mallard.aot")" >>"$home/mallard.args"
+  # By default, a corrupt cache crashes the JVM, and a missing one is reported on standard output.
+  printf '%s\n' -XX:+VerifySharedSpaces -Xlog:disable -Xlog:all=warning:stderr >>"$home/mallard.args"
 fi
 mv "$home/mallard.args" "$args"
