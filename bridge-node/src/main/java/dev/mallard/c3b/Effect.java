@@ -24,6 +24,9 @@ public sealed interface Effect {
 
   // --- source side ---
 
+  /** Lets this replica attest the bundles up to {@code sequence} ([FLOW-1]). */
+  record AttestUpTo(long sequence) implements Sender {}
+
   /**
    * Sends a bundle to a destination replica ([SEND-1]).
    *

@@ -72,6 +72,9 @@ public sealed interface Input {
    */
   record SourceRewound() implements Receiver {}
 
+  /** All bundles up to {@code sequence} are durable, and wait to be attested ([FLOW-1]). */
+  record BundlesBuilt(long sequence) implements Sender {}
+
   /** The next bundle in sequence has been certified ([CERT-2]). */
   record BundleCertified(CertifiedBundle bundle) implements Sender {}
 

@@ -8,7 +8,7 @@ import dev.mallard.c3b.base.StepClock;
  * one that is only behind the current value may just have messages in flight.
  */
 public final class SettledValue {
-  private final long delayMillis;
+  private long delayMillis;
   private long settled;
   private long pending;
   private long pendingSince = StepClock.LONG_AGO;
@@ -23,6 +23,11 @@ public final class SettledValue {
     this.delayMillis = delayMillis;
     this.settled = start;
     this.pending = start;
+  }
+
+  /** Changes the delay, starting with the sample that has not settled yet. */
+  public void setDelay(long millis) {
+    delayMillis = millis;
   }
 
   /**

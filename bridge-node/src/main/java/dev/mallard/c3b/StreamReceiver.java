@@ -4,6 +4,7 @@ import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.receive.BroadcastBudget;
+import dev.mallard.c3b.receive.FetchDelay;
 import dev.mallard.c3b.receive.FetchPlan;
 import dev.mallard.c3b.receive.HeldBundles;
 import dev.mallard.c3b.receive.OfferCheck;
@@ -68,6 +69,7 @@ public final class StreamReceiver {
   private final RebroadcastThrottle relays;
   private final StepClock clock;
   private final FetchPlan fetches;
+  private final FetchDelay fetchDelay;
   private final Acknowledger acks;
   private boolean isStarted;
 
@@ -116,6 +118,7 @@ public final class StreamReceiver {
     this.relays =
         new RebroadcastThrottle(parameters.lossTimeoutMillisMin(), 2 * parameters.windowBundles());
     this.clock = new StepClock(parameters.pauseMillisMax());
+    this.fetchDelay = new FetchDelay(parameters);
     this.fetches =
         new FetchPlan(
             self,
@@ -199,6 +202,7 @@ public final class StreamReceiver {
       isStarted = true;
       sendHeld(out);
     }
+    settledQuack.setDelay(fetchDelay.millis(clock.now()));
     settledQuack.observe(progress.quacked(), clock.now());
     sendFetches(out);
     acks.sendDue(out);
@@ -214,6 +218,12 @@ public final class StreamReceiver {
         && !(verdict instanceof OfferVerdict.Invalid)
         && parameters.isLossTimeoutMeasured()) {
       acks.onReceivedFromSource(from, sender, sequence);
+    }
+    if (sequence <= settledQuack.settled()
+        && !(verdict instanceof OfferVerdict.Invalid)
+        && !fetches.isRequestedFrom(from, sequence)
+        && isByFirstPair(from, bundle.header())) {
+      fetchDelay.onLateArrival(clock.now());
     }
     switch (verdict) {
       case OfferVerdict.Wanted wanted -> verify(from, bundle, Stage.VERIFYING, out);
@@ -291,12 +301,13 @@ public final class StreamReceiver {
         held.hold(bundle.header());
         acks.onDurable(bundle, isByFirstPair(journaled.from(), bundle.header()));
         serves.onHeld(1);
+        fetches.onStored(journaled.from(), bundle.sequence(), clock.now());
         if (isFromSource(journaled.from())) {
           broadcast(journaled.from(), bundle, out);
         }
       }
     }
-    fetches.onProgress();
+    fetches.onProgress(2 * fetchDelay.millis(clock.now()));
     acks.resetAckBackoff();
     if (held.cumulative() > before) {
       onHeldAdvanced(out);

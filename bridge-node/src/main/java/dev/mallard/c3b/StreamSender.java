@@ -3,20 +3,22 @@ package dev.mallard.c3b;
 import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.c3b.base.Invariant;
 import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.loss.LossDetector;
 import dev.mallard.c3b.quack.QuackSharing;
 import dev.mallard.c3b.quack.QuackTracker;
-import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.c3b.send.AckPollSchedule;
 import dev.mallard.c3b.send.Announcer;
+import dev.mallard.c3b.send.CongestionWindow;
 import dev.mallard.c3b.send.OutboundBundle;
 import dev.mallard.c3b.send.OutboundWindow;
 import dev.mallard.c3b.send.ResendTurn;
+import dev.mallard.c3b.send.ResendWindow;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
@@ -25,7 +27,6 @@ import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -56,17 +57,14 @@ public final class StreamSender {
   /** The placeholder index for a replica that is not in the newest validator set. */
   private static final int NO_INDEX = FormerSenders.SELF_GONE;
 
-  /**
-   * The interval at which each destination replica earns one more re-signing request ([EPOCH-8]).
-   */
-  private static final long RENEWAL_MILLIS = 250;
-
   private final StreamId stream;
   private final C3bParameters parameters;
   private final ReplicaId replica;
   private final StakeTables sources;
   private final StakeTables destinations;
   private final BiFunction<StakeTable, StakeTable, Schedule> schedules;
+  private final FlowLimits flow;
+  private final CongestionWindow congestion;
   private final StepClock clock;
   private final SettledValue settledQuack;
   private Set<ReplicaId> down = Set.of();
@@ -89,8 +87,8 @@ public final class StreamSender {
   private ResendOrders resendOrders;
   private AckPollSchedule polls;
   private QuackSharing sharing;
-  private ServeBudget serves;
-  private ServeBudget renewals;
+  private ResendWindow resends;
+  private DestinationRequests requests;
 
   /**
    * Creates a sender that uses the standard {@link TransmissionSchedule}.
@@ -114,11 +112,12 @@ public final class StreamSender {
         destinations,
         (source, destination) ->
             new TransmissionSchedule(source, destination, parameters.quantum()),
+        FlowLimits.of(parameters),
         quackedDurable);
   }
 
   /**
-   * Creates a sender with a custom schedule in place of {@link TransmissionSchedule}.
+   * Creates a sender with a custom schedule and custom limits for congestion control.
    *
    * @param schedules builds the schedule from the source's and the destination's validator set
    */
@@ -129,6 +128,7 @@ public final class StreamSender {
       StakeTables sources,
       StakeTables destinations,
       BiFunction<StakeTable, StakeTable, Schedule> schedules,
+      FlowLimits flow,
       long quackedDurable) {
     this.stream = stream;
     this.parameters = parameters;
@@ -136,6 +136,8 @@ public final class StreamSender {
     this.sources = sources;
     this.destinations = destinations;
     this.schedules = schedules;
+    this.flow = flow;
+    this.congestion = new CongestionWindow(flow, parameters.windowBundles());
     this.clock = new StepClock(parameters.pauseMillisMax());
     this.settledQuack = new SettledValue(parameters.announceMillis(), quackedDurable);
     this.top = quackedDurable;
@@ -171,10 +173,9 @@ public final class StreamSender {
             formerSet -> schedules.apply(formerSet, destination));
     polls = new AckPollSchedule(window, parameters);
     sharing = new QuackSharing(parameters.ackIntervalMillis(), self);
-    serves =
-        new ServeBudget(
-            destination.size(), parameters.ackIntervalMillis(), parameters.windowBundles());
-    renewals = new ServeBudget(destination.size(), RENEWAL_MILLIS, 0);
+    requests = new DestinationRequests(parameters, destination, clock);
+    resends = new ResendWindow(window, parameters, flow);
+    congestion.onReceivers(destination.size());
   }
 
   /**
@@ -188,21 +189,29 @@ public final class StreamSender {
     clock.advance(nowMillis);
     switch (input) {
       case Input.Tick tick -> onTick(out);
+      case Input.BundlesBuilt built -> congestion.onBuilt(built.sequence(), clock.active());
       case Input.BundleCertified certified -> onCertified(certified.bundle(), out);
       case Input.AckArrived ack -> onAck(ack, out);
       case Input.QuackShared shared -> onShared(shared, out);
       case Input.RoutesChanged changed -> routes = changed;
       case Input.PeersChanged changed -> onPeers(changed.down(), out);
       case Input.TablesChanged changed -> onValidatorSetsChanged(out);
-      case Input.FetchRequested request -> onFetchRequested(request, out);
-      case Input.RenewalRequested requested -> onRenewalRequested(requested, out);
+      case Input.FetchRequested request -> requests.onFetchRequested(request, quacked(), out);
+      case Input.RenewalRequested requested -> requests.onRenewalRequested(requested, out);
+    }
+    if (congestion.advance(quacked(), top, clock.active())) {
+      out.accept(new Effect.AttestUpTo(congestion.admitted()));
     }
     checkInvariants();
   }
 
   private void onTick(Consumer<Effect.Sender> out) {
-    isStarted = true;
+    if (!isStarted) {
+      isStarted = true;
+      resends.onStart(clock.active());
+    }
     settledQuack.observe(quacked(), clock.now());
+    resends.advance(congestion.admitted(), losses.timeoutMillis(), clock.active());
     // A former validator gets an ack only in response to an announcement, so it keeps sending
     // announcements to all destination replicas ([EPOCH-4]).
     boolean hasNoAcks = self == NO_INDEX;
@@ -334,8 +343,6 @@ public final class StreamSender {
     losses.onAck(receiver, ack.crossing());
     if (hasCollectors() && !routes.legacyReplicas().contains(ack.replica())) {
       losses.onCollectedAck(receiver, ack.crossing(), self);
-    } else {
-      losses.onSweptAck(receiver, before, cumulative);
     }
     onHeld(receiver, before, cumulative, ack.phi(), out);
     if (quacks.onAck(receiver, cumulative, ack.proof())) {
@@ -367,6 +374,9 @@ public final class StreamSender {
         announcer.onProgress(clock.now());
         losses.onHeld(receiver, bundle);
         if (bundle.tryMarkQuacked()) {
+          boolean isDirect = !hasCollectors() || schedule.collectors(k).contains(self);
+          congestion.onDelivered(k, isDirect, clock.active());
+          resends.onDelivered(bundle, clock.active());
           out.accept(new Effect.BundleQuacked(k));
         }
       }
@@ -398,6 +408,7 @@ public final class StreamSender {
   }
 
   private void onQuacked(Consumer<Effect.Sender> out) {
+    resends.onQuacked(quacked(), clock.active());
     window.onQuacked(quacked());
     top = Math.max(top, quacked());
     announcer.onQuacked();
@@ -424,8 +435,10 @@ public final class StreamSender {
     return bundle.turn(() -> {
       long bytes = window.inFlightBytes() + (destination.size() - 1L) * bundle.sizeBytes();
       long timeoutMax = parameters.lossTimeoutMillisMax();
-      long timeout =
-          Math.min(timeoutMax, losses.timeoutMillis() + ResendTurn.transferMillis(bytes));
+      long expected = losses.timeoutMillis() + ResendTurn.transferMillis(bytes);
+      // A resend may wait in the same queues as the first transmission.
+      long queued = bundle.resendableAt() - bundle.certifiedAt();
+      long timeout = Math.min(timeoutMax, Math.max(expected, queued));
       return new ResendTurn(
           resendOrders.resendOrder(bundle.bundle()),
           self,
@@ -462,42 +475,6 @@ public final class StreamSender {
     out.accept(new Effect.SendAnnounce(destination.replica(receiver), top, quacked()));
   }
 
-  // --- requests from destination replicas ---
-
-  /**
-   * Serves quacked bundles to a destination replica, within that replica's rate limit. A quack
-   * proves that a correct replica holds a bundle, not that it always will: it may lose its disk, or
-   * too much stake may be Byzantine. So the source keeps serving the bundle for a while
-   * ([EPOCH-4]).
-   */
-  private void onFetchRequested(Input.FetchRequested request, Consumer<Effect.Sender> out) {
-    OptionalInt receiver = destination.indexOf(request.peer());
-    long last = Math.min(quacked(), request.from() + request.count() - 1L);
-    if (receiver.isPresent()
-        && request.from() >= 1
-        && request.from() <= last
-        && request.count() <= parameters.fetchBatchBundles()
-        && serves.tryAcquireRequest(receiver.getAsInt(), clock.now())) {
-      int count = serves.takeBundles(receiver.getAsInt(), (int) (last - request.from() + 1));
-      if (count > 0) {
-        out.accept(new Effect.ServeBundles(request.peer(), request.from(), count));
-      }
-    }
-  }
-
-  /**
-   * Handles a destination replica's request to re-sign a bundle whose signers' trusting period has
-   * ended ([EPOCH-8]). Within that replica's rate limit, it asks the runtime for a new attestation.
-   * The bundle need not be known here as certified, because this node may have built it without
-   * ever seeing its certificate.
-   */
-  private void onRenewalRequested(Input.RenewalRequested request, Consumer<Effect.Sender> out) {
-    OptionalInt receiver = destination.indexOf(request.peer());
-    if (receiver.isPresent() && renewals.tryAcquireRequest(receiver.getAsInt(), clock.now())) {
-      out.accept(new Effect.AttestAgain(request.peer(), request.epoch(), request.sequence()));
-    }
-  }
-
   // --- views ---
 
   /**
@@ -516,6 +493,21 @@ public final class StreamSender {
   /** Returns the quack frontier: the number up to which all bundles are quacked. */
   public long quacked() {
     return quacks.quacked();
+  }
+
+  /** Returns the size of the congestion window, in bundles ([FLOW-1]). */
+  public int congestionWindow() {
+    return congestion.size();
+  }
+
+  /** Returns the last bundle that the congestion window has admitted. */
+  public long admitted() {
+    return congestion.admitted();
+  }
+
+  /** Returns the last bundle that may count as lost; later ones are presumed queued ([FLOW-3]). */
+  public long resendable() {
+    return resends.last();
   }
 
   /** Returns whether the send window can take more bundles ([SEND-2]). */

@@ -1,5 +1,6 @@
 package dev.mallard.certify;
 
+import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.Certificate;
@@ -8,9 +9,12 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.internal.Backoff;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -45,9 +49,15 @@ public final class Certifier {
   private final NavigableMap<Long, PendingCertificate> pending = new TreeMap<>();
   private final Collectors collectors;
   private final ConflictDetector conflicts;
+
+  /** The attestations of built bundles that the congestion window has not admitted, in order. */
+  private final Queue<Attestation> heldBack = new ArrayDeque<>();
+
+  private long admitted = Long.MAX_VALUE;
   private long quacked;
   private long builtUpTo;
   private long certified;
+  private long certifiedAtLastTick;
   private long resendAtMillis;
   private long resendMillis = RESEND_MILLIS_MIN;
 
@@ -95,6 +105,10 @@ public final class Certifier {
       case CertifyInput.PeerConnected peer ->
           sendPendingAttestations(peer.replica(), bundle -> true, out);
       case CertifyInput.Quacked frontier -> onQuacked(frontier.sequence(), out);
+      case CertifyInput.Admitted window -> {
+        admitted = window.sequence();
+        signAdmitted(out);
+      }
       case CertifyInput.Tick tick -> onTick(nowMillis, out);
     }
   }
@@ -165,6 +179,7 @@ public final class Certifier {
       return;
     }
     if (uncertified() == 0) {
+      certifiedAtLastTick = certified;
       resendMillis = RESEND_MILLIS_MIN;
       resendAtMillis = nowMillis + resendMillis;
     }
@@ -189,10 +204,23 @@ public final class Certifier {
         });
     bundle.certificate().ifPresent(certificate -> reportDisagreement(own, certificate, out));
     if (bundle.matchingCertificate().isEmpty()) {
-      out.accept(new CertifyEffect.Sign(own));
+      heldBack.add(own);
+      signAdmitted(out);
     }
     collect(nowMillis, bundle, out);
     advance(built.certificate().isEmpty(), out);
+  }
+
+  /**
+   * Signs the admitted bundles, and all of past epochs. If those were held back, re-signing could
+   * certify them first, for a validator set that the destination does not trust yet ([EPOCH-8]).
+   */
+  private void signAdmitted(Consumer<CertifyEffect> out) {
+    while (!heldBack.isEmpty()
+        && (heldBack.element().sequence() <= admitted
+            || !heldBack.element().epoch().equals(tables.newest().epoch()))) {
+      out.accept(new CertifyEffect.Sign(heldBack.remove()));
+    }
   }
 
   private void onSigned(long nowMillis, SignedAttestation signed, Consumer<CertifyEffect> out) {
@@ -418,18 +446,28 @@ public final class Certifier {
     if (uncertified() == 0) {
       return;
     }
+    signAdmitted(out);
+    boolean hasBacklog = Math.min(admitted, builtUpTo) - quacked > FlowLimits.BACKLOG_BUNDLES;
+    if (admitted <= certified || (hasBacklog && certified > certifiedAtLastTick)) {
+      // No attestation is outstanding, or the peers are working through a queue ([FLOW-4]).
+      resendAtMillis = nowMillis + resendMillis;
+    }
+    certifiedAtLastTick = certified;
     if (nowMillis >= resendAtMillis) {
       resendAttestations(nowMillis, out);
     }
-    pending
-        .tailMap(certified, false)
-        .forEach((sequence, bundle) -> {
-          if (bundle.route().hasCollectors() && bundle.matchingCertificate().isEmpty()) {
-            List<ReplicaId> more =
-                collectors.widen(bundle.route(), sequence, nowMillis, this::peers);
-            bundle.own().ifPresent(own -> send(more.stream(), own, out));
-          }
-        });
+    int rank = 0;
+    for (Map.Entry<Long, PendingCertificate> entry : pending.tailMap(certified, false).entrySet()) {
+      PendingCertificate bundle = entry.getValue();
+      if (bundle.route().hasCollectors() && bundle.matchingCertificate().isEmpty()) {
+        if (!hasBacklog || !collectors.isQueuedInBacklog(bundle.route(), rank, nowMillis)) {
+          List<ReplicaId> more =
+              collectors.widen(bundle.route(), entry.getKey(), nowMillis, this::peers);
+          bundle.own().ifPresent(own -> send(more.stream(), own, out));
+        }
+        rank++;
+      }
+    }
   }
 
   private void resendAttestations(long nowMillis, Consumer<CertifyEffect> out) {

@@ -41,6 +41,12 @@ public sealed interface CertifyInput {
   /** All bundles up to {@code sequence} are quacked, and no longer need certificates ([GC-1]). */
   record Quacked(long sequence) implements CertifyInput {}
 
+  /**
+   * The congestion window has admitted the bundles up to {@code sequence}, and later ones must not
+   * be signed yet ([FLOW-1]). Until the first such input, there is no limit.
+   */
+  record Admitted(long sequence) implements CertifyInput {}
+
   /** A periodic timer tick, which drives timeouts and resends. */
   record Tick() implements CertifyInput {}
 }

@@ -47,6 +47,9 @@ public final class Collectors {
    */
   private static final long ALL_PEERS_WAIT_MILLIS_MIN = 1_000;
 
+  /** In a backlog, the factor by which the timeout grows once an attestation has been widened. */
+  private static final int BACKLOG_BACKOFF = 4;
+
   private final ReplicaId self;
   private final Routing routing;
 
@@ -60,6 +63,9 @@ public final class Collectors {
   private long timeoutMillis = TIMEOUT_MILLIS_INITIAL;
   private long newestCertificate;
   private long certificateAtMillis = Long.MIN_VALUE;
+
+  /** Attestations that were sent up to this time have been overtaken by a much younger one. */
+  private long overtakenUpToMillis = Long.MIN_VALUE;
 
   Collectors(ReplicaId self, Routing routing, StakeTable table) {
     this.self = self;
@@ -133,6 +139,22 @@ public final class Collectors {
     };
   }
 
+  /**
+   * Returns whether a backlog explains why a bundle has no certificate yet ([FLOW-4]). Busy
+   * collectors finish in any order, so every certificate restarts the wait, unless its bundle is
+   * much younger. Bundles then time out one after the other, and the oldest within the maximum
+   * timeout.
+   *
+   * @param rank the number of earlier bundles that lack a certificate
+   */
+  boolean isQueuedInBacklog(AttestationRoute route, int rank, long nowMillis) {
+    long wait = route.stage == Stage.FIRST ? timeoutMillis : BACKLOG_BACKOFF * timeoutMillis;
+    long silentMillis = nowMillis - Math.max(route.widenedAtMillis, certificateAtMillis);
+    return route.widenedAtMillis > overtakenUpToMillis
+        && silentMillis < (rank + 1) * wait
+        && (rank > 0 || nowMillis - route.widenedAtMillis < TIMEOUT_MILLIS_MAX);
+  }
+
   private List<ReplicaId> extend(
       AttestationRoute route, Stage next, int unsuspected, long nowMillis) {
     int from = route.coveredCount;
@@ -174,6 +196,8 @@ public final class Collectors {
       timeoutMillis =
           Math.clamp(
               Math.max(measured, timeoutMillis * 15 / 16), TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX);
+      overtakenUpToMillis =
+          Math.max(overtakenUpToMillis, route.sentAtMillis - Math.max(measured, timeoutMillis));
     } else if (route.stage != Stage.FIRST) {
       suspects.addAll(first);
     }

@@ -50,6 +50,10 @@ final class StreamMetrics {
         .gauge(
             "mallard_source_bundles_in_flight", "Bundles certified and not quacked.", s.inFlight())
         .gauge(
+            "mallard_source_congestion_window_bundles",
+            "Unquacked bundles that this node may attest.",
+            s.congestionWindow())
+        .gauge(
             "mallard_source_intake_open",
             "0 while the window is full and reading pauses.",
             s.intakeOpen() ? 1 : 0)

@@ -183,7 +183,8 @@ public final class FakeNodeView implements NodeView {
         1_000,
         chain(),
         List.of(
-            new SourceStatus(OUT, 90, 31, 12, 11, 9, 2, true, 3, 1, "acks of 2/0", outgoingHalt)),
+            new SourceStatus(
+                OUT, 90, 31, 12, 11, 9, 2, 64, true, 3, 1, "acks of 2/0", outgoingHalt)),
         List.of(new DestinationStatus(IN, 8, 7, 6, 5, 20, 4, 2, 0, "", "", incomingHalt)),
         health);
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.fixture.Tables;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * does not inflate later timeouts.
  */
 @Tag("LOSS-1")
+@Tag("FLOW-3")
 final class BacklogTest {
   private static final int BACKLOG = 1_000;
   private static final int REPLICAS = 4;
@@ -70,10 +72,35 @@ final class BacklogTest {
   }
 
   @Test
-  void aTrickleDoesNotHideLosses() {
+  void aTrickleHidesLossesOnlyUntilTheMaximumTimeout() {
     harness.certify(1, BACKLOG);
-    drain(0, 24, 1, BACKLOG);
+    drain(0, 116, 1, BACKLOG);
+    assertEquals(List.of(), losses());
+    drain(116, 124, 1, BACKLOG);
     assertFalse(losses().isEmpty());
+  }
+
+  @Test
+  void silenceIsProbedWithOneResendBeforeTheRestFollow() {
+    harness.certify(1, 64);
+    stall(0, 64, 4_000);
+    assertEquals(List.of(new Effect.RoundOpened(1, 1)), losses());
+    stall(0, 64, 9_000);
+    assertEquals(64, losses().stream().map(Effect.RoundOpened::sequence).distinct().count());
+  }
+
+  @Test
+  void bundlesThatAYoungerOneOvertakesAreResentTogether() {
+    harness.certify(1, 40);
+    harness.advance(600);
+    harness.certify(41, 41);
+    for (int step = 0; step < 4; step++) {
+      harness.advance(250);
+      for (int replica = 0; replica < REPLICAS; replica++) {
+        harness.ack(replica, 0, PhiList.of(new long[] {1L << 40}, 41));
+      }
+    }
+    assertEquals(40, losses().size());
   }
 
   @Test

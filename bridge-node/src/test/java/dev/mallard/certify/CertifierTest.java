@@ -419,6 +419,20 @@ class CertifierTest {
     assertEquals(repeated, certifiedEffects(effects).getFirst().bundle().proof().attestation());
   }
 
+  @Test
+  @Tag("FLOW-2")
+  void noAttestationIsHeldBackBeyondItsEpoch() {
+    EpochTables tables = new EpochTables(validators.table());
+    Certifier full = new Certifier(tables, peer(0), WINDOW, 0, Routing.ALL_TO_ALL);
+    List<CertifyEffect> effects = new ArrayList<>();
+    full.step(0, new CertifyInput.Admitted(0), effects::add);
+    full.step(0, durable(1), effects::add);
+    assertEquals(List.of(), effects);
+    tables.add(new EpochStart(validators.inEpoch(Epoch.FIRST.next()), 2));
+    full.step(100, new CertifyInput.Tick(), effects::add);
+    assertEquals(List.of(new CertifyEffect.Sign(statement(1))), effects);
+  }
+
   // --- helpers ---
 
   private ReplicaId peer(int index) {

@@ -159,6 +159,37 @@ class CollectorsTest {
     assertEquals(Certifier.KEPT_MAX, eleven.certifier(0).trackedBundles());
   }
 
+  @Test
+  @Tag("FLOW-4")
+  void aSlowBacklogWidensOnlyItsOldestAttestations() {
+    int bundles = 32;
+    cluster.delayMillis = 1_000;
+    IntStream.rangeClosed(1, bundles).forEach(k -> cluster.all().forEach(i -> cluster.build(i, k)));
+    cluster.awaitCertified(bundles);
+    int sent = cluster.events(CertifyEffect.SendAttestation.class).size();
+    assertTrue(sent <= 1.5 * Collectors.FIRST_STAGE_SIZE * SIZE * bundles, sent + " attestations");
+  }
+
+  @Test
+  @Tag("FLOW-4")
+  void aBacklogIsCertifiedWithAThirdSilent() {
+    cluster.silent.set(0, (SIZE - 1) / 3);
+    IntStream.rangeClosed(1, 64).forEach(k -> cluster.all().forEach(i -> cluster.build(i, k)));
+    long millis = cluster.awaitCertified(64);
+    assertTrue(millis <= 5_000, millis + " ms");
+  }
+
+  @Test
+  @Tag("FLOW-1")
+  void aBundleIsCertifiedOnceTheWindowsOfAQuorumAdmitIt() {
+    cluster.all().forEach(i -> cluster.step(i, new CertifyInput.Admitted(0)));
+    cluster.all().forEach(i -> cluster.build(i, 1));
+    cluster.advance(2_000);
+    assertEquals(List.of(), cluster.events);
+    cluster.all().skip((SIZE - 1) / 3).forEach(i -> cluster.step(i, new CertifyInput.Admitted(1)));
+    assertEquals(2 * cluster.delayMillis, cluster.awaitCertified(1));
+  }
+
   private int nonCollector(int sequence) {
     List<Integer> collectors = cluster.collectors(sequence);
     return cluster.correct().filter(i -> !collectors.contains(i)).findFirst().orElseThrow();

@@ -3,6 +3,7 @@ package dev.mallard.c3b.loss;
 import dev.mallard.c3b.ack.LastCrossing;
 import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
@@ -16,7 +17,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
  * Detects lost bundles from the acks of the destination's replicas ([LOSS-1]).
@@ -35,16 +35,12 @@ import java.util.stream.LongStream;
  * alone cannot cause a resend.
  */
 public final class LossDetector {
-  /**
-   * Bundles in flight count as a backlog once they fill more than {@code 1 / BACKLOG_DIVISOR} of
-   * the send window, by number or by bytes.
-   */
-  private static final int BACKLOG_DIVISOR = 4;
 
   private final StakeTable source;
   private final Schedule schedule;
   private final OutboundWindow window;
   private final StepClock clock;
+  private final int initialMillis;
   private final int delayMillisMin;
   private final int delayMillisMax;
   private final long confirmMillis;
@@ -65,16 +61,12 @@ public final class LossDetector {
   private long first = 1;
   private long last;
 
-  /** The number of bytes in flight above which delays are mostly caused by queueing. */
-  private final long backlogBytes;
-
-  private final int backlogBundles;
   private boolean hasHadBacklog;
 
   /** The state derived from the acks of one destination replica. */
   private static final class ReceiverState {
     private final LossTimer delays;
-    private final InOrderFlow flow = new InOrderFlow();
+
     private LastCrossing crossing = LastCrossing.NONE;
 
     /**
@@ -130,7 +122,7 @@ public final class LossDetector {
       StepClock clock,
       StakeTable source,
       StakeTable destination) {
-    int initialMillis = parameters.lossTimeoutMillisInitial();
+    this.initialMillis = parameters.lossTimeoutMillisInitial();
     this.source = source;
     this.destination = destination;
     this.schedule = schedule;
@@ -138,8 +130,6 @@ public final class LossDetector {
     this.clock = clock;
     this.delayMillisMin = parameters.lossTimeoutMillisMin();
     this.delayMillisMax = parameters.lossTimeoutMillisMax();
-    this.backlogBytes = parameters.windowBytes() / BACKLOG_DIVISOR;
-    this.backlogBundles = parameters.windowBundles() / BACKLOG_DIVISOR;
     this.confirmMillis = parameters.lossConfirmMillis();
     this.slowPairs = new SlowPairs(initialMillis, delayMillisMin, delayMillisMax);
     this.certifiedAt = new long[2 * parameters.windowBundles()];
@@ -167,8 +157,8 @@ public final class LossDetector {
     excludedFromSampling.clear(slot(sequence));
     if (window.inFlight() == 1 && hasHadBacklog) {
       resetAfterBacklog();
-    } else if (window.inFlight() > InOrderFlow.BUNDLES_MIN) {
-      hasHadBacklog |= window.inFlight() > backlogBundles || window.inFlightBytes() > backlogBytes;
+    } else if (window.inFlight() > FlowLimits.BACKLOG_BUNDLES) {
+      hasHadBacklog = true;
     }
   }
 
@@ -213,22 +203,6 @@ public final class LossDetector {
       }
     }
     state.crossing = crossing;
-  }
-
-  /**
-   * Counts the bundles that an ack newly covers, to detect a receiver that is steadily working
-   * through a queue of bundles. Counts none if any of them may have been resent. Called after
-   * {@link #onAck}, and only for a receiver that does not use collectors, because only its acks
-   * arrive often enough.
-   *
-   * @param before the cumulative ack number of the replica's earlier acks
-   */
-  public void onSweptAck(int receiver, long before, long cumulative) {
-    if (cumulative > before
-        && LongStream.rangeClosed(before + 1, cumulative).allMatch(this::isValidSample)) {
-      ReceiverState state = receivers[receiver];
-      state.flow.onBundles(cumulative - before, clock.active(), state.delays.timeoutMillis());
-    }
   }
 
   /**
@@ -285,14 +259,14 @@ public final class LossDetector {
   /**
    * Records that an ack shows, for the first time, that the receiver holds a bundle. Also measures
    * the receiver's delay from certification to ack, for at most one bundle per ack: the oldest that
-   * is not excluded from sampling. Measures nothing for an ack that was passed to {@link
-   * #onCollectedAck}. The measurement is discarded if the bundle's sender-receiver pair is known to
-   * be slow enough to explain it.
+   * is neither overtaken nor excluded from sampling. Measures nothing for an ack that was passed to
+   * {@link #onCollectedAck}. The measurement is discarded if the bundle's sender-receiver pair is
+   * known to be slow enough to explain it.
    */
   public void onHeld(int receiver, OutboundBundle bundle) {
     ReceiverState state = receivers[receiver];
     state.newestAckedCertifiedAt = Math.max(state.newestAckedCertifiedAt, bundle.certifiedAt());
-    if (!state.isMeasured && isValidSample(bundle.sequence())) {
+    if (!state.isMeasured && !bundle.isOvertaken() && isValidSample(bundle.sequence())) {
       state.isMeasured = true;
       sample(state, bundle.pair(), delayMillis(bundle.sequence()));
     }
@@ -339,13 +313,18 @@ public final class LossDetector {
   /**
    * Returns whether the bundle was already overdue when the receiver's previous ack was checked.
    * Three waits must have ended by then: the receiver's timeout since the bundle's latest
-   * transmission, its timeout since it was last seen working through a backlog, and the timeout of
-   * a slow sender-receiver pair. The last runs from the bundle's certification even for a resend;
+   * transmission, the time for which it was presumed to be queued ([FLOW-3]), and the timeout of a
+   * slow sender-receiver pair. The last runs from the bundle's certification even for a resend;
    * otherwise Byzantine replicas that pretend to be slow could add that wait to every resend.
    */
   private boolean isOverdue(OutboundBundle bundle, ReceiverState state) {
-    return state.checkedAt >= bundle.openedAt() + state.waitLimitMillis(bundle)
-        && state.checkedAt >= state.flow.lastSteadyProgressAt() + state.delays.timeoutMillis()
+    // Measured delays include a backlog's queues, in which an overtaken bundle no longer waits.
+    long waitMillis =
+        Math.min(
+            state.waitLimitMillis(bundle),
+            bundle.isOvertaken() ? 2L * initialMillis : delayMillisMax);
+    return state.checkedAt >= bundle.openedAt() + waitMillis
+        && state.checkedAt >= bundle.resendableAt()
         && state.checkedAt >= bundle.certifiedAt() + slowPairs.timeoutMillis(bundle.pair());
   }
 

@@ -23,7 +23,11 @@ public final class FetchPlan {
   public static final int REQUESTS_MAX = 4;
 
   /** A request to one peer for the bundles {@code from} to {@code from + count - 1}. */
-  public record Request(ReplicaId peer, long from, int count, long expiresAt) {}
+  public record Request(ReplicaId peer, long from, int count, long sentAt, long expiresAt) {
+    private boolean covers(long sequence) {
+      return sequence >= from && sequence < from + count;
+    }
+  }
 
   private final ReplicaId self;
   private final int batchBundles;
@@ -102,9 +106,36 @@ public final class FetchPlan {
         .anyMatch(group -> group.peers.contains(replica));
   }
 
-  /** Resets the request timeout to its minimum, because bundles are arriving. */
-  public void onProgress() {
-    timeoutMillis = timeoutMillisMin;
+  /**
+   * Ends the back-off of the request timeout, because bundles are arriving.
+   *
+   * @param expectedMillis the time that a peer's bundle may currently spend in queues
+   */
+  public void onProgress(long expectedMillis) {
+    timeoutMillis = Math.clamp(expectedMillis, timeoutMillisMin, timeoutMillisMax);
+  }
+
+  /**
+   * Restarts the timeout of the request that a stored bundle answers, because the rest of the
+   * response is probably queued behind it. No request outlives the maximum timeout ([FLOW-4]).
+   */
+  public void onStored(ReplicaId peer, long sequence, long now) {
+    requests.replaceAll(request ->
+        request.peer().equals(peer) && request.covers(sequence)
+            ? restarted(request, now)
+            : request);
+  }
+
+  private Request restarted(Request request, long now) {
+    long expiresAt = Math.min(now + timeoutMillis, request.sentAt() + timeoutMillisMax);
+    return new Request(
+        request.peer(), request.from(), request.count(), request.sentAt(), expiresAt);
+  }
+
+  /** Returns whether a request in flight asks the peer for the bundle. */
+  public boolean isRequestedFrom(ReplicaId peer, long sequence) {
+    return requests.stream()
+        .anyMatch(request -> request.peer().equals(peer) && request.covers(sequence));
   }
 
   /** Returns the number of requests in flight. */
@@ -140,7 +171,7 @@ public final class FetchPlan {
     if (peer == null) {
       return null;
     }
-    Request request = new Request(peer, start, count, now + timeoutMillis);
+    Request request = new Request(peer, start, count, now, now + timeoutMillis);
     requests.add(request);
     return request;
   }
@@ -150,7 +181,7 @@ public final class FetchPlan {
   }
 
   private boolean isRequested(long sequence) {
-    return requests.stream().anyMatch(r -> sequence >= r.from() && sequence < r.from() + r.count());
+    return requests.stream().anyMatch(request -> request.covers(sequence));
   }
 
   /**

@@ -50,10 +50,13 @@ public final class AckPollSchedule {
     long oldest = window.quacked() + 1;
     for (long k = oldest; k <= window.last(); k++) {
       OutboundBundle bundle = window.get(k);
-      if (bundle == null || now - bundle.certifiedAt() < timeoutMillis) {
+      if (bundle == null
+          || bundle.isPresumedQueued()
+          || now - bundle.certifiedAt() < timeoutMillis) {
         break;
       }
-      boolean isLate = now - bundle.certifiedAt() >= TIMEOUTS_UNTIL_ALL_POLL * timeoutMillis;
+      long waitMillis = Math.max(timeoutMillis, bundle.resendableAt() - bundle.certifiedAt());
+      boolean isLate = now - bundle.certifiedAt() >= TIMEOUTS_UNTIL_ALL_POLL * waitMillis;
       boolean isOpen = k == oldest || !bundle.isQuacked();
       if ((k == oldest && isLate) || (isOpen && turns.apply(bundle).isDue(now))) {
         wanted = k;

@@ -19,12 +19,14 @@ public final class OutboundBundle {
   private final long certifiedAt;
   private SendPair pair;
   private long openedAt;
+  private long resendableAt = Long.MAX_VALUE;
   private int round;
   private boolean isQuacked;
   private @Nullable StakeTally complaints;
   private @Nullable List<SendPair> pairs;
   private @Nullable ResendTurn turn;
   private boolean wasLost;
+  private boolean isOvertaken;
   private int polledInRound = -1;
 
   /**
@@ -73,6 +75,31 @@ public final class OutboundBundle {
    */
   public long openedAt() {
     return openedAt;
+  }
+
+  /** Returns whether the bundle is beyond the {@link ResendWindow}, and so cannot count as lost. */
+  public boolean isPresumedQueued() {
+    return resendableAt == Long.MAX_VALUE;
+  }
+
+  /** Records that the bundle has entered the {@link ResendWindow}. */
+  public void allowResends(long now) {
+    resendableAt = now;
+  }
+
+  /** Returns when the bundle entered the {@link ResendWindow}, or {@code Long.MAX_VALUE}. */
+  public long resendableAt() {
+    return resendableAt;
+  }
+
+  /** Records that, in a backlog, a much younger bundle has arrived before the latest attempt. */
+  public void onOvertaken() {
+    isOvertaken = true;
+  }
+
+  /** Returns whether {@link #onOvertaken} was called in the current round. */
+  public boolean isOvertaken() {
+    return isOvertaken;
   }
 
   /** Returns the current resend round, or 0 for the first transmission. */
@@ -151,6 +178,7 @@ public final class OutboundBundle {
    */
   public void openRound(SendPair next, long now) {
     round++;
+    isOvertaken = false;
     openedAt = now;
     complaints = null;
     pair = next;

@@ -55,7 +55,7 @@ final class LinkHealth {
         reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
     if (stream.halted().isEmpty() && acknowledged.isTooLong(unackedMillis)) {
       String remedy =
-          stream.certified() < stream.built()
+          stream.waitsForAttestations()
               ? "start the listed nodes of this chain"
               : "the other chain's nodes do not acknowledge: see /v1/peers, and ask their"
                   + " operators";

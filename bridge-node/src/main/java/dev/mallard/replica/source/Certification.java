@@ -178,6 +178,10 @@ public final class Certification {
     step(new CertifyInput.PeerConnected(replica));
   }
 
+  void onAdmitted(long sequence) {
+    step(new CertifyInput.Admitted(sequence));
+  }
+
   void onQuacked(long sequence) {
     quacked = sequence;
     step(new CertifyInput.Quacked(sequence));

@@ -1,5 +1,6 @@
 package dev.mallard.replica.source;
 
+import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.stake.StreamId;
 
 /**
@@ -12,6 +13,8 @@ import dev.mallard.stake.StreamId;
  *     bundles, but may not have executed them ([G-7])
  * @param inFlight the number of certified bundles after {@code quacked} that are being sent; those
  *     that wait for room in the send window do not count
+ * @param congestionWindow the number of bundles after {@code quacked} that this node may attest
+ *     ([FLOW-1])
  * @param intakeOpen false while certified, unquacked bundles fill the send window, by number or by
  *     size ([SEND-2]). Reading of the Outbox may also pause for other reasons
  * @param crossings the number of first transmissions that this node has sent to the destination
@@ -27,6 +30,7 @@ public record SourceStatus(
     long certified,
     long quacked,
     int inFlight,
+    int congestionWindow,
     boolean intakeOpen,
     long crossings,
     long resends,
@@ -37,4 +41,16 @@ public record SourceStatus(
    * The prefix of {@code halted} during a suspected reorg, the only halt that can end by itself.
    */
   public static final String REORG = "finalized block ";
+
+  /**
+   * Returns whether the stream waits for attestations rather than for acks. In a backlog it does
+   * not, because the congestion window holds attestations back until acks arrive ([FLOW-1]).
+   */
+  public boolean waitsForAttestations() {
+    return waitsForAttestations(built, certified, quacked);
+  }
+
+  static boolean waitsForAttestations(long built, long certified, long quacked) {
+    return built > certified && certified - quacked <= FlowLimits.BACKLOG_BUNDLES;
+  }
 }

@@ -144,6 +144,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     loop.post(() -> {
       for (RecoveredSource.Outbound bundle : recovered.outbound()) {
         trackUnquacked(bundle.header(), bundle.body());
+        step(new Input.BundlesBuilt(bundle.header().sequence()));
         certification.onRecovered(bundle);
       }
     });
@@ -346,7 +347,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     disk.commit(
         commit.writes(),
         () -> {
-          certification.onBuilt(commit.bundles());
+          onDurable(commit.bundles());
           bodies.forEach(Hold::release);
         });
   }
@@ -380,6 +381,13 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private void trackUnquacked(BundleHeader header, EncodedEntries body) {
     Unquacked before = unquacked.put(header.sequence(), new Unquacked(header, body));
     window.add(body.sizeBytes() - (before == null ? 0 : before.bytes()));
+  }
+
+  private void onDurable(List<BuiltBundle> bundles) {
+    if (!bundles.isEmpty()) {
+      step(new Input.BundlesBuilt(bundles.getLast().header().sequence()));
+      certification.onBuilt(bundles);
+    }
   }
 
   private void onCertified(CertifiedBundle bundle, boolean isNew) {
@@ -422,6 +430,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
 
   private void execute(Effect.Sender effect) {
     switch (effect) {
+      case Effect.AttestUpTo admitted -> certification.onAdmitted(admitted.sequence());
       case Effect.SendBundle send -> sendBundle(send);
       case Effect.SendAnnounce announce ->
           peers.send(
@@ -500,6 +509,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
         core.top(),
         core.quacked(),
         core.inFlight(),
+        core.congestionWindow(),
         core.isWindowOpen(),
         crossings,
         resends,
@@ -512,7 +522,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
    * uncertified bundle, or else the missing acks of the oldest bundle.
    */
   private String waitsOn() {
-    if (intake.lastSequence() > core.top()) {
+    if (SourceStatus.waitsForAttestations(intake.lastSequence(), core.top(), core.quacked())) {
       return "bundle "
           + (core.top() + 1)
           + " is waiting for attestations from "

@@ -52,6 +52,7 @@ final class LossDetectorTest {
         new OutboundBundle(
             stream.get(sequence), new Quorum(DESTINATION), new SendPair(1, 1), clock.active());
     window.add(bundle);
+    bundle.allowResends(clock.active());
     return bundle;
   }
 

@@ -28,7 +28,19 @@ class LinkHealthTest {
 
   private static SourceStatus source(long count, long built, long certified, long quacked) {
     return new SourceStatus(
-        Blocks.STREAM, 9, count, built, certified, quacked, 0, true, 0, 0, "who is awaited", "");
+        Blocks.STREAM,
+        9,
+        count,
+        built,
+        certified,
+        quacked,
+        0,
+        64,
+        true,
+        0,
+        0,
+        "who is awaited",
+        "");
   }
 
   private static DestinationStatus destination(long announced, long held, long executed) {

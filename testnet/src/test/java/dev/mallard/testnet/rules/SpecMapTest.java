@@ -43,6 +43,7 @@ final class SpecMapTest {
           Map.entry("ACK", 3),
           Map.entry("QUACK", 3),
           Map.entry("LOSS", 3),
+          Map.entry("FLOW", 4),
           Map.entry("GC", 3),
           Map.entry("CATCH", 3),
           Map.entry("DLV", 6),

@@ -18,6 +18,8 @@ public final class Guarantees {
         new AckRouteCheck(pair),
         new CrossingCheck(pair),
         new ResendOrderCheck(pair),
+        new FlowCheck(pair),
+        new OverloadCheck(pair),
         new ControlTrafficCheck(pair),
         new ServingCheck(pair),
         new FetchCheck(pair),

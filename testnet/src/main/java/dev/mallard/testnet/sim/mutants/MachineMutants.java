@@ -1,6 +1,7 @@
 package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.c3b.StreamSender;
+import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
@@ -75,6 +76,7 @@ final class MachineMutants {
         values.topology().locals(),
         StakeTables.only(destination),
         (source, same) -> schedule,
+        FlowLimits.of(values.c3b()),
         quacked);
   }
 

@@ -22,6 +22,7 @@ public final class Mutants {
             collectors(),
             quacks(),
             queues(),
+            FlowMutants.all(),
             catchUp(),
             chains(),
             epochs(),

@@ -23,6 +23,7 @@ public sealed interface Fault {
       case Rpc rpc -> Set.of(rpc.node());
       case DiskFull full -> Set.of(full.node());
       case DiskReads reads -> Set.of(reads.node());
+      case Overload load -> Set.of();
       case ChainHalt halt -> Set.of();
       case TablesEnd end -> Set.of();
       case NewEpoch next -> Set.of();
@@ -53,6 +54,21 @@ public sealed interface Fault {
 
   /** Messages to and from a node are delayed by {@code extraMillis}. */
   record SlowLinks(int node, int extraMillis, long from, long to) implements Fault {}
+
+  /**
+   * All nodes have a finite capacity, so that messages wait in queues. None is lost.
+   *
+   * @param bytesPerSecond the bandwidth of each node in each direction
+   * @param signatureMicros the time that a node needs for each signature that it receives
+   */
+  record Overload(int bytesPerSecond, int signatureMicros, long from, long to) implements Fault {
+    public Overload {
+      if (bytesPerSecond < 1 || signatureMicros < 0) {
+        throw new IllegalArgumentException(
+            "bytesPerSecond must be 1 or more, and signatureMicros 0 or more");
+      }
+    }
+  }
 
   /** A node's chain RPC misbehaves. */
   record Rpc(int node, RpcFault kind, long from, long to) implements Fault {}

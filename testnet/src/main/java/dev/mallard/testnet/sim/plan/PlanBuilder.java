@@ -22,7 +22,7 @@ public final class PlanBuilder {
 
   public long seed;
   public final List<SimPlan.Side> sides;
-  public final C3bParameters c3b;
+  public C3bParameters c3b;
   public int takeoverBlocks;
   public int retentionBundles;
   public NetPlan net;
@@ -159,6 +159,7 @@ public final class PlanBuilder {
           Optional.of(nodes.of(cut.group()))
               .filter(group -> !group.isEmpty())
               .map(group -> Altered.of(fault, "group", group));
+      case Fault.Overload load -> Optional.of(fault);
       case Fault.ChainHalt halt ->
           chains.of(halt.side()).map(side -> Altered.of(fault, "side", side));
       case Fault.TablesEnd end ->

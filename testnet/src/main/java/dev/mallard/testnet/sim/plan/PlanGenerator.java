@@ -51,6 +51,9 @@ public final class PlanGenerator {
   /** One run in this many uses collectors even in small validator sets. */
   static final int COLLECTORS_ONE_IN = 3;
 
+  /** One run in this many is overloaded, unless it has too many nodes to be simulated quickly. */
+  private static final int OVERLOAD_ONE_IN = 47;
+
   private final Random random;
   private final long seed;
   private final Set<FaultKind> kinds;
@@ -112,7 +115,14 @@ public final class PlanGenerator {
             Map.of(),
             healAt,
             wire());
-    return new FaultGenerator(random, kinds).addTo(faultFree);
+    SimPlan faulty = new FaultGenerator(random, kinds).addTo(faultFree);
+    if (Math.floorMod(seed, OVERLOAD_ONE_IN) != OVERLOAD_ONE_IN - 1
+        || sides.size() > 2
+        || faulty.nodes() > 2 * SMALL_REPLICAS_MAX) {
+      return faulty;
+    }
+    boolean isOnlyFault = seed % 2 == 0 && tables.isEmpty();
+    return OverloadPlans.draw(isOnlyFault ? OverloadPlans.uniform(faultFree) : faulty, random);
   }
 
   // --- validator sets ---

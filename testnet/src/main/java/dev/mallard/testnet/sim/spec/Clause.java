@@ -47,6 +47,11 @@ public enum Clause {
   LOSS_1("only loss reports by r + 1 stake cause a resend; a fault-free run has none."),
   LOSS_2("a quorum of loss reports starts a round, in which the next pair's sender resends."),
   LOSS_3("in a large validator set, timeouts trigger resends, by several pairs at once."),
+  FLOW_1(
+      "a replica attests only within its congestion window, which has a floor and grows only by quacks."),
+  FLOW_2("the congestion window delays an attestation by a bounded time."),
+  FLOW_3("queued bundles are not resent, but none is presumed queued beyond the maximum timeout."),
+  FLOW_4("overload does not multiply the copies of a bundle."),
   GC_1(
       "the source prunes a bundle only once it is quacked, the destination only after execution and"
           + " the retention period."),

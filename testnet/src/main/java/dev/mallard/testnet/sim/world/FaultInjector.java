@@ -61,6 +61,10 @@ final class FaultInjector {
         world.log("links of " + name(fault) + " are slow by " + slow.extraMillis() + " ms");
         world.network.slow(slow.node(), slow.extraMillis());
       }
+      case Fault.Overload load -> {
+        world.log("every node is limited to " + load.bytesPerSecond() + " bytes a second");
+        world.network.capacity().limit(load);
+      }
       case Fault.Rpc rpc -> {
         world.log("the chain RPC of " + name(fault) + ": " + rpc.kind());
         world
@@ -100,6 +104,10 @@ final class FaultInjector {
       case Fault.SlowLinks slow -> {
         world.log("links of " + name(fault) + " are as before");
         world.network.slow(slow.node(), -slow.extraMillis());
+      }
+      case Fault.Overload load -> {
+        world.log("a limit on capacity ends");
+        world.network.capacity().lift(load);
       }
       case Fault.Rpc rpc -> world.log("the chain RPC of " + name(fault) + " is well");
       case Fault.ChainHalt halt -> world.log(chain(halt.side()) + " goes on");

@@ -19,6 +19,7 @@ final class VirtualNetwork {
   private final World world;
   private final int nodes;
   private final Connections connections;
+  private final NodeCapacity capacity;
   private final int[] cuts;
   private final long[] lastArrival;
   private final int[] slowMillis;
@@ -31,6 +32,7 @@ final class VirtualNetwork {
     this.plan = world.plan.net();
     this.nodes = world.plan.nodes();
     this.connections = new Connections(time, plan.delayMillis(), nodes, this::onConnected);
+    this.capacity = new NodeCapacity(time, nodes);
     this.cuts = new int[nodes * nodes];
     this.lastArrival = new long[nodes * nodes];
     this.slowMillis = new int[nodes];
@@ -102,6 +104,10 @@ final class VirtualNetwork {
     slowMillis[node] = Math.max(0, slowMillis[node] + extraMillis);
   }
 
+  NodeCapacity capacity() {
+    return capacity;
+  }
+
   Connections connections() {
     return connections;
   }
@@ -129,6 +135,11 @@ final class VirtualNetwork {
   }
 
   private void deliver(int from, int to, PeerMessage message, Trace.Fate fate) {
+    int incarnation = world.node(to).incarnation();
+    capacity.carry(from, to, message, () -> propagate(from, to, incarnation, message, fate));
+  }
+
+  private void propagate(int from, int to, int incarnation, PeerMessage message, Trace.Fate fate) {
     long delay = (long) plan.delayMillis() + slowMillis[from] + slowMillis[to];
     delay += plan.jitterMillis() == 0 ? 0 : random.nextInt(plan.jitterMillis() + 1);
     int link = from * nodes + to;
@@ -137,7 +148,7 @@ final class VirtualNetwork {
       at = Math.max(at, lastArrival[link]);
       lastArrival[link] = at;
     }
-    int incarnation = world.node(to).incarnation();
+
     onFate(from, to, message, fate, at);
     time.after(
         at - time.now(),

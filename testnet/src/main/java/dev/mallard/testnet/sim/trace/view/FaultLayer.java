@@ -46,6 +46,9 @@ final class FaultLayer extends Layer {
                       0));
       case Fault.SlowLinks slow ->
           shade(slow.node(), from, to, Style.SLOW, "slow +" + slow.extraMillis() + " ms", 2);
+      case Fault.Overload load ->
+          IntStream.range(0, plan.nodes())
+              .forEach(node -> shade(node, from, to, Style.SLOW, "overloaded", 2));
       case Fault.Rpc rpc -> shade(rpc.node(), from, to, Style.RPC, "RPC " + name(rpc.kind()), 1);
       case Fault.ChainHalt halt ->
           shade(
