@@ -47,6 +47,8 @@ final class ScaleCommandTest {
     assertTrue(out.toString().contains("3 chains of 4 validators: 50 connections, 2 processes"));
     ScaleReport report =
         JsonMapper.builder().build().readValue(Files.readString(file), ScaleReport.class);
+    assertTrue(out.toString().contains("The other nodes do not use the shipped JVM options"));
+    assertFalse(report.sharedJvm().isShipped());
     assertEquals(11, report.alone().peers());
     assertTrue(report.startup().traffic().handshakes() >= 2 * 50);
     assertEquals(
@@ -57,6 +59,7 @@ final class ScaleCommandTest {
       assertEquals(phase.bundles(), phase.latency().samples(), phase.name());
       int correct = 4 - phase.silent();
       assertTrue(phase.messages().getOrDefault("bundle", 0L) >= (long) correct * phase.bundles());
+      assertTrue(phase.crossings() > 0, phase.name());
       assertTrue(phase.controlMessages() > 0, phase.name());
     }
   }

@@ -123,6 +123,7 @@ final class Host {
     PeerTraffic traffic = PeerTraffic.NONE;
     Set<String> halted = new TreeSet<>();
     long connected = 0;
+    long crossings = 0;
     int ready = 0;
     for (Running hosted : running) {
       NodeView view = hosted.node().view();
@@ -130,6 +131,10 @@ final class Host {
       traffic = traffic.plus(hosted.node().traffic());
       connected += view.peers().stream().filter(peer -> peer.status().connected()).count();
       ready += status.health().stream().allMatch(NodeStatus.Health::ok) ? 1 : 0;
+      crossings +=
+          status.sources().stream()
+              .mapToLong(source -> source.crossings() + source.resends())
+              .sum();
       status.sources().forEach(source -> halted.add(source.halted()));
       for (DestinationStatus destination : status.destinations()) {
         halted.add(destination.halted());
@@ -147,6 +152,7 @@ final class Host {
         held,
         hasTimes ? times(held) : List.of(),
         traffic,
+        crossings,
         String.join("; ", halted));
   }
 

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.testnet.bench.network.ShutdownHook;
+import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
@@ -61,6 +62,11 @@ final class HostGroup implements AutoCloseable {
 
   HostProcess isolatedHost() {
     return processes.getFirst();
+  }
+
+  /** Returns the options of a shared process. Those processes differ only in their memory. */
+  JvmOptions sharedOptions() {
+    return processes.getLast().options();
   }
 
   int size() {

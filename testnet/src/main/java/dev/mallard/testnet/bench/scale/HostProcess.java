@@ -2,6 +2,7 @@ package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.node.JvmOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -29,6 +30,7 @@ final class HostProcess implements AutoCloseable {
 
   private final String name;
   private final Path log;
+  private final JvmOptions options;
   private final Process process;
   private final Writer commands;
 
@@ -50,6 +52,7 @@ final class HostProcess implements AutoCloseable {
     this.log = home.resolve("log");
     List<String> command = JavaCommand.shippedJvm(home);
     command.addAll(options);
+    this.options = JvmOptions.ofCommand(command);
     command.add(Host.class.getName());
     if (Files.isExecutable(SETSID)) {
       command.addFirst(SETSID.toString());
@@ -103,6 +106,10 @@ final class HostProcess implements AutoCloseable {
     List<String> last = lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size());
     String output = String.join("\n", last) + "\n" + jvmOutput;
     return ("process " + name + " exited; its last output:\n" + output).strip();
+  }
+
+  JvmOptions options() {
+    return options;
   }
 
   ProcessUsage usage() {

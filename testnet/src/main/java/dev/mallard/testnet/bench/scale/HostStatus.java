@@ -14,6 +14,7 @@ import java.util.List;
  *     {@link Long#MAX_VALUE} if the host has no such node
  * @param times for each newly reported bundle, the time by which all of the host's destination
  *     nodes had stored it; empty unless the command requested the times
+ * @param crossings the number of first transmissions and resends by all nodes, including muted ones
  * @param halted the reasons why streams halted; empty if none did
  */
 record HostStatus(
@@ -23,6 +24,7 @@ record HostStatus(
     List<Long> held,
     List<Held> times,
     PeerTraffic traffic,
+    long crossings,
     String halted) {
   /**
    * The wall-clock time, in epoch milliseconds, by which all destination nodes of one host process

@@ -104,6 +104,8 @@ public final class ScaleBench {
     return new ScaleReport(
         settings,
         hosts.size(),
+        hosts.sharedOptions(),
+        hosts.isolatedHost().options(),
         Runtime.getRuntime().availableProcessors(),
         startup,
         List.of(idle, faultFree, silent, load),
@@ -173,6 +175,7 @@ public final class ScaleBench {
     print(name);
     List<Long> before = held;
     Map<String, Long> messagesBefore = traffic().received();
+    long crossingsBefore = sum(HostStatus::crossings);
     double cpuBefore = hosts.cpuSeconds();
     double aloneBefore = hosts.isolatedHost().usage().cpuSeconds();
     long began = System.nanoTime();
@@ -188,6 +191,7 @@ public final class ScaleBench {
     double alone = hosts.isolatedHost().usage().cpuSeconds() - aloneBefore;
     Map<String, Long> messages = new TreeMap<>(traffic().received());
     messagesBefore.forEach((kind, count) -> messages.merge(kind, -count, Long::sum));
+    long crossings = sum(HostStatus::crossings) - crossingsBefore;
     messages.values().removeIf(count -> count == 0);
     return new ScaleReport.Phase(
         name,
@@ -195,6 +199,7 @@ public final class ScaleBench {
         (int) (total(held) - total(before)),
         seconds,
         latencies(name, before),
+        crossings,
         messages,
         cpu / settings.nodes(),
         alone);

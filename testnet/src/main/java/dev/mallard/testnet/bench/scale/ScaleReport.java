@@ -2,6 +2,7 @@ package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.net.connection.PeerTraffic;
 import dev.mallard.testnet.demo.report.Latencies;
+import dev.mallard.testnet.localnet.node.JvmOptions;
 import java.util.List;
 import java.util.Map;
 
@@ -9,6 +10,8 @@ import java.util.Map;
  * The results of a run of the scale benchmark. {@code --json} writes them under these field names.
  *
  * @param processes the number of processes that ran nodes
+ * @param sharedJvm how the options of a process with several nodes differ from the shipped ones
+ * @param isolatedJvm the same for the isolated node
  * @param cores the machine's number of cores
  * @param phases the idle, fault-free, silent-validator and backlog phases
  * @param alone the results of the isolated node, which has a process to itself
@@ -18,6 +21,8 @@ import java.util.Map;
 public record ScaleReport(
     ScaleSettings settings,
     int processes,
+    JvmOptions sharedJvm,
+    JvmOptions isolatedJvm,
     int cores,
     Startup startup,
     List<Phase> phases,
@@ -45,6 +50,8 @@ public record ScaleReport(
    * @param silent the number of validators on each chain that send nothing, to simulate failures
    * @param latency the time from a block's finality until every correct destination node holds its
    *     bundle on disk
+   * @param crossings the number of first transmissions and resends, including those that a silent
+   *     validator withheld
    * @param messages the number of peer messages that all nodes received, by kind
    * @param cpuSecondsPerNode the mean CPU time over all nodes, including silent ones
    * @param cpuSecondsAlone the CPU time of the node that has a process to itself
@@ -55,6 +62,7 @@ public record ScaleReport(
       int bundles,
       double seconds,
       Latencies latency,
+      long crossings,
       Map<String, Long> messages,
       double cpuSecondsPerNode,
       double cpuSecondsAlone) {

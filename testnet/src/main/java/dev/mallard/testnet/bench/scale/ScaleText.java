@@ -33,10 +33,14 @@ public final class ScaleText {
                 + " bundle.%n"));
     text.append(
         format(
-            "%nThe isolated node runs in its own process, with %d peers and the shipped JVM"
-                + " options.%s%n",
+            "%nThe isolated node runs in its own process, with %d peers and %s.%s%n",
             report.alone().peers(),
+            report.isolatedJvm().describe(),
             report.alone().peakMiB() < 0 ? " This system does not report its memory usage." : ""));
+    report
+        .sharedJvm()
+        .notice("The other nodes")
+        .ifPresent(notice -> text.append(format("%s.%n", notice)));
     for (ScaleReport.Check check : report.checks()) {
       text.append(format("%-6s  %s%n", check.ok() ? "ok" : "FAILED", check.claim()));
     }
@@ -51,6 +55,9 @@ public final class ScaleText {
     rows.addForBundles("latency, median", phase -> format("%,d ms", phase.latency().p50()));
     rows.addForBundles("latency, p99", phase -> format("%,d ms", phase.latency().p99()));
     rows.addForBundles("latency, slowest", phase -> format("%,d ms", phase.latency().max()));
+    rows.addForBundles(
+        "crossings per bundle",
+        phase -> format("%.2f", (double) phase.crossings() / phase.bundles()));
     rows.addPerBundle("bundle copies per bundle", phase -> received(phase, "bundle"));
     rows.addPerBundle("control messages per bundle", ScaleReport.Phase::controlMessages);
     phases.stream()

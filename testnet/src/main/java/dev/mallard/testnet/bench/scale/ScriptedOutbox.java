@@ -33,6 +33,12 @@ final class ScriptedOutbox {
   private static final Bytes ACCOUNT = Bytes.repeat((byte) 1, 20);
   private static final long GAS_LIMIT = 100_000;
 
+  /**
+   * Messages pay a fee. For a free message, every source node would keep asking every destination
+   * node for an outcome that the scripted chain never reports.
+   */
+  private static final BigInteger FEE = BigInteger.ONE;
+
   private final StreamId stream;
   private final Accumulator accumulator = new KeccakAccumulator();
   private final List<Bundle> bundles = new ArrayList<>();
@@ -96,8 +102,7 @@ final class ScriptedOutbox {
       byte[] payload = new byte[bundle.payloadBytes()];
       new SplittableRandom(index).nextBytes(payload);
       entries.add(
-          new OutboxEntry(
-              index, ACCOUNT, ACCOUNT, GAS_LIMIT, 0, 0, BigInteger.ZERO, Bytes.wrap(payload)));
+          new OutboxEntry(index, ACCOUNT, ACCOUNT, GAS_LIMIT, 0, 0, FEE, Bytes.wrap(payload)));
     }
     return entries;
   }
