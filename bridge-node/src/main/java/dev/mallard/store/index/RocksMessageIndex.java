@@ -233,7 +233,9 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public List<EntryFact> facts(StreamId stream, long index) throws StoreException {
-    return reader().facts(stream, index);
+    // Peers trigger this read on the workers that verify bundles and acks, so it must not wait for
+    // deferred writes. A peer repeats an unanswered query.
+    return search.facts(stream, index);
   }
 
   @Override

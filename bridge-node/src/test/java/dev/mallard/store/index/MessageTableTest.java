@@ -21,26 +21,31 @@ import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreKeys;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.store.kv.StoreMetrics;
+import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.rocksdb.RocksDB;
 
-/** Tests the index's tables without its thread, against {@link IndexModel}. */
+/** Tests the index's tables, mostly without its thread and against {@link IndexModel}. */
 class MessageTableTest {
   private static final int KEPT = 300;
   private static final Bytes CONTRACT = Bytes.repeat((byte) 1, 20);
@@ -208,6 +213,39 @@ class MessageTableTest {
     }
     assertEquals(Optional.empty(), database.failure());
     assertEquals(3, rows(IndexColumns.MESSAGE));
+  }
+
+  @Test
+  @Timeout(60)
+  void aPeersQueryDoesNotWaitForDeferredWrites() throws Exception {
+    Semaphore writing = new Semaphore(0);
+    CompletableFuture<Void> resume = new CompletableFuture<>();
+    try (RocksMessageIndex index =
+        new RocksMessageIndex(database, StoreLimits.defaults(), new StoreMetrics(), Map.of())) {
+      index.setChangeListener(_ -> {
+        writing.release();
+        resume.join();
+      });
+      List<Outcome> outcomes = Collections.nCopies(WritePacer.BUSY_MESSAGES, Outcome.EXECUTED);
+      index.onFinal(IN, 1, outcomes, MessageStage.EXECUTED, hash(1), 1_000);
+      index.start();
+      try {
+        writing.acquire();
+        long waits = waitCount();
+
+        assertEquals(hash(1), index.facts(IN, 1).getFirst().transaction());
+
+        assertEquals(waits, waitCount());
+      } finally {
+        resume.complete(null);
+      }
+    }
+  }
+
+  private static long waitCount() {
+    return ManagementFactory.getThreadMXBean()
+        .getThreadInfo(Thread.currentThread().threadId())
+        .getWaitedCount();
   }
 
   private void add(List<MessageRecord> messages) throws StoreException {
