@@ -75,7 +75,7 @@ public final class JournalColumns {
   public static final Column<StoreWrite.Outbound> OUTBOUND =
       new Column<>(
           "outbound",
-          Size.BODIES,
+          Size.LARGE,
           VERSION,
           own -> StoreKeys.numbered(own.stream(), own.header().sequence()),
           (out, own) -> putHeader(out, own.header()).blob(own.body().encoded()),
@@ -116,7 +116,7 @@ public final class JournalColumns {
   public static final Column<CertifiedBundle> INBOUND =
       new Column<>(
           "inbound",
-          Size.BODIES,
+          Size.LARGE,
           VERSION,
           bundle -> StoreKeys.numbered(bundle.header().stream(), bundle.sequence()),
           (out, bundle) -> {

@@ -19,9 +19,7 @@ public sealed class Family permits Column {
    */
   public enum Size {
     SMALL,
-    LARGE,
-    /** As large, for bundle bodies. They are pruned soon, so they are never compressed. */
-    BODIES
+    LARGE
   }
 
   private final String title;

@@ -58,12 +58,7 @@ final class RocksSettings implements AutoCloseable {
   }
 
   ColumnFamilyOptions family(Family family) {
-    boolean large = family.size() != Family.Size.SMALL;
-    // With one compression on all levels, RocksDB can move a file down instead of rewriting it.
-    CompressionType compacted =
-        family.size() == Family.Size.BODIES
-            ? CompressionType.NO_COMPRESSION
-            : CompressionType.LZ4_COMPRESSION;
+    boolean large = family.size() == Family.Size.LARGE;
     return own(new ColumnFamilyOptions())
         .setWriteBufferSize(limits.writeBuffersBytes() / (large ? 2 : 8))
         .setArenaBlockSize(large ? LARGE_ARENA_BYTES : SMALL_ARENA_BYTES)
@@ -71,7 +66,8 @@ final class RocksSettings implements AutoCloseable {
         .setTargetFileSizeBase(8 * MIB)
         .setMaxBytesForLevelBase(32 * MIB)
         // Most records are deleted soon, so only those that survive a compaction are compressed.
-        .setCompressionPerLevel(List.of(CompressionType.NO_COMPRESSION, compacted))
+        .setCompressionPerLevel(
+            List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION))
         .setTableFormatConfig(
             new BlockBasedTableConfig()
                 .setBlockCache(cache)
