@@ -164,7 +164,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
                 inbound, GlobalRateLimit.FORMER_AT_ONCE, peers::formerValidatorCount, nowNanos),
             new SendBudget(limits.outbound().totalBytesMax(), STALL_NANOS),
             new ReceiveBudget(inbound.totalBytesMax(), peers::size),
-            new PartialFrameBudget(inbound.totalBytesMax()));
+            new PartialFrameBudget(limits));
     connections = new ConnectionRegistry(connectionContext);
     gate = new AdmissionGate(limits.admission(), nowNanos);
     hosts =

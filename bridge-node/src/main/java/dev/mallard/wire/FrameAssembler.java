@@ -2,6 +2,7 @@ package dev.mallard.wire;
 
 import dev.mallard.buffer.GrowingBuffer;
 import java.nio.ByteBuffer;
+import java.util.function.IntPredicate;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -13,7 +14,7 @@ public final class FrameAssembler {
 
   /** The result of a call to {@link #read}. */
   public sealed interface Step {
-    /** All input was consumed, and the frame is still incomplete. */
+    /** The frame is still incomplete. All input was consumed, unless buffering was refused. */
     record NeedsMore() implements Step {}
 
     /**
@@ -31,7 +32,22 @@ public final class FrameAssembler {
 
   private final ByteBuffer prefix = ByteBuffer.allocate(WireFormat.FRAME_PREFIX_BYTES);
   private final GrowingBuffer content = new GrowingBuffer();
+  private final IntPredicate mayBuffer;
   private int expected;
+
+  public FrameAssembler() {
+    this(_ -> true);
+  }
+
+  /**
+   * Creates an assembler that asks before it begins to buffer an incomplete frame.
+   *
+   * @param mayBuffer takes the frame's length, possibly more than once. If it refuses, the frame's
+   *     content stays in the input
+   */
+  public FrameAssembler(IntPredicate mayBuffer) {
+    this.mayBuffer = mayBuffer;
+  }
 
   /**
    * Returns whether an incomplete frame has begun. A peer that stalls in this state is slow or
@@ -64,7 +80,8 @@ public final class FrameAssembler {
         }
       }
     }
-    if (!content.fill(in, expected)) {
+    boolean beginsBuffering = heldBytes() == 0 && in.remaining() < expected;
+    if ((beginsBuffering && !mayBuffer.test(expected)) || !content.fill(in, expected)) {
       return NEEDS_MORE;
     }
     prefix.clear();

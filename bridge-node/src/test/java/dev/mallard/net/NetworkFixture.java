@@ -321,6 +321,13 @@ public final class NetworkFixture implements AutoCloseable {
     }
   }
 
+  /** Returns the number of open sockets that have stopped reading from the kernel. */
+  public long unreadSockets() {
+    return sockets().stream()
+        .filter(socket -> socket.isOpen() && !socket.config().isAutoRead())
+        .count();
+  }
+
   @Override
   public void close() {
     started.forEach(PeerNetwork::close);

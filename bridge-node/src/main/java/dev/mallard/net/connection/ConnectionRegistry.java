@@ -60,6 +60,7 @@ public final class ConnectionRegistry {
 
   /** Checks all connections for expired timeouts and due pings. Called periodically. */
   public void onSweep() {
+    context.partialFrames().onSweep(System.nanoTime());
     open.forEach(PeerConnection::onSweep);
   }
 

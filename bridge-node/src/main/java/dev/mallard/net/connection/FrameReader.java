@@ -17,6 +17,9 @@ final class FrameReader {
     /** Returns the size limit of the next frame. */
     int frameBytesMax();
 
+    /** Returns true if an incomplete frame may be buffered, and otherwise pauses the reader. */
+    boolean reserveOrPause(int frameBytes);
+
     /** Handles a frame, whose bytes are readable only during the call. */
     void onFrame(Bytes content);
 
@@ -24,7 +27,7 @@ final class FrameReader {
   }
 
   private final Sink sink;
-  private final FrameAssembler assembler = new FrameAssembler();
+  private final FrameAssembler assembler;
   private final ArrayDeque<ByteBuf> backlog = new ArrayDeque<>();
   private boolean paused;
   private boolean closed;
@@ -33,6 +36,7 @@ final class FrameReader {
 
   FrameReader(Sink sink) {
     this.sink = sink;
+    this.assembler = new FrameAssembler(sink::reserveOrPause);
   }
 
   /** Processes bytes from the socket, and takes ownership of the buffer. */

@@ -1,33 +1,157 @@
 package dev.mallard.net.connection;
 
+import dev.mallard.net.flow.NetLimits;
+import dev.mallard.stake.ReplicaId;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds the memory of partly received frames across all connections. When the limit is exceeded,
- * it closes the connection that has held partial frames for the longest time without a break,
- * because correct peers finish their frames quickly. Thread-safe.
+ * Bounds the memory of partly received frames across all connections ([G-4]). A large frame
+ * reserves its whole length before it is buffered, or waits in order of arrival. A frame with a
+ * reservation never needs more, so frames cannot deadlock.
+ *
+ * <p>A peer that delays its frame on purpose looks like one on a slow link. So all peers that have
+ * kept others waiting count as slow, and together they must leave room for one maximum frame. While
+ * frames wait, reservations also expire: see {@link #onSweep}. Thread-safe.
  */
 public final class PartialFrameBudget {
-  private final long bytesMax;
-  private final Map<PeerConnection, Integer> sizes = new LinkedHashMap<>();
-  private long bytes;
+  /** Frames up to this size need no reservation, so that acks pass while bundles wait. */
+  static final int UNRESERVED_BYTES_MAX = 16 << 10;
 
-  public PartialFrameBudget(long bytesMax) {
-    this.bytesMax = bytesMax;
+  /** A peer is slow if it held a reservation for longer, and a frame was waiting at the end. */
+  private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long SLOW_EXPIRY_NANOS = TimeUnit.HOURS.toNanos(1);
+  private static final int STALLS_PER_FRAME_TIMEOUT = 6;
+
+  /** A connection. Its methods are called under the budget's lock, and must only schedule work. */
+  interface Receiver {
+    void resumeSoon();
+
+    void closeSoon(String reason);
+  }
+
+  private record Frame(ReplicaId peer, int bytes, boolean isSlow, long sinceNanos) {}
+
+  private final long bytesMax;
+  private final long slowBytesMax;
+  private final long timeoutNanos;
+  private final long stallNanos;
+  private final Map<Receiver, Frame> reserved = new LinkedHashMap<>();
+  private final Map<Receiver, Frame> waiting = new LinkedHashMap<>();
+  private final Map<ReplicaId, Long> slowSinceNanos = new HashMap<>();
+  private long bytes;
+  private long slowBytes;
+
+  public PartialFrameBudget(NetLimits limits) {
+    int frameBytesMax = limits.wire().frameBytesMax();
+    bytesMax = limits.inbound().totalBytesMax();
+    slowBytesMax = Math.max(frameBytesMax, bytesMax - frameBytesMax);
+    timeoutNanos = TimeUnit.MILLISECONDS.toNanos(limits.deadlines().partialFrameMillis());
+    stallNanos = timeoutNanos / STALLS_PER_FRAME_TIMEOUT;
   }
 
   /**
-   * Records the size of a connection's partial frame, or 0 if it has none, and enforces the limit.
+   * Requests memory for a receiver's frame. If the result is false, the receiver waits until it is
+   * resumed. Either way, it must call {@link #release} before its next request.
    */
-  synchronized void onSize(PeerConnection connection, int sizeBytes) {
-    Integer before = sizeBytes == 0 ? sizes.remove(connection) : sizes.put(connection, sizeBytes);
-    bytes += sizeBytes - (before == null ? 0 : before);
-    if (bytes > bytesMax) {
-      PeerConnection oldest = sizes.keySet().iterator().next();
-      oldest.closeSoon(
-          "the peer had the oldest incomplete frame when the receive buffers were full");
-      onSize(oldest, 0);
+  synchronized boolean reserve(Receiver receiver, ReplicaId peer, int frameBytes, long nowNanos) {
+    Frame frame = new Frame(peer, frameBytes, slowSinceNanos.containsKey(peer), nowNanos);
+    if (waiting.isEmpty() && !exceedsSlowShare(frame) && bytes + frameBytes <= bytesMax) {
+      grant(receiver, frame);
+      return true;
     }
+    waiting.put(receiver, frame);
+    admit(nowNanos);
+    return isReserved(receiver);
+  }
+
+  synchronized boolean isReserved(Receiver receiver) {
+    return reserved.containsKey(receiver);
+  }
+
+  synchronized boolean hasWaiting() {
+    return !waiting.isEmpty();
+  }
+
+  /** Returns whether a receiver that has had no data for this long must give up its reservation. */
+  synchronized boolean isStalled(Receiver receiver, long silentNanos) {
+    return silentNanos > stallNanos && hasWaiting() && isReserved(receiver);
+  }
+
+  /** Ends a receiver's reservation or its wait, if it has either. */
+  synchronized void release(Receiver receiver, long nowNanos) {
+    waiting.remove(receiver);
+    Frame frame = reserved.remove(receiver);
+    if (frame != null) {
+      bytes -= frame.bytes;
+      slowBytes -= frame.isSlow ? frame.bytes : 0;
+      if (hasWaiting() && nowNanos - frame.sinceNanos > SLOW_NANOS) {
+        slowSinceNanos.put(frame.peer, nowNanos);
+      }
+    }
+    admit(nowNanos);
+  }
+
+  /**
+   * Closes the connections whose reservations have expired, oldest first, while frames wait. Pauses
+   * do not extend a reservation, because a peer can cause them by exceeding its rate limit.
+   */
+  synchronized void onSweep(long nowNanos) {
+    slowSinceNanos.values().removeIf(since -> nowNanos - since > SLOW_EXPIRY_NANOS);
+    for (Map.Entry<Receiver, Frame> oldest : List.copyOf(reserved.entrySet())) {
+      if (!hasWaiting() || nowNanos - oldest.getValue().sinceNanos <= expiryNanos(nowNanos)) {
+        return;
+      }
+      oldest.getKey().closeSoon("a frame took too long while other peers waited for memory");
+      release(oldest.getKey(), nowNanos);
+    }
+  }
+
+  /**
+   * Returns how long a reservation lasts, which is less once a frame has waited for a whole
+   * timeout. Waiting slow peers do not shorten it, or they could keep each other from ever
+   * finishing a frame.
+   */
+  private long expiryNanos(long nowNanos) {
+    boolean isOverdue =
+        waiting.values().stream()
+            .anyMatch(frame -> !frame.isSlow && nowNanos - frame.sinceNanos > timeoutNanos);
+    return isOverdue ? stallNanos : timeoutNanos;
+  }
+
+  /** Admits waiting frames in order. Slow peers are overtaken only while their share is full. */
+  private void admit(long nowNanos) {
+    boolean isSlowShareFull = false;
+    Iterator<Map.Entry<Receiver, Frame>> queue = waiting.entrySet().iterator();
+    while (queue.hasNext()) {
+      Map.Entry<Receiver, Frame> next = queue.next();
+      Frame frame = next.getValue();
+      isSlowShareFull |= exceedsSlowShare(frame);
+      if (frame.isSlow && isSlowShareFull) {
+        continue;
+      }
+      if (bytes + frame.bytes > bytesMax) {
+        return;
+      }
+      Receiver receiver = next.getKey();
+      queue.remove();
+      grant(receiver, new Frame(frame.peer, frame.bytes, frame.isSlow, nowNanos));
+      receiver.resumeSoon();
+    }
+  }
+
+  private boolean exceedsSlowShare(Frame frame) {
+    return frame.isSlow && slowBytes + frame.bytes > slowBytesMax;
+  }
+
+  private void grant(Receiver receiver, Frame frame) {
+    reserved.put(receiver, frame);
+    bytes += frame.bytes;
+    slowBytes += frame.isSlow ? frame.bytes : 0;
   }
 }

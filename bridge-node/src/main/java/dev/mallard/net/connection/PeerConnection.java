@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * loop, except for the methods that allow any thread, such as {@link #sendSoon} and {@link
  * #closeSoon}.
  */
-final class PeerConnection implements FrameReader.Sink {
+final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
   /** How long a closing connection waits for the peer to read the remaining data. */
@@ -92,8 +92,10 @@ final class PeerConnection implements FrameReader.Sink {
   private boolean isWrongPeer;
   private long readNanos = startNanos;
 
-  /** The size of the current partial frame, as last reported to {@link PartialFrameBudget}. */
-  private int partialBytes;
+  /** Whether the current frame has, or waits for, a reservation in {@link PartialFrameBudget}. */
+  private boolean hasRequestedMemory;
+
+  private boolean hasEverWaitedForMemory;
 
   /** The number of TLS records that were read and not yet charged to the peer's rate limit. */
   private int records;
@@ -158,7 +160,8 @@ final class PeerConnection implements FrameReader.Sink {
   }
 
   /** Closes the connection asynchronously. May be called on any thread. */
-  void closeSoon(String reason) {
+  @Override
+  public void closeSoon(String reason) {
     loop.execute(() -> close(reason));
   }
 
@@ -188,7 +191,7 @@ final class PeerConnection implements FrameReader.Sink {
    * due. May be called on any thread.
    */
   void onSweep() {
-    if (System.nanoTime() - nextCheckNanos >= 0) {
+    if (System.nanoTime() - nextCheckNanos >= 0 || context.partialFrames().hasWaiting()) {
       loop.execute(() -> checkDeadlines(System.nanoTime()));
     }
   }
@@ -223,6 +226,9 @@ final class PeerConnection implements FrameReader.Sink {
       close("a frame took longer than " + deadlines.partialFrameMillis() + " ms");
     } else if (!reader.isPaused() && isLonger(nowNanos - readNanos, deadlines.silenceMillis())) {
       close("no data received for " + deadlines.silenceMillis() + " ms");
+    } else if (!reader.isPaused()
+        && context.partialFrames().isStalled(this, nowNanos - readNanos)) {
+      close("a frame stalled while other peers waited for memory");
     } else if (state == State.UP && isLonger(writer.idleNanos(nowNanos), deadlines.pingMillis())) {
       knownPeer().send(new PeerMessage.Ping());
     }
@@ -263,21 +269,33 @@ final class PeerConnection implements FrameReader.Sink {
         records %= RECORDS_PER_WORK_UNIT;
         pauseIfBusy();
       }
-      if (state == State.UP && !reader.isPaused() && pressure.isHigh(partialBytes)) {
+      if (state == State.UP && !reader.isPaused() && pressure.isHigh(reader.partialBytes())) {
         pause();
       }
       reader.onBytes(bytes, readNanos);
-      reportPartialFrame();
     } else {
       ReferenceCountUtil.release(message);
     }
   }
 
-  private void reportPartialFrame() {
-    int bytes = state == State.CLOSED ? 0 : reader.partialBytes();
-    if (bytes != partialBytes) {
-      partialBytes = bytes;
-      context.partialFrames().onSize(this, bytes);
+  @Override
+  public boolean reserveOrPause(int frameBytes) {
+    if (hasRequestedMemory || frameBytes <= PartialFrameBudget.UNRESERVED_BYTES_MAX) {
+      return true;
+    }
+    hasRequestedMemory = true;
+    if (context.partialFrames().reserve(this, knownPeer().id(), frameBytes, readNanos)) {
+      return true;
+    }
+    hasEverWaitedForMemory = true;
+    pause();
+    return false;
+  }
+
+  private void releaseMemory() {
+    if (hasRequestedMemory) {
+      hasRequestedMemory = false;
+      context.partialFrames().release(this, System.nanoTime());
     }
   }
 
@@ -295,6 +313,7 @@ final class PeerConnection implements FrameReader.Sink {
 
   @Override
   public void onFrame(Bytes content) {
+    releaseMemory();
     codec = codec.forSigners(context.peers().largestSetSize()); // Validators may have joined.
     switch (codec.decode(content)) {
       case DecodedFrame.Malformed(String reason) -> fault(PeerFault.BAD_FRAME, reason);
@@ -472,6 +491,18 @@ final class PeerConnection implements FrameReader.Sink {
   private void pause() {
     reader.pause();
     socket.pause();
+    setAutoRead(false);
+  }
+
+  /**
+   * Stops or restarts reads from the kernel. A paused Vert.x socket reads ahead into native memory,
+   * which is too small if most peers wait. Vert.x does not notice this override, so once it is
+   * used, every later pause needs it too.
+   */
+  private void setAutoRead(boolean isOn) {
+    if (hasEverWaitedForMemory) {
+      VertxInternals.netty(socket).channel().config().setAutoRead(isOn);
+    }
   }
 
   private static boolean isHello(PeerMessage message) {
@@ -492,7 +523,8 @@ final class PeerConnection implements FrameReader.Sink {
     }
   }
 
-  private void resumeSoon() {
+  @Override
+  public void resumeSoon() {
     loop.execute(this::resume);
   }
 
@@ -501,13 +533,14 @@ final class PeerConnection implements FrameReader.Sink {
     if (state == State.CLOSED
         || !reader.isPaused()
         || nowNanos - throttledUntilNanos < 0
-        || !pressure.isRelieved(partialBytes)) {
+        || (hasRequestedMemory && !context.partialFrames().isReserved(this))
+        || !pressure.isRelieved(reader.partialBytes())) {
       return;
     }
     readNanos = nowNanos;
     reader.resume(readNanos);
-    reportPartialFrame();
     if (!reader.isPaused() && state != State.CLOSED) {
+      setAutoRead(true);
       socket.resume();
     }
   }
@@ -528,7 +561,7 @@ final class PeerConnection implements FrameReader.Sink {
     reader.close();
     writer.close();
     pressure.close();
-    context.partialFrames().onSize(this, 0);
+    releaseMemory();
     if (peer != null) {
       peer.onDown(this);
       if (!reason.isEmpty()) {

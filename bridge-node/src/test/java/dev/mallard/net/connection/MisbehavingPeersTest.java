@@ -195,7 +195,8 @@ class MisbehavingPeersTest {
   @Tag("G-4")
   void partialFramesUseBoundedMemory() throws IOException {
     try (NetworkFixture many = new NetworkFixture(11)) {
-      PeerNetwork network = many.start(10, longTimeouts(), listener);
+      PeerNetwork network =
+          many.start(10, longTimeouts().withMemoryLimits(64 << 20, 32 << 20), listener);
       List<RawPeer> byzantinePeers = new ArrayList<>();
       for (int i = 0; i < 9; i++) {
         byzantinePeers.add(many.authenticatedPeer(i, 10));
@@ -203,14 +204,16 @@ class MisbehavingPeersTest {
       waitFor("all connected", () -> connected(network) == 9);
 
       byte[] almostAll = ByteBuffer.allocate(4 << 20).putInt(0, 4 << 20).array();
-      for (RawPeer byzantine : byzantinePeers) {
+      for (RawPeer byzantine : byzantinePeers.subList(0, 8)) {
         byzantine.sendBytes(almostAll);
       }
+      waitFor("eight frames fit", () -> many.unreadSockets() == 0);
+      byzantinePeers.getLast().sendBytes(Arrays.copyOf(almostAll, 100));
 
-      waitFor("one peer was evicted", () -> connected(network) == 8);
+      waitFor("the ninth frame is not read", () -> many.unreadSockets() == 1);
       many.start(9, new FakeListener());
       waitFor("an honest one connected", () -> network.isConnected(id(9)));
-      assertEquals(9, connected(network));
+      assertEquals(10, connected(network));
       for (RawPeer faulty : byzantinePeers) {
         faulty.close();
       }
