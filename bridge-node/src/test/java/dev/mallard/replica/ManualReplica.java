@@ -141,7 +141,7 @@ final class ManualReplica implements PeerTransport, LinkListener, Journal {
 
   @Override
   public boolean send(ReplicaId to, PeerMessage message) {
-    return sent.add(message);
+    return sent.add(withOwnBody(message));
   }
 
   @Override
@@ -220,7 +220,7 @@ final class ManualReplica implements PeerTransport, LinkListener, Journal {
     return store.readAttested(stream, sequence);
   }
 
-  /** Gives the receiver a pooled copy of a bundle's body to release, as a connection does. */
+  /** Copies a bundle's body into pooled memory, as a connection does. Throws if it was released. */
   private static PeerMessage withOwnBody(PeerMessage message) {
     if (!(message instanceof PeerMessage.BundleMessage(var bundle, long top, long quacked))) {
       return message;

@@ -20,6 +20,7 @@ import dev.mallard.testnet.campaign.schedule.Fault;
 import dev.mallard.testnet.campaign.schedule.Schedule;
 import dev.mallard.testnet.sim.chain.SeededRandom;
 import dev.mallard.testnet.sim.disk.CrashOutcome;
+import dev.mallard.testnet.sim.forward.PooledBodies;
 import dev.mallard.testnet.sim.plan.SimSignatures;
 import dev.mallard.testnet.sim.time.Fibers;
 import dev.mallard.testnet.sim.time.Timeline;
@@ -220,8 +221,10 @@ public final class CampaignWorld {
             () ->
                 receiver
                     .process()
-                    .ifPresent(
-                        it -> it.router().onMessages(from.id(), List.of(message), () -> {})));
+                    .ifPresent(it ->
+                        it.router()
+                            .onMessages(
+                                from.id(), List.of(PooledBodies.received(message)), () -> {})));
         return isConnected(to);
       }
 
