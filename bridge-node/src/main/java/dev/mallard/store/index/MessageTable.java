@@ -36,6 +36,7 @@ final class MessageTable implements AutoCloseable {
   private static final int DEFERRED_SLACK_DIVISOR = 8;
 
   private final StoreDatabase database;
+  private final StoreMetrics metrics;
   private final int messagesMax;
   private final RecordWriter out = new RecordWriter(IndexColumns.RECORD_BYTES_MAX);
   private final IndexBatch batch;
@@ -53,6 +54,7 @@ final class MessageTable implements AutoCloseable {
   MessageTable(
       StoreDatabase database, StoreMetrics metrics, int messagesMax, Fingerprints fingerprints) {
     this.database = database;
+    this.metrics = metrics;
     this.messagesMax = messagesMax;
     this.batch = new IndexBatch(database, metrics);
     this.sweep = new TransactionSweep(database);
@@ -62,11 +64,7 @@ final class MessageTable implements AutoCloseable {
   /** Prepares for updates, and converts any messages that an earlier release has indexed. */
   void recover() throws StoreException {
     runs.recover();
-    RowMigration migration = new RowMigration(database, batch, runs);
-    boolean hasMore = true;
-    while (hasMore) {
-      hasMore = migration.step();
-    }
+    new RowMigration(database, batch, runs).run(metrics);
     runs.recover();
     flush(/* mayDefer= */ false);
   }

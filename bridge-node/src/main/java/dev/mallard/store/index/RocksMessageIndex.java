@@ -54,7 +54,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   /**
    * Opens the index without starting its thread, and converts an earlier release's messages. A
-   * damaged record stops only the index: see {@link #failure}.
+   * failed read stops only the index: see {@link #failure}.
    *
    * @param tokenBridges the TokenBridge address of each chain; messages from these senders are
    *     parsed as token transfers

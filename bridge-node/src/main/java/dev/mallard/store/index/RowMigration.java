@@ -5,9 +5,15 @@ import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.StoreDatabase;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreKeys;
+import dev.mallard.store.kv.StoreMetrics;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Converts the rows that releases up to 0.2.0 write for each message into {@link MessageRun}s. A
@@ -15,14 +21,19 @@ import org.apache.tuweni.bytes.Bytes;
  * start continues after a crash.
  *
  * <p>Messages keep their arrival numbers, and so cursors stay valid. Those that were indexed during
- * a rollback follow the existing runs instead, and replace messages with the same index.
+ * a rollback follow the existing runs instead, and replace messages with the same index. A message
+ * whose row cannot be decoded is skipped.
  */
 final class RowMigration {
   static final int STEP_MESSAGES = 2_048;
 
+  private static final Logger LOG = LoggerFactory.getLogger(RowMigration.class);
+
   private final StoreDatabase database;
   private final IndexBatch batch;
   private final RunWriter writer;
+  private final Set<Bytes> damagedKeys = new HashSet<>();
+  private long converted;
   private long next;
 
   RowMigration(StoreDatabase database, IndexBatch batch, RunWriter writer) {
@@ -31,13 +42,28 @@ final class RowMigration {
     this.writer = writer;
   }
 
+  /** Converts all remaining messages, if there are any, and counts the damaged ones as lost. */
+  void run(StoreMetrics metrics) throws StoreException {
+    if (!hasMore()) {
+      return;
+    }
+    LOG.info("converting the message index of an earlier release");
+    boolean hasMore = true;
+    while (hasMore) {
+      hasMore = step();
+    }
+    metrics.add(StoreMetrics.Counter.INDEX_LOST_MESSAGES, damagedKeys.size());
+    (damagedKeys.isEmpty() ? LOG.atInfo() : LOG.atWarn())
+        .log(
+            "converted the message index: {} messages kept, {} damaged rows skipped",
+            converted,
+            damagedKeys.size());
+  }
+
   /** Converts the oldest remaining messages, and returns whether more remain. */
   boolean step() throws StoreException {
     long from = next;
     List<StoredMessage> messages = read();
-    if (next == from) {
-      return false;
-    }
     List<MessageRun> runs = runsOf(messages);
     for (MessageRun run : runs) {
       writer.remove(run.stream(), run.first(), run.last());
@@ -60,18 +86,30 @@ final class RowMigration {
     batch
         .rows()
         .deleteRange(IndexColumns.ARRIVAL, IndexColumns.arrival(from), IndexColumns.arrival(next));
-    boolean hasMore =
-        database
-            .firstNumber(IndexColumns.ARRIVAL, IndexColumns.arrival(next), IndexColumns.arrival(-1))
-            .isPresent();
+    boolean hasMore = messages.size() == STEP_MESSAGES && hasMore();
     if (!hasMore) {
       byte[] end = Bytes.repeat((byte) 0xff, StoreKeys.SEQUENCE_BYTES + 1).toArray();
-      for (Family family : List.of(IndexColumns.MESSAGE, IndexColumns.SENDER)) {
+      for (Family family :
+          List.of(IndexColumns.ARRIVAL, IndexColumns.MESSAGE, IndexColumns.SENDER)) {
         batch.rows().deleteRange(family, new byte[1], end);
       }
     }
     batch.write();
+    converted += messages.size();
     return hasMore;
+  }
+
+  private boolean hasMore() throws StoreException {
+    boolean[] found = {false};
+    database.scan(
+        IndexColumns.ARRIVAL,
+        IndexColumns.arrival(next),
+        IndexColumns.arrival(-1),
+        _ -> {
+          found[0] = true;
+          return false;
+        });
+    return found[0];
   }
 
   private List<StoredMessage> read() throws StoreException {
@@ -81,16 +119,36 @@ final class RowMigration {
         IndexColumns.arrival(next),
         IndexColumns.arrival(-1),
         row -> {
+          if (row.key().length != Long.BYTES || row.value().length != StoreKeys.SEQUENCE_BYTES) {
+            damagedKeys.add(Bytes.wrap(row.key()));
+            return true;
+          }
           long arrival = StoreKeys.numberAtEnd(row.key());
           next = arrival + 1;
           // A message that was indexed twice has two rows here. Its record names the later one.
-          IndexColumns.MESSAGE
-              .get(database, row.value())
+          readMessage(row.value())
               .filter(stored -> stored.arrival() == arrival)
               .ifPresent(messages::add);
           return messages.size() < STEP_MESSAGES;
         });
     return messages;
+  }
+
+  /** Skips a damaged record. A failed read throws instead, because the next start may succeed. */
+  private Optional<StoredMessage> readMessage(byte[] key) throws StoreException {
+    Optional<byte[]> record = database.get(IndexColumns.MESSAGE, key);
+    if (record.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          IndexColumns.MESSAGE.decode(
+              key, database.reader(IndexColumns.MESSAGE, key, record.get())));
+    } catch (StoreException damaged) {
+      LOG.debug("skipping a row of the message index", damaged);
+      damagedKeys.add(Bytes.wrap(key));
+      return Optional.empty();
+    }
   }
 
   private static List<MessageRun> runsOf(List<StoredMessage> stored) {

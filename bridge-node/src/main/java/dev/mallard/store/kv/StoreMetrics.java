@@ -32,7 +32,8 @@ public final class StoreMetrics {
     INDEX_BATCHES,
     /**
      * Messages whose index update was dropped: the queue was full, the record was too large, the
-     * disk or the index had failed, or the store was closing.
+     * disk or the index had failed, or the store was closing. Also counts the damaged rows that a
+     * conversion of the index skipped.
      */
     INDEX_LOST_MESSAGES
   }

@@ -202,17 +202,64 @@ class MessageTableTest {
     }
   }
 
-  @Test
-  void aDamagedRowOfAReleaseStopsOnlyTheIndex() throws StoreException {
-    writeAsRelease(bundle(OUT, 1, 3));
-    database.putDurably(IndexColumns.MESSAGE, StoreKeys.numbered(OUT, 2), new byte[] {5});
-
-    try (RocksMessageIndex index =
-        new RocksMessageIndex(database, StoreLimits.defaults(), new StoreMetrics(), Map.of())) {
-      assertTrue(index.failure().orElseThrow().toString().contains("is damaged"));
+  @ParameterizedTest
+  @CsvSource({
+    "1, 1, record",
+    "1, 1, key",
+    "9, 1, version",
+    "9, 5, record",
+    "9, 5, pointer",
+    "9, 5, key",
+    "2049, 2049, record",
+    "2050, 2048, pointer"
+  })
+  void aMigrationSkipsOnlyTheDamagedRow(int count, long damaged, String part)
+      throws StoreException {
+    table.close();
+    writeAsRelease(bundle(OUT, 1, count));
+    byte[] key = StoreKeys.numbered(OUT, damaged);
+    byte[] arrival = IndexColumns.arrival(damaged);
+    try (RecordBatch batch = database.newBatch()) {
+      switch (part) {
+        case "record" -> batch.put(IndexColumns.MESSAGE, key, new byte[] {5});
+        case "version" -> batch.put(IndexColumns.MESSAGE, key, new byte[] {99});
+        case "pointer" -> batch.put(IndexColumns.ARRIVAL, arrival, new byte[3]);
+        default -> {
+          batch.delete(IndexColumns.ARRIVAL, arrival);
+          batch.put(IndexColumns.ARRIVAL, new byte[] {1}, key);
+        }
+      }
+      database.write(batch, false);
     }
-    assertEquals(Optional.empty(), database.failure());
-    assertEquals(3, rows(IndexColumns.MESSAGE));
+
+    StoreMetrics metrics = new StoreMetrics();
+    for (int start = 0; start < 2; start++) {
+      try (RocksMessageIndex index =
+          new RocksMessageIndex(database, StoreLimits.defaults(), metrics, Map.of())) {
+        assertEquals(Optional.empty(), index.failure());
+      }
+      assertEquals(1, metrics.get(StoreMetrics.Counter.INDEX_LOST_MESSAGES));
+    }
+
+    open(10_000);
+    for (long index = 1; index <= count; index++) {
+      assertEquals(
+          index == damaged ? Optional.empty() : model.find(OUT, index), search.find(OUT, index));
+    }
+    MessageQuery sameTransaction =
+        new MessageQuery(
+            Optional.empty(),
+            Optional.of(hash(damaged / 50)),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            100);
+    assertIterableEquals(
+        model.search(sameTransaction).stream().filter(each -> each.index() != damaged).toList(),
+        search.search(sameTransaction, List.of()).messages());
+    assertEquals(0, rows(IndexColumns.MESSAGE) + rows(IndexColumns.ARRIVAL));
   }
 
   @Test
