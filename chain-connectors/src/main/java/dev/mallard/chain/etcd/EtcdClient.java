@@ -305,6 +305,23 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   /**
+   * Makes this member commit its buffered writes to the database file. The sizes in {@link #status}
+   * change only with such a commit.
+   */
+  public void flush() throws IOException {
+    try {
+      // A negative revision counts as already compacted, so only the final commit happens.
+      compact(-1);
+    } catch (EtcdException e) {
+      if (!e.says(EtcdException.DENIED)) {
+        throw e;
+      }
+      // Recent releases reserve compaction for root, but commit at once when a lease is removed.
+      revokeIfUnused(grant(0, RESPONSE_TIMEOUT.toSeconds()));
+    }
+  }
+
+  /**
    * Shrinks this member's database file to the size in use. The member serves no requests
    * meanwhile. Requires role {@code root}.
    */

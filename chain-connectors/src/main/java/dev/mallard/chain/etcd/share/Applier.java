@@ -216,7 +216,7 @@ public final class Applier implements Recipient {
     private void storeAndComplete(Consumer<Transaction> writes) throws IOException {
       writer.commit();
       writer.completeEntry(Outcome.EXECUTED);
-      writer.commit(0, writes);
+      writer.commit(FileGrowth.NONE, writes);
     }
 
     private void fail(OutboxEntry entry, String reason) {

@@ -1,8 +1,10 @@
 package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.KeyCursor;
 import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.generated.sharing.SharingProto;
 import java.io.IOException;
@@ -18,9 +20,6 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class ChangeWriter {
   private static final int ATTEMPTS_MAX = 1_000;
-
-  /** The bytes that etcd stores with each key: its revisions, and an index entry. */
-  private static final int KEY_OVERHEAD_BYTES = 64;
 
   /** A database page has 4 KiB and at least two keys, so a key leaves at most this much unused. */
   private static final int UNUSED_BYTES_MAX = 2_048;
@@ -176,73 +175,107 @@ final class ChangeWriter {
         && batch.snapshotAt() != progress.staging().snapshotAt()
         && progress.staging().isOpen()) { // A new snapshot supersedes all staged changes.
       progress = progress.withStaging(Staging.NONE, progress.point());
-      commit(0, writes -> writes.delete(Staging.keys(sharing)));
+      commit(FileGrowth.NONE, writes -> writes.delete(Staging.keys(sharing)));
     }
     PageDiff diff = compare(batch);
-    Batch page = batch.withChanges(batch.changes().stream().filter(diff.isNeeded()).toList());
-    Bytes value = Protos.bytes(page.toProto());
-    Staging staging = withPage(page, value.size() + diff.replacedBytes());
-    if (staging.isComplete() && staging.pages() > 0) {
-      // The replay cannot be undone. Until this page is stored, the old revision can be promoted.
-      space.reserveReplay(staging, value.size());
+    Batch needed = batch.withChanges(batch.changes().stream().filter(diff.isNeeded()).toList());
+    List<Bytes> pages = Staging.pagesOf(needed);
+    FileGrowth growth = FileGrowth.NONE;
+    for (Bytes page : pages) {
+      growth = growth.plus(page.size());
     }
-    Key key = Staging.key(sharing, progress.staging().pages());
+    Staging staging = withBatch(needed, pages.size(), growth.entryBytes() + diff.replacedBytes());
+    if (staging.isComplete() && staging.pages() > 0) {
+      // The replay cannot be undone. Until these pages are stored, the old revision can be
+      // promoted.
+      space.reserveReplay(staging, growth);
+    }
+    long firstPage = progress.staging().pages();
     progress =
         progress
             .withStaging(staging, progress.point())
             .withEntryCompleted(Outcome.EXECUTED, batch.changes().size());
-    if (page.changes().isEmpty()) {
-      commit();
-    } else {
-      commit(value.size(), writes -> writes.put(key, value));
-    }
+    commit(
+        growth,
+        writes -> {
+          for (int index = 0; index < pages.size(); index++) {
+            writes.put(Staging.key(sharing, firstPage + index), pages.get(index));
+          }
+        });
     if (progress.staging().isComplete()) {
       replay();
     }
   }
 
-  /** Returns the staging with one more page, whose replay frees {@code freedBytes}. */
-  private Staging withPage(Batch page, long freedBytes) {
-    long writeBytes = 0;
+  /** Returns the staging with one more batch, whose replay frees {@code freedBytes}. */
+  private Staging withBatch(Batch batch, int pages, long freedBytes) {
+    FileGrowth write = FileGrowth.NONE;
     long storedBytes = 0;
-    for (Change change : page.changes()) {
+    for (Change change : batch.changes()) {
       int bytes = pending.bytes(change, rules.keysOf(change));
-      writeBytes += bytes;
+      // A transaction's size is limited, but any of the changes may be part of it.
+      write =
+          new FileGrowth(
+              Math.min(write.plus(bytes).entryBytes(), PendingWrites.BYTES_MAX),
+              Math.max(write.largestBytes(), bytes));
       if (change.kind() != Change.Kind.DELETE) {
-        storedBytes += bytes + KEY_OVERHEAD_BYTES + Math.min(bytes, UNUSED_BYTES_MAX);
+        storedBytes += bytes + FileGrowth.KEY_OVERHEAD_BYTES + Math.min(bytes, UNUSED_BYTES_MAX);
       }
     }
-    return progress
-        .staging()
-        .plus(
-            page,
-            Math.max(0, storedBytes - freedBytes),
-            Math.min(writeBytes, PendingWrites.BYTES_MAX));
+    return progress.staging().plus(batch, pages, Math.max(0, storedBytes - freedBytes), write);
   }
 
   private void replay() throws IOException {
     Staging staging = progress.staging();
     RecoveryPoint intermediatePoint = progress.point().asInconsistent();
+    KeyRange rest =
+        new KeyRange(Staging.key(sharing, staging.pagesDone()), Staging.keys(sharing).to());
+    KeyCursor pages = new KeyCursor(sharing.etcd(), List.of(rest), EtcdClient.NOW);
     for (long page = staging.pagesDone(); page < staging.pages(); page++) {
-      Key key = Staging.key(sharing, page);
-      Bytes stored = sharing.etcd().get(key).orElseThrow(WriteConflictException::new).value();
+      Bytes stored = takePage(pages, page);
       List<Change> changes =
           Batch.read(Protos.parse(SharingProto.Batch.parser(), stored), rules)
               .orElseThrow(WriteConflictException::new)
               .changes();
       for (int index = progress.staging().changesDone(); index < changes.size(); index++) {
-        if (!pending.hasCapacityFor(changes.subList(index, index + 1))) {
-          commit();
+        Change change = changes.get(index);
+        FileGrowth growth = pending.growth().plus(pending.bytes(change, rules.keysOf(change)));
+        if (!pending.hasCapacityFor(List.of(change)) || growth.bytes() > staging.writeGrowthMax()) {
+          commitReplayed();
         }
-        pending.add(changes.get(index));
+        pending.add(change);
         progress = progress.withStaging(staging.replayed(page, index + 1), intermediatePoint);
       }
       progress = progress.withStaging(staging.replayed(page + 1, 0), intermediatePoint);
-      commit(0, writes -> writes.delete(KeyRange.of(key)));
     }
+    commitReplayed();
     progress =
         progress.withStaging(Staging.NONE, staging.target().inheritingTimeFrom(intermediatePoint));
     commit();
+  }
+
+  /** Returns the next staged page. It is missing if another writer has replayed it. */
+  private Bytes takePage(KeyCursor pages, long page) throws IOException {
+    if (pages.hasNext()) {
+      KeyValue stored = pages.take();
+      if (stored.key().equals(Staging.key(sharing, page))) {
+        return stored.value();
+      }
+    }
+    throw new WriteConflictException();
+  }
+
+  /** Commits the buffered changes of a replay, and deletes the pages that they complete. */
+  private void commitReplayed() throws IOException {
+    KeyRange done =
+        new KeyRange(
+            Staging.key(sharing, committed.staging().pagesDone()),
+            Staging.key(sharing, progress.staging().pagesDone()));
+    if (done.from().equals(done.to())) {
+      commit();
+    } else {
+      commit(FileGrowth.NONE, writes -> writes.delete(done));
+    }
   }
 
   /**
@@ -261,7 +294,7 @@ final class ChangeWriter {
     }
     progress = progress.withStaging(Staging.NONE, point);
     commit(
-        0,
+        FileGrowth.NONE,
         writes ->
             extraWrites.accept(
                 writes.put(sharing.rulesKey(), next.toBytes()).delete(Staging.keys(sharing))));
@@ -270,20 +303,21 @@ final class ChangeWriter {
   /** Commits the buffered changes and progress, if there are any. */
   void commit() throws IOException {
     if (!progress.equals(committed)) {
-      commit(0, writes -> {});
+      commit(FileGrowth.NONE, writes -> {});
     }
   }
 
   /**
-   * Commits the buffered changes together with extra writes of {@code extraBytes} bytes. The {@link
-   * ApplyProgress} is the transaction's first write, so that a {@link ChangeFeed} can tell that the
-   * bridge wrote the revision, and does not send its changes back.
+   * Commits the buffered changes together with extra writes that cause {@code extraGrowth}. The
+   * {@link ApplyProgress} is the transaction's first write, so that a {@link ChangeFeed} can tell
+   * that the bridge wrote the revision, and does not send its changes back.
    */
-  void commit(int extraBytes, Consumer<Transaction> extraWrites) throws IOException {
+  void commit(FileGrowth extraGrowth, Consumer<Transaction> extraWrites) throws IOException {
+    FileGrowth growth = pending.growth().plus(extraGrowth);
     if (committed.staging().isComplete()) {
-      space.makeRoomToReplay(pending.bytes());
-    } else if (rules.isCopy() && pending.bytes() + extraBytes > 0) {
-      space.reserve(pending.bytes() + extraBytes);
+      space.makeRoomToReplay(growth);
+    } else if (rules.isCopy() && growth.bytes() > 0) {
+      space.reserve(growth);
     }
     Transaction writes =
         new Transaction()

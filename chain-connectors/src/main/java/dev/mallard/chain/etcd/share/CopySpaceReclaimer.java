@@ -19,9 +19,9 @@ final class CopySpaceReclaimer {
 
   /**
    * The etcd member's storage usage is checked again after every {@code quota / CHECKS_PER_QUOTA}
-   * bytes written.
+   * bytes of estimated growth. Every node of the copy has this allowance.
    */
-  private static final int CHECKS_PER_QUOTA = 64;
+  private static final int CHECKS_PER_QUOTA = 256;
 
   /**
    * A routine compaction is due when at least half of the storage quota is in use, and old
@@ -34,11 +34,8 @@ final class CopySpaceReclaimer {
 
   private static final Limit FINISHING = new Limit(99, 99);
 
-  /**
-   * A write is assumed to grow etcd's database file by this multiple of its size, because the
-   * file's pages are only partly filled.
-   */
-  private static final int OVERHEAD_FACTOR = 2;
+  /** An allowance for other nodes' writes that etcd has not yet committed to its file. */
+  private static final long OTHERS_UNFLUSHED_BYTES = 64 << 20;
 
   /** A defragmentation may take this long, and a second more for each MiB, up to the maximum. */
   private static final Duration TURN_MIN = Duration.ofSeconds(30);
@@ -51,6 +48,14 @@ final class CopySpaceReclaimer {
   private long uncheckedBytes;
   private boolean isAwaitingTurn;
   private long defragmentedBytes;
+
+  /** The growth from this instance's writes that the reported file size may not include yet. */
+  private long unflushedBytes;
+
+  /** The size of the large leaves that the next compaction is expected to copy. */
+  private long compactionBytes;
+
+  private FileGrowth lastWrite = FileGrowth.NONE;
 
   /** Whether the last attempt to reclaim space failed because the user lacks role root. */
   private boolean isDenied;
@@ -80,46 +85,76 @@ final class CopySpaceReclaimer {
    * @throws IOException if the write does not fit; the copy then keeps its recovery point and can
    *     still be promoted
    */
-  synchronized void reserve(long bytes) throws IOException {
-    if (bytes <= uncheckedBytes) {
-      uncheckedBytes -= bytes;
-      return;
+  synchronized void reserve(FileGrowth write) throws IOException {
+    if (write.bytes() <= uncheckedBytes) {
+      uncheckedBytes -= write.bytes();
+    } else {
+      uncheckedBytes = 0;
+      uncheckedBytes = require(bytesFor(write), NEW_CHANGES).quota() / CHECKS_PER_QUOTA;
     }
-    uncheckedBytes = 0;
-    uncheckedBytes = require(OVERHEAD_FACTOR * bytes, NEW_CHANGES).quota() / CHECKS_PER_QUOTA;
+    record(write);
   }
 
-  /** Ensures that a replay can finish, before its last page of {@code pageBytes} is stored. */
-  synchronized void reserveReplay(Staging staging, long pageBytes) throws IOException {
-    require(
-        staging.growthBytes() + OVERHEAD_FACTOR * (pageBytes + staging.writeBytesMax()),
-        NEW_CHANGES);
+  /** Ensures that a replay can finish, before its last pages are stored. */
+  synchronized void reserveReplay(Staging staging, FileGrowth lastPages) throws IOException {
+    require(staging.growthBytes() + lastPages.bytes() + staging.writeGrowthMax(), NEW_CHANGES);
   }
 
   /**
    * Reclaims space for a write of a replay or a promotion. Such a write is attempted even if it
    * seems not to fit, because the copy is unusable until that work has finished.
    */
-  synchronized void makeRoomToFinish(long bytes) throws IOException {
+  synchronized void makeRoomToFinish(FileGrowth write) throws IOException {
     uncheckedBytes = 0;
-    reclaimInTurn(OVERHEAD_FACTOR * bytes, FINISHING);
+    reclaimInTurn(bytesFor(write), FINISHING);
+    record(write);
   }
 
   /**
    * Reclaims space for a write of a replay. A user who may not do that stops before the quota, and
    * leaves the rest to a promotion, which could clear the alarm of only one member.
    */
-  synchronized void makeRoomToReplay(long bytes) throws IOException {
-    makeRoomToFinish(bytes);
-    if (isDenied && bytes > 0) {
-      require(OVERHEAD_FACTOR * bytes, NEW_CHANGES);
+  synchronized void makeRoomToReplay(FileGrowth write) throws IOException {
+    long bytes = bytesFor(write);
+    uncheckedBytes = 0;
+    reclaimInTurn(bytes, FINISHING);
+    if (isDenied && write.bytes() > 0) {
+      require(bytes, NEW_CHANGES);
     }
+    record(write);
   }
 
   /** Does a node's routine maintenance, without waiting for another member's defragmentation. */
   synchronized void maintain() throws IOException {
     lock.refill();
     reclaim(0, NEW_CHANGES);
+  }
+
+  private long bytesFor(FileGrowth write) {
+    return write.bytes() + lastWrite.laterBytes();
+  }
+
+  private void record(FileGrowth write) {
+    unflushedBytes += write.bytes();
+    compactionBytes += write.leafBytes();
+    lastWrite = write;
+  }
+
+  /**
+   * Reads the member's size, after a flush if buffered writes could decide whether a write fits.
+   */
+  private Capacity measure(long wantedBytes, Limit limit) throws IOException {
+    Capacity reported = new Capacity(etcd.status());
+    long worstCaseBytes = wantedBytes + compactionBytes + unflushedBytes + OTHERS_UNFLUSHED_BYTES;
+    if (wantedBytes == 0
+        || reported.hasNoSpaceAlarm()
+        || !reported.isFileWithin(limit.filePercent(), wantedBytes)
+        || reported.isFileWithin(limit.filePercent(), worstCaseBytes)) {
+      return reported;
+    }
+    etcd.flush();
+    unflushedBytes = 0;
+    return new Capacity(etcd.status());
   }
 
   private Capacity require(long bytes, Limit limit) throws IOException {
@@ -155,16 +190,18 @@ final class CopySpaceReclaimer {
   private Capacity reclaim(long wantedBytes, Limit limit) throws IOException {
     isAwaitingTurn = false;
     lock.release();
-    Capacity current = new Capacity(etcd.status());
+    Capacity current = measure(wantedBytes, limit);
     liveBytes = Math.min(liveBytes, current.inUse());
     boolean isNearlyFull =
-        current.hasNoSpaceAlarm() || !current.isFileWithin(limit.filePercent(), wantedBytes);
+        current.hasNoSpaceAlarm()
+            || !current.isFileWithin(limit.filePercent(), wantedBytes + compactionBytes);
     if (!isNearlyFull
         && current.inUse()
             < Math.max(current.quota() / 2, liveBytes + current.quota() / HISTORY_DIVISOR)) {
       return current;
     }
     isDenied = false;
+    compactionBytes = 0;
     try {
       etcd.compact(current.status().revision());
       current = new Capacity(etcd.status());
@@ -185,8 +222,10 @@ final class CopySpaceReclaimer {
   }
 
   private boolean needsDefragmenting(Capacity current, long wantedBytes, Limit limit) {
+    long unavoidableBytes = limit.equals(FINISHING) ? wantedBytes : lastWrite.leafBytes();
     boolean isUrgent =
-        current.hasNoSpaceAlarm() || !current.isFileWithin(FINISHING.filePercent(), 0);
+        current.hasNoSpaceAlarm()
+            || !current.isFileWithin(FINISHING.filePercent(), unavoidableBytes);
     return !current.isFileWithin(limit.filePercent(), wantedBytes)
         && (current.isUseWithin(limit.usePercent(), wantedBytes)
             || (isUrgent && !isDefragmented(current)));

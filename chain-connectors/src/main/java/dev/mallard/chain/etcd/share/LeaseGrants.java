@@ -44,12 +44,13 @@ final class LeaseGrants {
     KeyCursor notes = new KeyCursor(etcd, List.of(KeyRange.below(prefix)), EtcdClient.NOW);
     while (notes.hasNext()) {
       List<KeyValue> page = new ArrayList<>();
-      long bytes = 0;
-      while (page.size() < PAGE_KEYS && bytes < PAGE_BYTES && notes.hasNext()) {
+      FileGrowth growth = FileGrowth.NONE;
+      while (page.size() < PAGE_KEYS && growth.entryBytes() < PAGE_BYTES && notes.hasNext()) {
         page.add(notes.take());
-        bytes += page.getLast().key().size() + Leases.read(page.getLast()).getValueBytes();
+        growth =
+            growth.plus(page.getLast().key().size() + Leases.read(page.getLast()).getValueBytes());
       }
-      space.makeRoomToFinish(bytes);
+      space.makeRoomToFinish(growth);
       attach(page);
     }
   }

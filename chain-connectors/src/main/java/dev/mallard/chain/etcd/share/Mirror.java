@@ -122,7 +122,7 @@ public final class Mirror {
     QuietCheck check = new QuietCheck(copy, QuietCheck.TIMEOUT, warnings);
     boolean isCopy = copy.rules().isCopy();
     if (isCopy || Leases.hasNotes(copy)) {
-      space.makeRoomToFinish(0);
+      space.makeRoomToFinish(FileGrowth.NONE);
     }
     Optional<Sharing.State> idle =
         isCopy && !isForced ? Optional.of(check.await(quiet)) : Optional.empty();
@@ -137,7 +137,7 @@ public final class Mirror {
         });
     if (isCopy) {
       // A new instance compacts at once, which frees the pages of a discarded resynchronisation.
-      new CopySpaceReclaimer(copy.ledger()).makeRoomToFinish(0);
+      new CopySpaceReclaimer(copy.ledger()).makeRoomToFinish(FileGrowth.NONE);
     }
     copy.releaseCopy();
     return copy.state().applied().point();

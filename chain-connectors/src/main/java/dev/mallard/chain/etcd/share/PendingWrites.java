@@ -34,6 +34,7 @@ final class PendingWrites {
   private final NavigableMap<Key, KeyRange> touched = new TreeMap<>();
   private final Map<Key, Change> versioned = new HashMap<>();
   private int bytes;
+  private FileGrowth growth = FileGrowth.NONE;
 
   PendingWrites(Sharing sharing, Rules rules) {
     this.sharing = sharing;
@@ -74,16 +75,18 @@ final class PendingWrites {
         <= BYTES_MAX;
   }
 
-  /** Returns an upper bound on the size of the collected changes in the request. */
-  int bytes() {
-    return bytes;
+  /** Returns how much the collected changes may grow the database file. */
+  FileGrowth growth() {
+    return growth;
   }
 
   void add(Change change) {
     KeyRange keys = rules.keysOf(change);
     changes.add(change);
     touched.put(keys.from(), keys);
-    bytes += bytes(change, keys);
+    int changeBytes = bytes(change, keys);
+    bytes += changeBytes;
+    growth = growth.plus(changeBytes);
     if (ConflictResolver.isVersioned(rules, change) && !isRefused(change, keys)) {
       versioned.put(keys.from(), change);
     }

@@ -3,7 +3,10 @@ package dev.mallard.chain.etcd.share;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.generated.sharing.SharingProto;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Tracks a snapshot or a large transaction that a mirror's copy receives in several parts, called
@@ -18,7 +21,7 @@ import java.util.HexFormat;
  * @param changesDone the number of replayed changes of the next page
  * @param growthBytes an estimate of how much more space the replayed keys need than the pages and
  *     the values that they replace
- * @param writeBytesMax the size of the replay's largest transaction
+ * @param writeBytesMax half the {@link FileGrowth} of the replay's largest transaction
  */
 record Staging(
     long snapshotAt,
@@ -30,6 +33,25 @@ record Staging(
     long writeBytesMax) {
   private static final RecoveryPoint NO_TARGET = new RecoveryPoint(0, 0, false, 0);
   static final Staging NONE = new Staging(0, 0, NO_TARGET, 0, 0, 0, 0);
+
+  /** Stored pages are small, because etcd copies large values repeatedly ({@link FileGrowth}). */
+  private static final int PAGE_BYTES = 32 << 10;
+
+  /** Applies to pages that an older release staged, which did not record their size. */
+  private static final long WRITE_BYTES_MIN = 128 << 10;
+
+  /** Splits a batch into encoded pages. An empty batch has none. */
+  static List<Bytes> pagesOf(Batch batch) {
+    List<Change> changes = batch.changes();
+    List<Bytes> pages = new ArrayList<>();
+    for (int from = 0, to = 0; from < changes.size(); from = to) {
+      for (int bytes = 0; bytes < PAGE_BYTES && to < changes.size(); to++) {
+        bytes += changes.get(to).sizeBound();
+      }
+      pages.add(Protos.bytes(batch.withChanges(changes.subList(from, to)).toProto()));
+    }
+    return pages;
+  }
 
   static KeyRange keys(Sharing sharing) {
     return KeyRange.below(sharing.key("staged/"));
@@ -48,19 +70,21 @@ record Staging(
     return target.isWhole();
   }
 
-  /**
-   * Returns the state after one more batch of changes has been staged. The page count grows by one
-   * unless the batch is empty.
-   */
-  Staging plus(Batch batch, long moreGrowth, long writeBytes) {
+  /** Returns the {@link FileGrowth} in bytes that is reserved for a transaction of the replay. */
+  long writeGrowthMax() {
+    return FileGrowth.OVERHEAD_FACTOR * Math.max(writeBytesMax, WRITE_BYTES_MIN);
+  }
+
+  /** Returns the state after one more batch of changes has been staged in {@code morePages}. */
+  Staging plus(Batch batch, int morePages, long moreGrowth, FileGrowth write) {
     return new Staging(
         batch.snapshotAt(),
-        pages + (batch.changes().isEmpty() ? 0 : 1),
+        pages + morePages,
         batch.reached().isWhole() ? batch.reached() : NO_TARGET,
         0,
         0,
         growthBytes + moreGrowth,
-        Math.max(writeBytesMax, writeBytes));
+        Math.max(writeBytesMax, Math.ceilDiv(write.bytes(), FileGrowth.OVERHEAD_FACTOR)));
   }
 
   Staging replayed(long wholePages, int changes) {

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests a mirror whose copy requires authentication and is read-only for applications, on the
@@ -50,11 +52,10 @@ final class EtcdVersionsTest {
   }
 
   /** Each member raises its own alarm, and a promotion clears only that of the member it uses. */
-  @Test
-  void aNodeThatMayNotCompactStopsAReplayBeforeTheAlarm() throws Exception {
-    List<String> small =
-        List.of(
-            "--bcrypt-cost=4", "--backend-batch-limit=1", "--quota-backend-bytes=" + (32 << 20));
+  @ParameterizedTest
+  @ValueSource(strings = {"--backend-batch-limit=1", "--backend-batch-interval=1h"})
+  void aNodeThatMayNotCompactStopsAReplayBeforeTheAlarm(String timing) throws Exception {
+    List<String> small = List.of("--bcrypt-cost=4", timing, "--quota-backend-bytes=" + (32 << 20));
     try (EtcdMember first = EtcdMember.start(primaryFolder);
         EtcdMember second =
             EtcdMember.start(EtcdMember.program(), copyFolder, URL_TEMPLATE, small);

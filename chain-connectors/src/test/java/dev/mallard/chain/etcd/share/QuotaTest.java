@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,18 @@ final class QuotaTest extends TwoClusters {
     for (ClusterFixture side : List.of(one, two)) {
       side.compact();
       side.etcd.defragment();
+    }
+  }
+
+  /** Uses only requests that a full cluster accepts, so that the next test can always start. */
+  @AfterEach
+  void freeSpaceAndClearAlarms() throws IOException {
+    for (ClusterFixture side : List.of(one, two)) {
+      side.capture.close();
+      side.delete("");
+      side.etcd.compact(side.etcd.status().revision());
+      side.etcd.defragment();
+      side.etcd.disarmNoSpace();
     }
   }
 
