@@ -66,7 +66,7 @@ final class BenchCommand {
         names = "--rounds",
         paramLabel = "N",
         description =
-            "Interleaved rounds, 1 to 99; the report has their median and range (default: 1 for quick and on emulated networks, otherwise 3).")
+            "Interleaved rounds, 1 to 99; the report has their median and range (default: 3 for the headline figures of full, otherwise 1).")
     private @Nullable Integer rounds;
 
     @Option(
@@ -121,7 +121,8 @@ final class BenchCommand {
         BenchReport saved = BenchFile.read(json);
         parseOrUsageError(() -> bench.resume(saved));
       }
-      BenchReport report = bench.run(() -> EndToEndBench.measure(out(), err()));
+      BenchReport report =
+          bench.run(includesLatency -> EndToEndBench.measure(out(), err(), includesLatency));
       BenchText.print(report, out());
       return exitCode(report.failures().isEmpty());
     }
@@ -205,7 +206,7 @@ final class BenchCommand {
   @Command(
       name = "full",
       description = {
-        "Run all experiments of Picsou's evaluation (OSDI'25, section 6). Takes about 100 minutes on two"
+        "Run all experiments of Picsou's evaluation (OSDI'25, section 6). Takes about an hour on two"
             + " idle cores. Exits with 1 if a measurement fails.",
         "Network emulation needs root, ip, tc and Debian's package vde2; without them, those"
             + " experiments are skipped. Kafka is fetched with Maven (45 MB)."
@@ -261,6 +262,8 @@ final class BenchCommand {
       BenchReport report = BenchFile.read(run);
       if (html == null && svg == null) {
         BenchText.print(report, out());
+      } else {
+        report.failures().forEach(failure -> println("FAILED: " + failure));
       }
       if (html != null) {
         Files.writeString(html, BenchPage.of(report));

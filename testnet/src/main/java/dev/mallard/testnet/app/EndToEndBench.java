@@ -11,6 +11,7 @@ import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Optional;
 
 /**
  * Benchmarks the whole product end to end: two chains with their contracts, one node process per
@@ -22,7 +23,8 @@ final class EndToEndBench {
   private EndToEndBench() {}
 
   /** Starts a temporary network, measures it, and removes it. */
-  static BenchReport.RealPath measure(PrintWriter out, PrintWriter err) throws IOException {
+  static BenchReport.RealPath measure(PrintWriter out, PrintWriter err, boolean includesLatency)
+      throws IOException {
     out.println(
         "\nEnd to end: two chains, eight nodes, " + TRANSFERS + " transfers each way at once");
     out.println("  nodes: " + JvmOptions.ofNode(JavaCommand.INSTALLED).describe());
@@ -38,15 +40,16 @@ final class EndToEndBench {
       Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
       BurstReplay baseline = BurstReplay.before(network);
       Burst.Result burst = Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
-      DeliveryLatency latency = DeliveryLatency.of(network);
+      Optional<DeliveryLatency> latency =
+          includesLatency ? Optional.of(DeliveryLatency.of(network)) : Optional.empty();
       BenchReport.RealPath measured =
           new BenchReport.RealPath(
               burst.executions().aSecond(),
               baseline.replay(burst.transfers()).aSecond(),
               burst.nodeMillisEach(),
               burst.executions().gasEach(),
-              latency.faultFree().max(),
-              latency.withNodesDown().max());
+              latency.map(each -> each.faultFree().max()).orElse(0L),
+              latency.map(each -> each.withNodesDown().max()).orElse(0L));
       measured.lines().forEach(line -> out.println("  " + line));
       return measured;
     } finally {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -32,6 +33,7 @@ public final class Bench {
   public static final int MESSAGE_BYTES_MAX = Batches.MESSAGE_BYTES_MAX;
 
   private static final int WARM_UP_REPLICAS = 4;
+  private static final String CHAINS_ROUND = "two real chains, round ";
 
   /** The share of the time below which the JIT compiler counts as idle. */
   private static final double COMPILER_IDLE = 0.15;
@@ -53,7 +55,7 @@ public final class Bench {
   /** Measures one round on real chains. */
   @FunctionalInterface
   public interface Chains {
-    BenchReport.RealPath measure() throws IOException;
+    BenchReport.RealPath measure(boolean includesLatency) throws IOException;
   }
 
   /** Starts a meter for clusters of one size. */
@@ -101,7 +103,8 @@ public final class Bench {
 
   /** Takes all measurements. One that fails is recorded in the report, and the others continue. */
   public BenchReport run(Chains chains) throws IOException, InterruptedException {
-    return run(WorkerProcess::new, chains);
+    return run(
+        replicas -> new WorkerProcess(replicas, line -> println("replicas' JVM: " + line)), chains);
   }
 
   BenchReport run(Meters meters, Chains chains) throws IOException, InterruptedException {
@@ -119,12 +122,13 @@ public final class Bench {
     showProgress("");
     for (int round = results.chainRounds() + 1; round <= plan.chainRounds(); round++) {
       try {
-        results.add(chains.measure());
+        results.add(chains.measure(results.chainRounds() == 0));
+        results.onRetried(CHAINS_ROUND);
       } catch (IOException failed) {
         if (ShutdownHook.isShuttingDown()) {
           throw failed;
         }
-        fail("two real chains, round " + round + ": " + failed.getMessage());
+        fail(CHAINS_ROUND + round + ": " + failed.getMessage());
       }
       saver.save(results.report());
     }
@@ -138,11 +142,11 @@ public final class Bench {
         .computeIfAbsent(
             network,
             _ -> {
+              String skipped = network.title() + " was skipped: ";
               Optional<String> problem =
-                  network
-                      .unavailableReason()
-                      .map(reason -> network.title() + " was skipped: " + reason);
-              problem.ifPresent(plan.isExplicit() ? this::fail : results::note);
+                  network.unavailableReason().map(reason -> skipped + reason);
+              problem.ifPresentOrElse(
+                  plan.isExplicit() ? this::fail : results::note, () -> results.onRetried(skipped));
               return problem;
             })
         .isEmpty();
@@ -159,20 +163,23 @@ public final class Bench {
     boolean isSound = true;
     while (isSound && !tasks.isEmpty()) {
       BenchPlan.Task task = tasks.getFirst();
-      String title = task.title() + ", round " + task.round();
+      Cell cell = task.cell();
+      OptionalDouble offered =
+          cell.load().offered(load -> results.goodput(cell.at(load), task.round()));
       try {
-        double offered = offered(task);
-        if (warm.add(task.cell().protocol())) {
-          warmUp(meter, task.cell(), tasks);
+        if (offered.isPresent()) {
+          if (!warm.contains(cell.protocol())) {
+            warmUp(meter, cell, tasks, warmUpsMin(cell.protocol(), warm));
+            warm.add(cell.protocol());
+          }
+          showProgress(task.name() + " (at most " + tasks.size() + " left at this cluster size)");
+          results.add(task, meter.measure(cell, offered.getAsDouble()));
+          results.onRetried(task.name() + ": ");
         }
-        showProgress(title + " (" + tasks.size() + " left at this cluster size)");
-        results.add(task, meter.measure(task.cell(), offered));
-      } catch (
-          IOException
-              failed) { // A timeout and a new warm-up take minutes, so the cell's later rounds wait
-        // for a resume.
-        tasks.removeIf(later -> later.cell().equals(task.cell()));
-        fail(title + ": " + failed.getMessage());
+      } catch (IOException failed) {
+        // A timeout and a new warm-up take minutes, so later rounds are left to --resume.
+        tasks.removeIf(later -> later.cell().needs(cell));
+        fail(task.name() + ": " + failed.getMessage());
         isSound = false;
       }
       tasks.remove(task);
@@ -180,15 +187,17 @@ public final class Bench {
     }
   }
 
-  private double offered(BenchPlan.Task task) throws IOException {
-    Cell cell = task.cell();
-    return cell.load() == 0
-        ? 0
-        : cell.load()
-            * results
-                .round(cell.unlimited(), task.round())
-                .orElseThrow(() -> new IOException("the capacity was not measured in this round"))
-                .messagesASecond();
+  /**
+   * Returns the runs that make about 30 s of load: with a node's high compile thresholds, the
+   * compiler can be idle before the code is optimized. A baseline is little more than the
+   * unencrypted transport, so it needs no minimum once that is warm.
+   */
+  private static int warmUpsMin(Protocol protocol, Set<Protocol> warm) {
+    if (protocol.isDirect()
+        && warm.stream().anyMatch(other -> other == Protocol.PLAIN || other.isDirect())) {
+      return 0;
+    }
+    return protocol.contender().isSlowToSettle() ? 3 : 7;
   }
 
   /**
@@ -196,9 +205,8 @@ public final class Bench {
    * runs alternate between its largest messages and those that come next. Small clusters on
    * loopback execute the code most often.
    */
-  private void warmUp(Meter meter, Cell next, Collection<BenchPlan.Task> tasks)
+  private void warmUp(Meter meter, Cell next, Collection<BenchPlan.Task> tasks, int runsMin)
       throws IOException, InterruptedException {
-
     int largest =
         tasks.stream()
             .map(BenchPlan.Task::cell)
@@ -206,9 +214,6 @@ public final class Bench {
             .mapToInt(cell -> cell.scenario().messageBytes())
             .max()
             .orElseThrow();
-    // About 30 s of load: with a node's high compile thresholds, the compiler can be idle
-    // before the code is optimized.
-    int runsMin = next.protocol().contender().isSlowToSettle() ? 3 : 7;
     int idleRuns = 0;
     for (int run = 0; run < warmUpsMax && (run < runsMin || idleRuns < 2); run++) {
       showProgress("warming up: " + next.protocol().contender().title() + ", run " + (run + 1));
@@ -217,15 +222,20 @@ public final class Bench {
               Math.min(WARM_UP_REPLICAS, next.replicas()),
               run % 2 == 0 ? largest : next.scenario().messageBytes());
       Meter.Reading reading =
-          meter.measure(new Cell(Cell.Kind.THROUGHPUT, next.protocol(), scenario, 0), 0);
+          meter.measure(
+              new Cell(Cell.Kind.THROUGHPUT, next.protocol(), scenario, Load.UNLIMITED), 0);
       idleRuns = reading.result().orElseThrow().compiling() < COMPILER_IDLE ? idleRuns + 1 : 0;
     }
   }
 
   private void fail(String failure) {
     results.fail(failure);
+    println("FAILED: " + failure);
+  }
+
+  private void println(String line) {
     showProgress("");
-    out.println("FAILED: " + failure);
+    out.println(line);
     out.flush();
   }
 

@@ -3,10 +3,14 @@ package dev.mallard.testnet.bench;
 import dev.mallard.testnet.bench.network.Network;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The measurements that a run takes, and their order. */
@@ -17,8 +21,13 @@ public final class BenchPlan {
   private final Selection selection;
   private final int defaultRounds;
 
-  /** The selected cells, each with a description for progress and failures. */
-  private final Map<Cell, String> cells = new LinkedHashMap<>();
+  private final Set<Cell> cells = new LinkedHashSet<>();
+  private final Set<Cell> headlines = new HashSet<>();
+
+  /**
+   * Each cell's description. It identifies saved failures, so it does not depend on the selection.
+   */
+  private final Map<Cell, String> titles = new HashMap<>();
 
   /** The user's choices. An empty list selects the default. */
   public record Selection(
@@ -29,7 +38,11 @@ public final class BenchPlan {
       boolean skipsChains) {}
 
   /** One measurement. Rounds are numbered from 1. */
-  record Task(Cell cell, int round, String title) {}
+  record Task(Cell cell, int round, String title) {
+    String name() {
+      return title + ", round " + round;
+    }
+  }
 
   private BenchPlan(List<Experiment> experiments, Selection selection, int defaultRounds) {
     this.experiments = experiments;
@@ -38,7 +51,11 @@ public final class BenchPlan {
     for (Experiment experiment : experiments) {
       for (Experiment.Step step : experiment.steps()) {
         for (Protocol protocol : experiment.protocols()) {
-          select(experiment.topic(), step.cell(protocol), experiment.title() + ", " + step.title());
+          Cell cell = step.cell(protocol);
+          select(experiment.topic(), cell, experiment.title() + ", " + step.title());
+          if (isSelected(experiment) && experiment.isHeadline(cell)) {
+            headlines.add(cell);
+          }
         }
       }
     }
@@ -93,16 +110,11 @@ public final class BenchPlan {
   }
 
   private void select(Topic topic, Cell cell, String title) {
+    titles.putIfAbsent(cell, title + ": " + cell.protocol().contender().title());
     if (includes(selection.topics(), topic)
         && includes(selection.protocols(), cell.protocol())
         && includes(selection.replicas(), cell.replicas())) {
-      String protocol = ": " + cell.protocol().contender().title();
-      if (cell.load() > 0) {
-        cells.putIfAbsent(
-            cell.unlimited(),
-            "capacity of " + cell.replicas() + " replicas per cluster" + protocol);
-      }
-      cells.putIfAbsent(cell, title + protocol);
+      cells.add(cell);
     }
   }
 
@@ -132,24 +144,31 @@ public final class BenchPlan {
 
   /**
    * Returns the tasks for each cluster size. A round measures every cell once before the next round
-   * begins.
+   * begins, and the loads of one protocol in succession. A single round of Kafka comes last, where
+   * its failure costs no other protocol a new warm-up.
    */
   Map<Integer, List<Task>> tasks() {
     Map<Integer, List<Task>> tasks = new TreeMap<>();
-    cells.forEach((cell, title) -> {
+    cells.forEach(cell -> {
       for (int round = 1; round <= rounds(cell); round++) {
         tasks
             .computeIfAbsent(cell.replicas(), _ -> new ArrayList<>())
-            .add(new Task(cell, round, title));
+            .add(new Task(cell, round, Objects.requireNonNull(titles.get(cell))));
       }
     });
-    tasks.values().forEach(group -> group.sort(Comparator.comparingInt(Task::round)));
+    List<Cell> listed = List.copyOf(cells);
+    Comparator<Task> order =
+        Comparator.comparing(
+                (Task task) -> task.cell().protocol() == Protocol.KAFKA && rounds(task.cell()) == 1)
+            .thenComparingInt(Task::round)
+            .thenComparingInt(task -> listed.indexOf(task.cell().unlimited()));
+    tasks.values().forEach(group -> group.sort(order));
     return tasks;
   }
 
   private int rounds(Cell cell) {
     return cell.kind() == Cell.Kind.THROUGHPUT
-        ? selection.rounds().orElse(cell.scenario().network().isSlow() ? 1 : defaultRounds)
+        ? selection.rounds().orElse(headlines.contains(cell) ? defaultRounds : 1)
         : 1;
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.testnet.bench;
 
 import dev.mallard.testnet.bench.cluster.BenchScenario;
 import dev.mallard.testnet.bench.cluster.FalseAck;
+import dev.mallard.testnet.bench.contender.MallardContender;
 import dev.mallard.testnet.bench.network.Network;
 import dev.mallard.testnet.localnet.node.JvmOptions;
 import java.io.BufferedReader;
@@ -89,7 +90,10 @@ final class BenchWorker {
       // This thread keeps reading, so that it notices at once if the parent process dies.
       Thread.ofPlatform()
           .name("measurement")
-          .uncaughtExceptionHandler((_, bug) -> reply(failure(bug), out))
+          .uncaughtExceptionHandler((_, bug) -> {
+            bug.printStackTrace(out);
+            reply(failure(bug), out);
+          })
           .start(() -> reply(measure(job), out));
     }
     System.exit(0);
@@ -127,7 +131,11 @@ final class BenchWorker {
       return SERIES_STEPS * SERIES_STEP_MILLIS;
     }
     if (job.scenario().network().isSlow()) {
-      return MILLIS_SLOW;
+      // Mallard delivers in order, so in bursts. In a small cluster, the others deliver more
+      // evenly.
+      boolean isEven =
+          !(job.protocol().contender() instanceof MallardContender) && job.stakes().size() <= 10;
+      return isEven ? MILLIS_SLOW / 2 : MILLIS_SLOW;
     }
     // Large clusters deliver fewer bundles a second, and take longer to fill their queues.
     return job.protocol().contender().isSlowToSettle()

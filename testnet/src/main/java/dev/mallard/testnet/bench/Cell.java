@@ -7,10 +7,8 @@ import java.util.stream.Stream;
 /**
  * One protocol under one set of conditions. Experiments that contain equal cells share their
  * measurements.
- *
- * @param load the offered load as a multiple of the capacity, or 0 for an unlimited source
  */
-record Cell(Kind kind, Protocol protocol, BenchScenario scenario, double load) {
+record Cell(Kind kind, Protocol protocol, BenchScenario scenario, Load load) {
   /**
    * A single throughput figure, or a time series during a crash or during validator set changes.
    */
@@ -25,12 +23,13 @@ record Cell(Kind kind, Protocol protocol, BenchScenario scenario, double load) {
     return Stream.of(Protocol.VALIDATOR, Protocol.PLAIN, Protocol.SIGNATURES, Protocol.DISK)
         .flatMap(protocol ->
             Stream.of(
-                new Cell(Kind.CRASH, protocol, BenchScenario.of(4, Experiment.SMALL), 0),
+                new Cell(
+                    Kind.CRASH, protocol, BenchScenario.of(4, Experiment.SMALL), Load.UNLIMITED),
                 new Cell(
                     Kind.TURNOVER,
                     protocol,
                     BenchScenario.of(List.of(40L, 30L, 20L, 10L), Experiment.SMALL),
-                    0)))
+                    Load.UNLIMITED)))
         .toList();
   }
 
@@ -38,8 +37,16 @@ record Cell(Kind kind, Protocol protocol, BenchScenario scenario, double load) {
     return scenario.stakes().size();
   }
 
-  /** Returns the cell that measures this cell's capacity. */
+  Cell at(Load other) {
+    return new Cell(kind, protocol, scenario, other);
+  }
+
   Cell unlimited() {
-    return new Cell(kind, protocol, scenario, 0);
+    return at(Load.UNLIMITED);
+  }
+
+  /** Returns whether this cell is the given one, or derives its offered load from it. */
+  boolean needs(Cell other) {
+    return at(other.load).equals(other) && load.compareTo(other.load) >= 0;
   }
 }

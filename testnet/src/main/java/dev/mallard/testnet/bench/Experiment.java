@@ -3,12 +3,12 @@ package dev.mallard.testnet.bench;
 import dev.mallard.testnet.bench.cluster.BenchScenario;
 import dev.mallard.testnet.bench.cluster.FalseAck;
 import dev.mallard.testnet.bench.network.Network;
-import dev.mallard.testnet.bench.report.BenchSummary;
 import dev.mallard.testnet.bench.report.StrategyFigure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An experiment modelled on Picsou's evaluation (OSDI'25, section 6): a series of scenarios, each
@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 record Experiment(
     Topic topic, String title, String paper, List<Step> steps, List<Protocol> protocols) {
   /** One scenario of an experiment, with a title that names how it differs from the others. */
-  record Step(String title, BenchScenario scenario, double load) {
+  record Step(String title, BenchScenario scenario, Load load) {
     Step(String title, BenchScenario scenario) {
-      this(title, scenario, 0);
+      this(title, scenario, Load.UNLIMITED);
     }
 
     Cell cell(Protocol protocol) {
@@ -32,6 +32,27 @@ record Experiment(
   static final int SMALL = 100;
   private static final int LARGE = 1_000_000;
   private static final String NIC = "50mbit";
+
+  /**
+   * Returns whether a cell of this experiment gives a headline figure, which is repeated by
+   * default.
+   */
+  boolean isHeadline(Cell cell) {
+    return switch (topic) {
+      case SIZES ->
+          List.of(SMALL, LARGE).contains(cell.scenario().messageBytes())
+              && List.of(
+                      Protocol.VALIDATOR,
+                      Protocol.PLAIN,
+                      Protocol.SIGNATURES,
+                      Protocol.DISK,
+                      Protocol.ALL_TO_ALL)
+                  .contains(cell.protocol());
+      case NIC -> cell.protocol() == Protocol.PLAIN && cell.replicas() == 19;
+      case OVERLOAD -> true;
+      default -> false;
+    };
+  }
 
   /**
    * Returns the protocols that the Picsou paper compares: unsigned, in-memory Mallard and the
@@ -104,7 +125,7 @@ record Experiment(
         network.isSlow() ? Topic.NIC : Topic.REPLICAS,
         title,
         "Fig. 7: with 19 replicas, 6.6x the throughput of all-to-all, 4.4x leader-to-leader and"
-            + " 4.9x one-to-(u + 1) at 100 B; 12x each of them at 1 MB",
+            + " 4.9x one-to-(u + 1) at 100 B; over 12x each of them at 1 MB",
         IntStream.of(4, 7, 10, 19)
             .mapToObj(n -> new Step(n + " replicas", BenchScenario.of(n, bytes).over(network)))
             .toList(),
@@ -115,7 +136,7 @@ record Experiment(
     return new Experiment(
         Topic.WAN,
         Network.Wan.SMALL.title() + ", messages of 10 kB",
-        "Fig. 8ii: 12x the throughput of all-to-all with 4 replicas, 44x with 19",
+        "Fig. 8ii, at 170 Mbit/s and 1 MB: 12x the throughput of all-to-all with 4 replicas, 44x with 19",
         IntStream.of(4, 10)
             .mapToObj(
                 n -> new Step(n + " replicas", BenchScenario.of(n, 10_000).over(Network.Wan.SMALL)))
@@ -123,20 +144,13 @@ record Experiment(
         paperProtocols());
   }
 
-  /**
-   * Measures the capacity with an unlimited source, and then offers fractions and multiples of it.
-   */
   private static Experiment overload(int replicas) {
     BenchScenario scenario = BenchScenario.of(replicas, SMALL);
     return new Experiment(
         Topic.OVERLOAD,
         "offered load, " + replicas + " replicas per cluster, 100 B",
         "",
-        List.of(
-            new Step("0.5x capacity", scenario, 0.5),
-            new Step("1x capacity", scenario, 1),
-            new Step(BenchSummary.TWICE_THE_CAPACITY, scenario, 2),
-            new Step(BenchSummary.UNLIMITED, scenario)),
+        Stream.of(Load.values()).map(load -> new Step(load.title(), scenario, load)).toList(),
         List.of(Protocol.VALIDATOR, Protocol.PLAIN));
   }
 
@@ -167,7 +181,7 @@ record Experiment(
     return new Experiment(
         Topic.FALSE_ACKS,
         "a third sends false acknowledgements",
-        "Fig. 9ii: little throughput is lost if phi-lists are long enough",
+        "Fig. 9: false acknowledgements cost much less throughput than crashes",
         steps,
         List.of(Protocol.SIGNATURES));
   }
@@ -176,7 +190,7 @@ record Experiment(
     return new Experiment(
         Topic.CRASHED,
         "a third has crashed",
-        "Fig. 9i: 23 to 31 % lower throughput, still 2x to 9x that of the baselines",
+        "Fig. 9i, at 1 MB: 23 to 31 % lower throughput, still 2x to 8.9x that of the baselines other than one-shot",
         List.of(
             new Step("all live, 100 B", BenchScenario.of(4, SMALL)),
             new Step("1 of 4 crashed, 100 B", BenchScenario.of(4, SMALL).withThirdCrashed()),

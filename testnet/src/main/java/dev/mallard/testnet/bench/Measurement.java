@@ -249,7 +249,10 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
     return fromStart(run -> {
       int settleMillis = contender.isSlowToSettle() ? millis : 0;
       TimeUnit.MILLISECONDS.sleep(
-          contender.warmUpMillis() + settleMillis + scenario.network().warmUpMillis());
+          settleMillis
+              + Math.max(
+                  contender.warmUpMillis(),
+                  scenario.network().warmUpMillis(scenario.stakes().size())));
       run.awaitMoreThan(0);
       action.perform(run);
     });

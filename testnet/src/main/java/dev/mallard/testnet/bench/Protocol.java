@@ -34,6 +34,11 @@ public enum Protocol {
     };
   }
 
+  /** Returns whether this is a baseline that sends over Mallard's peer network. */
+  boolean isDirect() {
+    return contender() instanceof DirectContender;
+  }
+
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Collects a run's measurements, and converts them to and from a report. */
 final class Results {
@@ -27,6 +28,7 @@ final class Results {
   private final List<BenchReport.RealPath> chains = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<String> failures = new ArrayList<>();
+  private final List<String> savedFailures = new ArrayList<>();
 
   /** The experiments to report. Others are omitted even if they share a measured cell. */
   private final Set<String> titles = new HashSet<>();
@@ -40,8 +42,7 @@ final class Results {
   }
 
   /**
-   * Adopts the measurements of a saved run. Its failures become notes, so that they stay visible
-   * after a successful retry.
+   * Adopts the measurements of a saved run. Its failures stand until {@link #onRetried}.
    *
    * @throws IllegalArgumentException if the results are not comparable, or saving would lose some
    */
@@ -65,7 +66,16 @@ final class Results {
     }
     chains.addAll(saved.realPathRounds());
     notes.addAll(saved.notes());
-    saved.failures().forEach(failure -> notes.add("failed before the run was resumed: " + failure));
+    savedFailures.addAll(saved.failures());
+  }
+
+  /** Records a success: the saved run's failures that start with the prefix become notes. */
+  void onRetried(String prefix) {
+    List<String> retried =
+        savedFailures.stream().filter(failure -> failure.startsWith(prefix)).toList();
+    savedFailures.removeAll(retried);
+    notes.removeIf(note -> note.startsWith(prefix));
+    retried.forEach(failure -> note(BenchSummary.RETRIED + failure));
   }
 
   private Cell cellOf(String title, BenchReport.Row row) {
@@ -90,7 +100,12 @@ final class Results {
     return series.containsKey(task.cell()) || round(task.cell(), task.round()).isPresent();
   }
 
-  Optional<BenchReport.Round> round(Cell cell, int number) {
+  /** Returns the messages per second in a round, or 0 if they were not measured. */
+  double goodput(Cell cell, int number) {
+    return round(cell, number).map(BenchReport.Round::messagesASecond).orElse(0.0);
+  }
+
+  private Optional<BenchReport.Round> round(Cell cell, int number) {
     return Optional.ofNullable(rounds.getOrDefault(cell, Map.of()).get(number));
   }
 
@@ -158,10 +173,11 @@ final class Results {
         chains.stream()
             .sorted(Comparator.comparingDouble(BenchSummary::shareOfChains))
             .skip(Math.max(0, chains.size() - 1) / 2)
-            .findFirst(),
+            .findFirst()
+            .map(median -> median.withLatencyOf(chains.getFirst())),
         List.copyOf(chains),
         List.copyOf(notes),
-        List.copyOf(failures));
+        Stream.concat(savedFailures.stream(), failures.stream()).toList());
   }
 
   private List<BenchReport.TimeSeries> series(Cell.Kind kind) {

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A running {@link BenchWorker}, with a node's JVM options and the memory of all its replicas. */
@@ -31,6 +32,7 @@ final class WorkerProcess implements Meter {
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
+  private final Consumer<String> output;
   private final Path temporary;
   private final Process process;
   private final ShutdownHook exit;
@@ -40,8 +42,13 @@ final class WorkerProcess implements Meter {
 
   private volatile boolean isStopped;
 
-  /** Starts a JVM for two clusters of the given size. */
-  WorkerProcess(int replicas) throws IOException {
+  /**
+   * Starts a JVM for two clusters of the given size.
+   *
+   * @param output receives each line that is not a reading, such as JVM warnings and stack traces
+   */
+  WorkerProcess(int replicas, Consumer<String> output) throws IOException {
+    this.output = output;
     this.temporary =
         Files.createTempDirectory(
             Measurement.parentFolder(), Measurement.folderPrefix(ProcessHandle.current().pid()));
@@ -97,6 +104,7 @@ final class WorkerProcess implements Meter {
         }
         return reading;
       }
+      output.accept(line);
       lastOutput = ": " + line;
     }
     throw new IOException("the replicas' JVM exited with code " + process.waitFor() + lastOutput);

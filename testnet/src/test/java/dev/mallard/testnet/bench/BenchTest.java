@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the order of measurements, the derived figures and resumption, with scripted measurements.
@@ -85,7 +88,7 @@ final class BenchTest {
         Optional.of(new MeasurementResult(rate, 1, 1, 1.25, 0)), List.of(), "options", "");
   }
 
-  private static BenchReport.RealPath noChains() throws IOException {
+  private static BenchReport.RealPath noChains(boolean includesLatency) throws IOException {
     throw new IOException("no anvil");
   }
 
@@ -197,20 +200,107 @@ final class BenchTest {
     assertThrows(IllegalArgumentException.class, () -> same.resume(otherMachine));
   }
 
+  private static BenchPlan atNineteen(Topic topic, Protocol protocol) {
+    return BenchPlan.full(
+        new BenchPlan.Selection(
+            List.of(topic), List.of(protocol), List.of(19), OptionalInt.of(1), true));
+  }
+
+  /** The fake keeps up with any load up to its capacity, and delivers 100 messages/s beyond it. */
+  @ParameterizedTest
+  @CsvSource({"100, 1.00, 3, 200", "120, 0.87, 4, 230", "190, 0.67, 5, 299", "500, 0.22, 6, 897"})
+  void overloadFindsThePeakBeforeACollapse(
+      double capacity, String share, int runs, double lastOffer) throws Exception {
+    BenchPlan plan = atNineteen(Topic.OVERLOAD, Protocol.PLAIN);
+    BenchReport report =
+        bench(plan)
+            .run(
+                _ ->
+                    (cell, offered) -> {
+                      if (cell.replicas() == 19) {
+                        offers.add(offered);
+                      }
+                      return reading(offered > 0 && offered <= capacity ? offered : 100);
+                    },
+                BenchTest::noChains);
+    assertPrints(report, "2x capacity: goodput is " + share + " of the peak, with 1.25");
+    assertPrints(report, "unlimited: goodput is " + share + " of the peak");
+    assertEquals(runs, offers.size());
+    assertEquals(lastOffer, offers.getLast(), 0.01);
+    assertEquals(report.answers(), run(bench(plan).resume(report)).answers());
+  }
+
   @Test
-  void overloadOffersMultiplesOfTheCapacityAndShowsACollapse() throws Exception {
+  void aFailedProbeGivesNoShareOfThePeak() throws Exception {
+    BenchReport report = run(bench(atNineteen(Topic.OVERLOAD, Protocol.PLAIN)), 100, FAILS);
+    assertEquals(1, report.failures().size());
+    assertFalse(BenchPage.of(report).contains("of the peak"));
+  }
+
+  @Test
+  void aFailureStandsUntilItsOwnRetryAndIsOnEveryChart() throws Exception {
+    BenchReport failed = run(bench(atNineteen(Topic.OVERLOAD, Protocol.PLAIN)), FAILS);
+    BenchReport other =
+        run(bench(plan(Topic.REPLICAS, Protocol.ONE_SHOT)).resume(failed), 1, 1, 1, 1, 1, 1);
+    assertEquals(failed.failures(), other.failures());
+    assertEquals(
+        4,
+        BenchPlots.of(other).values().stream()
+            .filter(svg -> svg.contains("FAILED measurements in this run: 1 (0"))
+            .count());
+
+    BenchReport retried =
+        run(bench(atNineteen(Topic.REPLICAS, Protocol.PLAIN)).resume(other), 1, 1);
+    assertEquals(List.of(), retried.failures());
+    assertTrue(BenchPlots.of(retried).get("throughput").contains("1 (1 passed a retry)"));
+  }
+
+  @Test
+  void onlyHeadlineFiguresAreRepeatedByDefault() {
+    List<Cell> repeated =
+        everything().tasks().values().stream()
+            .flatMap(List::stream)
+            .filter(task -> task.round() == 3)
+            .map(BenchPlan.Task::cell)
+            .toList();
+    assertEquals(4, repeated.stream().filter(cell -> cell.load() == Load.OVERLOAD).count());
+    // Five protocols at two sizes, and with 19 replicas two on loopback and one on limited NICs.
+    assertEquals(13, repeated.stream().filter(cell -> cell.load() == Load.UNLIMITED).count());
+  }
+
+  @Test
+  void aWholeRunIsRenderedAndResumesWithNothingLeft() throws Exception {
     BenchPlan plan =
         BenchPlan.full(
             new BenchPlan.Selection(
-                List.of(Topic.OVERLOAD),
-                List.of(Protocol.PLAIN),
-                List.of(19),
-                OptionalInt.of(1),
+                List.copyOf(EnumSet.complementOf(EnumSet.of(Topic.NIC, Topic.WAN))),
+                List.of(),
+                List.of(),
+                OptionalInt.empty(),
                 false));
-    BenchReport report = run(bench(plan), 100, 50, 95, 40);
-    assertEquals(List.of(0.0, 50.0, 100.0, 200.0), offers);
-    assertPrints(report, "2x capacity: goodput is 0.40 of the peak (unlimited), with 1.25");
-    assertEquals(4, run(bench(plan), FAILS).failures().size());
+    AtomicLong round = new AtomicLong();
+    BenchReport report =
+        new Bench(
+                plan,
+                0,
+                new PrintWriter(Writer.nullWriter()),
+                each -> assertFalse(BenchPage.of(each).contains("NaN")),
+                false)
+            .run(
+                _ ->
+                    (cell, _) ->
+                        cell.kind() == Cell.Kind.THROUGHPUT
+                            ? reading(100)
+                            : new Meter.Reading(Optional.empty(), List.of(1.0, 2.0), "", ""),
+                includesLatency ->
+                    new BenchReport.RealPath(
+                        (double) round.incrementAndGet(), 4, 1, 1, includesLatency ? 700 : 0, 0));
+    assertPrints(report, "0.50 (0.25-0.75) of the bare");
+    assertPrints(report, "at most 0.7 s");
+    BenchFile.write(report, file());
+    BenchReport resumed = run(bench(plan).resume(BenchFile.read(file())));
+    assertEquals(report.answers(), resumed.answers());
+    assertEquals(List.of(), resumed.failures());
   }
 
   @Test
@@ -237,7 +327,8 @@ final class BenchTest {
                     BenchWorker.JSON.writeValueAsString(BenchWorker.Job.of(task.cell(), 0)),
                     BenchWorker.Job.class);
             assertEquals(
-                task.cell().unlimited(), new Cell(job.kind(), job.protocol(), job.scenario(), 0));
+                task.cell().unlimited(),
+                new Cell(job.kind(), job.protocol(), job.scenario(), Load.UNLIMITED));
           }
         });
   }
@@ -298,17 +389,22 @@ final class BenchTest {
   @Test
   @Tag("long")
   void aWorkerMeasuresWithTheShippedOptionsAndReportsFailures() throws Exception {
-    try (Meter worker = new WorkerProcess(4)) {
+    List<String> output = new ArrayList<>();
+    try (Meter worker = new WorkerProcess(4, output::add)) {
       Meter.Reading reading =
           worker.measure(
-              new Cell(Cell.Kind.THROUGHPUT, Protocol.PLAIN, BenchScenario.of(4, 100), 1), 50_000);
+              new Cell(
+                  Cell.Kind.THROUGHPUT, Protocol.PLAIN, BenchScenario.of(4, 100), Load.PROBE_1),
+              50_000);
       assertEquals("the shipped JVM options", reading.jvm());
       assertTrue(reading.result().orElseThrow().crossings() >= 1);
-      Cell invalid = new Cell(Cell.Kind.THROUGHPUT, Protocol.PLAIN, BenchScenario.of(4, 1), 0);
+      Cell invalid =
+          new Cell(Cell.Kind.THROUGHPUT, Protocol.PLAIN, BenchScenario.of(4, 1), Load.UNLIMITED);
       assertTrue(
           assertThrows(IOException.class, () -> worker.measure(invalid, 0))
               .getMessage()
               .contains("message size"));
+      assertTrue(output.stream().anyMatch(line -> line.contains("Batches.java")), output::toString);
     }
   }
 }

@@ -10,7 +10,6 @@ import dev.mallard.testnet.bench.cluster.Sink;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
 import dev.mallard.testnet.bench.network.Hosts;
 import dev.mallard.testnet.localnet.process.Await;
-import dev.mallard.testnet.localnet.state.NetworkState.Running;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -93,8 +93,8 @@ public sealed interface Network {
    * example, with limited bandwidth and 19 replicas, the first 1 MB message takes six seconds to
    * reach them all.
    */
-  default int warmUpMillis() {
-    return isSlow() ? 10_000 : 0;
+  default int warmUpMillis(int replicas) {
+    return isSlow() ? 5_000 * Math.ceilDiv(replicas, 10) : 0;
   }
 
   /** Returns why this machine cannot provide this network, or empty if it can. */

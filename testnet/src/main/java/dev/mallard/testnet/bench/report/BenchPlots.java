@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -26,26 +27,27 @@ public final class BenchPlots {
   /** Returns the plots as SVG documents, keyed by names that are valid file names. */
   public static Map<String, String> of(BenchReport report) {
     Map<String, String> pictures = new LinkedHashMap<>();
+    Optional<String> warning = BenchSummary.warning(report);
     StrategyFigure.of(report).ifPresent(figure -> pictures.put("throughput", figure));
     for (BenchReport.ExperimentResult result : report.answers()) {
       if (isPlotted(result)) {
-        pictures.put(name(result.title()), throughput(result).svg());
+        pictures.put(name(result.title()), throughput(result).svg(warning));
       }
     }
     report.answers().stream()
         .filter(BenchPlots::isPlotted)
         .findFirst()
-        .ifPresent(first -> pictures.put("processor-time", processorTime(first).svg()));
+        .ifPresent(first -> pictures.put("processor-time", processorTime(first).svg(warning)));
     if (!report.crashes().isEmpty()) {
       pictures.put(
           "crash",
           timeSeries("One of four replicas crashes on each side, halfway through", report.crashes())
-              .svg());
+              .svg(warning));
     }
     if (!report.turnovers().isEmpty()) {
       pictures.put(
           "turnover",
-          timeSeries("The source's stakes change every second", report.turnovers()).svg());
+          timeSeries("The source's stakes change every second", report.turnovers()).svg(warning));
     }
     return pictures;
   }

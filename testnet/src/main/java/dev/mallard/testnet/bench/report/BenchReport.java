@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param answers the result of each experiment
  * @param crashes the throughput over time while replicas crashed
  * @param turnovers the throughput over time while the validator set changed
- * @param realPath the results of real nodes between real chains, from the median round; empty
- *     unless measured
+ * @param realPath the results of real nodes between real chains, from the median round, with the
+ *     latencies of the first; empty unless measured
  * @param realPathRounds the results of each round on real chains
  * @param notes the conditions of the run, such as JVM options and skipped experiments
  * @param failures a description of each measurement that failed
@@ -65,7 +65,7 @@ public record BenchReport(
    * @param nodeMillis the CPU time of all nodes for each transfer
    * @param gas the destination's gas for each transfer
    * @param promptMillis the longest time from finality to execution, among several dozen transfers
-   *     that are sent one at a time
+   *     that are sent one at a time; 0 if the round did not measure it
    * @param harmedMillis the same measurement as {@code promptMillis}, while one node is down on
    *     each chain that tolerates a failure
    */
@@ -76,6 +76,11 @@ public record BenchReport(
       double gas,
       long promptMillis,
       long harmedMillis) {
+    public RealPath withLatencyOf(RealPath other) {
+      return new RealPath(
+          transfersASecond, chainsAlone, nodeMillis, gas, other.promptMillis, other.harmedMillis);
+    }
+
     /** Returns the results as human-readable lines. */
     public List<String> lines() {
       return List.of(
@@ -90,12 +95,14 @@ public record BenchReport(
               "per transfer: %.1f ms of CPU time across all nodes, and %,.0f gas",
               nodeMillis,
               gas),
-          String.format(
-              Locale.ROOT,
-              "isolated transfers: at most %.1f s from finalized to executed; %.1f s with a"
-                  + " validator down on each side",
-              promptMillis / 1e3,
-              harmedMillis / 1e3));
+          promptMillis == 0
+              ? "isolated transfers: not measured in this round"
+              : String.format(
+                  Locale.ROOT,
+                  "isolated transfers: at most %.1f s from finalized to executed; %.1f s with a"
+                      + " validator down on each side",
+                  promptMillis / 1e3,
+                  harmedMillis / 1e3));
     }
   }
 

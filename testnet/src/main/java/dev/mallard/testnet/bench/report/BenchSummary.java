@@ -1,7 +1,6 @@
 package dev.mallard.testnet.bench.report;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,8 +15,11 @@ public final class BenchSummary {
   /** The title of the step whose goodput is compared with the peak. */
   public static final String TWICE_THE_CAPACITY = "2x capacity";
 
-  /** The title of the step that measures the capacity. */
+  /** The title of the step with an unlimited source. */
   public static final String UNLIMITED = "unlimited";
+
+  /** The start of the note about a failure whose retry succeeded. */
+  public static final String RETRIED = "failed before the run was resumed: ";
 
   static final String ALL_TO_ALL = "all to all";
 
@@ -80,32 +82,50 @@ public final class BenchSummary {
   }
 
   /**
-   * Compares each overloaded row with the peak, which is the load with the highest median goodput.
+   * Compares each overloaded row with the peak, which is the highest goodput of the same round.
    * Other experiments give no lines.
    */
   static List<String> overload(BenchReport.ExperimentResult result) {
     List<String> lines = new ArrayList<>();
-    for (String step : List.of(TWICE_THE_CAPACITY, UNLIMITED)) {
-      for (BenchReport.Row row : result.rowsOf(step)) {
-        BenchReport.Row peak =
-            result.rows().stream()
-                .filter(other -> other.contender().equals(row.contender()))
-                .max(Comparator.comparingDouble(BenchReport.Row::messagesASecond))
-                .orElseThrow();
-        ratio(row, peak)
-            .ifPresent(share ->
-                lines.add(
-                    String.format(
-                        Locale.ROOT,
-                        "%s, %s: goodput is %s of the peak (%s), with %s crossings per bundle",
-                        row.contender(),
-                        step,
-                        share.text(),
-                        peak.step(),
-                        crossings(row))));
+    for (BenchReport.Row overloaded : result.rowsOf(TWICE_THE_CAPACITY)) {
+      for (String step : List.of(TWICE_THE_CAPACITY, UNLIMITED)) {
+        // Only a round that reached its last load has searched for the peak.
+        BenchReport.Row row = result.row(step, overloaded.contender()).orElseThrow();
+        Spread share =
+            Spread.of(
+                row.rounds().subList(0, overloaded.rounds().size()),
+                round -> round.messagesASecond() / peak(result, row.contender(), round.number()));
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "%s, %s: goodput is %s of the peak, with %s crossings per bundle",
+                row.contender(),
+                step,
+                share.text(),
+                crossings(row)));
       }
     }
     return lines;
+  }
+
+  private static double peak(BenchReport.ExperimentResult result, String contender, int number) {
+    return result.rows().stream()
+        .filter(row -> row.contender().equals(contender))
+        .flatMap(row -> row.rounds().stream())
+        .filter(round -> round.number() == number)
+        .mapToDouble(BenchReport.Round::messagesASecond)
+        .max()
+        .orElseThrow();
+  }
+
+  /** Returns the line with which charts disclose the run's failures, if it had any. */
+  static Optional<String> warning(BenchReport report) {
+    long retried = report.notes().stream().filter(note -> note.startsWith(RETRIED)).count();
+    long failed = retried + report.failures().size();
+    return failed == 0
+        ? Optional.empty()
+        : Optional.of(
+            "FAILED measurements in this run: " + failed + " (" + retried + " passed a retry)");
   }
 
   static List<String> chains(BenchReport report) {

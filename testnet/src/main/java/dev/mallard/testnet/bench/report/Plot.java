@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -59,16 +60,18 @@ record Plot(
       """;
 
   /** Returns the chart as an SVG document. */
-  String svg() {
-    Svg svg = card(width, HEIGHT, title);
+  String svg(Optional<String> warning) {
+    Svg svg = card(width, HEIGHT, title, warning);
     draw(svg);
     return svg.end();
   }
 
   /** Begins a document with its own background, so that it is legible on light and dark pages. */
-  static Svg card(int width, int height, String label) {
+  static Svg card(int width, int height, String label, Optional<String> warning) {
     Svg svg = new Svg().begin(width, height, /* isFixedSize= */ false, label).raw(STYLE);
     svg.rect(0, 0, width, height, "rx=\"8\" fill=\"#fff\"");
+    warning.ifPresent(
+        text -> svg.text(width - 10.0, 12, "text-anchor=\"end\" style=\"fill:#dc2626\"", text));
     return svg;
   }
 
@@ -162,11 +165,14 @@ record Plot(
 
   private void line(Svg svg, Line line, String colour) {
     StringBuilder path = new StringBuilder();
+    // A missing value leaves a gap in the line.
+    int lastDrawn = Integer.MIN_VALUE;
     for (int step = 0; step < line.values().size(); step++) {
       double value = line.values().get(step);
       if (Double.isFinite(value) && (value > 0 || !isLogarithmic)) {
-        path.append(path.isEmpty() ? "M" : "L")
+        path.append(lastDrawn == step - 1 ? "L" : "M")
             .append(String.format(Locale.ROOT, "%.1f %.1f", x(step), y(value)));
+        lastDrawn = step;
         svg.rect(x(step) - 3, y(value) - 3, 6, 6, "rx=\"3\" fill=\"" + colour + "\"");
       }
     }

@@ -46,17 +46,22 @@ public final class StrategyFigure {
               "1 MB messages",
               Map.of(
                   BenchSummary.ALL_TO_ALL,
-                  Map.of(FEW, "3.2", MANY, "12"),
+                  Map.of(FEW, "3.2", MANY, "12.1"),
                   LEADERS,
-                  Map.of(MANY, "12"),
+                  Map.of(MANY, "over 12"),
                   QUORUM,
-                  Map.of(MANY, "12"))));
+                  Map.of(MANY, "over 12"))));
 
   private StrategyFigure() {}
 
   /** Returns the figure as an SVG document, if the report has both experiments. */
   static Optional<String> of(BenchReport report) {
-    Svg svg = Plot.card(2 * PANEL_WIDTH, HEIGHT, "Throughput by strategy and cluster size");
+    Svg svg =
+        Plot.card(
+            2 * PANEL_WIDTH,
+            HEIGHT,
+            "Throughput by strategy and cluster size",
+            BenchSummary.warning(report));
     for (int i = 0; i < PANELS.size(); i++) {
       Panel panel = PANELS.get(i);
       Optional<BenchReport.ExperimentResult> result =
@@ -74,9 +79,14 @@ public final class StrategyFigure {
         32,
         HEIGHT - 2.0 * LINE,
         "",
-        "Medians. The plain stream has no signatures, encryption or disk. All replicas share one machine here, unlike in the paper.");
+        "The plain stream has no signatures, encryption or disk. All replicas share one machine here, unlike in the paper.");
     svg.text(32, (double) HEIGHT - LINE, "", report.machine());
     return Optional.of(svg.end());
+  }
+
+  private static String rounds(BenchReport.ExperimentResult result) {
+    int fewest = result.rows().stream().mapToInt(row -> row.rounds().size()).min().orElse(0);
+    return fewest == 1 ? "single runs, or medians where repeated" : "medians";
   }
 
   private static void draw(Svg svg, Panel panel, BenchReport.ExperimentResult result) {
@@ -84,7 +94,7 @@ public final class StrategyFigure {
     Plot plot =
         new Plot(
             panel.title(),
-            "MB/s of payload (log scale), by replicas per cluster",
+            "MB/s of payload (log scale), " + rounds(result),
             steps,
             BenchPlots.lines(result, BenchReport.Row::megabytesASecond),
             true,
