@@ -38,8 +38,9 @@ final class EndToEndBench {
     try {
       // The first burst warms up all processes.
       Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
-      BurstReplay baseline = BurstReplay.before(network);
+      BurstReplay snapshot = BurstReplay.before(network);
       Burst.Result burst = Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
+      BurstReplay baseline = snapshot.untilNow();
       Optional<DeliveryLatency> latency =
           includesLatency ? Optional.of(DeliveryLatency.of(network)) : Optional.empty();
       BenchReport.RealPath measured =

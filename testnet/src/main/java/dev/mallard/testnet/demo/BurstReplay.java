@@ -43,8 +43,12 @@ public final class BurstReplay {
   private final LocalNetwork network;
   private final List<Chain> chains;
 
-  /** One chain, with the snapshot and the block number from before the burst. */
-  private record Chain(EvmNode node, ChainClient client, String snapshot, long block) {
+  /**
+   * One chain, with the snapshot and the block number from before the burst, and the last block to
+   * replay.
+   */
+  private record Chain(
+      EvmNode node, ChainClient client, String snapshot, long block, long lastBlock) {
     static Chain of(NetworkState.Side side) throws IOException {
       EvmNode node = new EvmNode(URI.create(side.rpcUrl()));
       ChainClient client = side.client();
@@ -52,7 +56,7 @@ public final class BurstReplay {
         long block = client.latestBlock();
         String snapshot = node.ask("evm_snapshot");
         if (client.latestBlock() == block) {
-          return new Chain(node, client, snapshot, block);
+          return new Chain(node, client, snapshot, block, Long.MAX_VALUE);
         }
       }
     }
@@ -69,7 +73,7 @@ public final class BurstReplay {
      */
     List<Map<String, String>> transactions() throws IOException {
       List<EthBlock.TransactionObject> all = new ArrayList<>();
-      long newest = client.latestBlock();
+      long newest = Math.min(lastBlock, client.latestBlock());
       for (long number = block + 1; number <= newest; number++) {
         for (EthBlock.TransactionResult<?> result : client.block(number).getTransactions()) {
           if (result.get() instanceof EthBlock.TransactionObject transaction) {
@@ -135,6 +139,21 @@ public final class BurstReplay {
       chains.add(Chain.of(side));
     }
     return new BurstReplay(network, chains);
+  }
+
+  /** Returns a replay without later transactions, which would lower the chains' measured rate. */
+  public BurstReplay untilNow() throws IOException {
+    List<Chain> ended = new ArrayList<>();
+    for (Chain chain : chains) {
+      ended.add(
+          new Chain(
+              chain.node(),
+              chain.client(),
+              chain.snapshot(),
+              chain.block(),
+              chain.client().latestBlock()));
+    }
+    return new BurstReplay(network, ended);
   }
 
   /**

@@ -27,7 +27,7 @@ final class BurstTest {
       Burst.Result burst = Burst.run(network, TRANSFERS, Burst.Shape.BOTH_WAYS, step -> {});
       assertEquals(2 * TRANSFERS, burst.transfers());
       assertEquals(0, burst.executions().failed());
-      DeliveryStats repeated = replay.replay(burst.transfers());
+      DeliveryStats repeated = replay.untilNow().replay(burst.transfers());
       assertEquals(0, repeated.failed());
       assertTrue(repeated.deliveries() > 0, repeated::toString);
     }
