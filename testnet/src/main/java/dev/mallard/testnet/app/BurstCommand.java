@@ -5,9 +5,10 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.demo.Burst;
 import dev.mallard.testnet.demo.message.MessageBurst;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.localnet.node.NodeLauncher;
+import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,13 +81,14 @@ final class BurstCommand extends DevCommand {
     require(!isGiven("--messages"), "--messages is for a network with Algorand: use --transfers");
     Burst.Result result = Burst.run(network, transfers, kind.shape(), json::printText);
     result.lines().forEach(json::printText);
-    printJvmNotice();
+    printJvmNotice(network);
     json.print(result);
     return ExitCode.OK;
   }
 
-  private void printJvmNotice() throws IOException {
-    JvmOptions.ofNode(JavaCommand.MAIN).notice("the nodes").ifPresent(json::printText);
+  private void printJvmNotice(LocalNetwork network) throws IOException {
+    List<String> names = network.state().nodes().stream().map(NetworkState.Node::name).toList();
+    NodeLauncher.jvmNotice(names, network.folder()).ifPresent(json::printText);
   }
 
   private int sendMessages(LocalNetwork network) throws IOException {
@@ -97,7 +99,7 @@ final class BurstCommand extends DevCommand {
     MessageBurst.Result result =
         MessageBurst.run(network, messages, kind.isBothWays, json::printText);
     result.directions().forEach(direction -> json.printText(direction.line()));
-    printJvmNotice();
+    printJvmNotice(network);
     json.print(result);
     return ExitCode.OK;
   }

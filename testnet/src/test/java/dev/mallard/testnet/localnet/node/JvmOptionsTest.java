@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,26 @@ final class JvmOptionsTest {
         ofNode(JavaCommand.INSTALLED, " -Xmx1g  -Xint").notice("nodes"));
     assertTrue(ofNode(JavaCommand.MAIN, "").differences().contains("-XX:TieredStopAtLevel=1"));
     assertFalse(JvmOptions.ofThisJvm(1).isShipped());
+  }
+
+  @Test
+  void aNetworksNoticeComesFromHowItsNodesWereStarted(@TempDir Path root) throws IOException {
+    NetworkFolder folder = new NetworkFolder(root);
+    Files.createDirectories(folder.log("a").resolveSibling(""));
+    Path config = root.resolve("absent.toml");
+    NodeLauncher.start(JavaCommand.INSTALLED, "a", config, folder).killNow();
+    NodeLauncher.start(JavaCommand.MAIN, "b", config, folder).killNow();
+    assertEquals(
+        JvmOptions.ofNode(JavaCommand.INSTALLED).notice("the nodes"),
+        NodeLauncher.jvmNotice(List.of("a"), folder));
+    assertTrue(
+        NodeLauncher.jvmNotice(List.of("a", "b"), folder)
+            .orElseThrow()
+            .contains("TieredStopAtLevel"));
+    assertTrue(
+        NodeLauncher.jvmNotice(List.of("a", "c"), folder)
+            .orElseThrow()
+            .contains("c were not recorded"));
   }
 
   @Test
