@@ -17,7 +17,7 @@ final class FrameReader {
     /** Returns the size limit of the next frame. */
     int frameBytesMax();
 
-    /** Returns true if an incomplete frame may be buffered, and otherwise pauses the reader. */
+    /** Returns true if an incomplete frame may be buffered, or else pauses or closes the reader. */
     boolean reserveOrPause(int frameBytes);
 
     /** Handles a frame, whose bytes are readable only during the call. */

@@ -44,6 +44,7 @@ public final class PartialFrameBudget {
   private final Map<Receiver, Frame> reserved = new LinkedHashMap<>();
   private final Map<Receiver, Frame> waiting = new LinkedHashMap<>();
   private final Map<ReplicaId, Long> slowSinceNanos = new HashMap<>();
+  private final Map<Receiver, ReplicaId> visits = new HashMap<>();
   private long bytes;
   private long slowBytes;
 
@@ -70,6 +71,15 @@ public final class PartialFrameBudget {
     return isReserved(receiver);
   }
 
+  /** Records a peer's discovery connection until {@link #release}, unless it already has one. */
+  synchronized boolean tryAddVisit(Receiver receiver, ReplicaId peer) {
+    if (visits.containsValue(peer)) {
+      return false;
+    }
+    visits.put(receiver, peer);
+    return true;
+  }
+
   synchronized boolean isReserved(Receiver receiver) {
     return reserved.containsKey(receiver);
   }
@@ -85,6 +95,7 @@ public final class PartialFrameBudget {
 
   /** Ends a receiver's reservation or its wait, if it has either. */
   synchronized void release(Receiver receiver, long nowNanos) {
+    visits.remove(receiver);
     waiting.remove(receiver);
     Frame frame = reserved.remove(receiver);
     if (frame != null) {

@@ -283,8 +283,14 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
     if (hasRequestedMemory || frameBytes <= PartialFrameBudget.UNRESERVED_BYTES_MAX) {
       return true;
     }
+    PartialFrameBudget budget = context.partialFrames();
+    // A peer can open many discovery connections, and must not get a reservation for each.
+    if (state == State.VISIT && !budget.tryAddVisit(this, knownPeer().id())) {
+      close("the peer is already sending addresses on another connection");
+      return false;
+    }
     hasRequestedMemory = true;
-    if (context.partialFrames().reserve(this, knownPeer().id(), frameBytes, readNanos)) {
+    if (budget.reserve(this, knownPeer().id(), frameBytes, readNanos)) {
       return true;
     }
     hasEverWaitedForMemory = true;

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Test;
 /** Tests a node whose peers begin more large frames than fit into its 4 MiB for partial frames. */
 @Tag("G-4")
 class PartialFramesTest {
-  private static final int NODE = 11;
+  private static final int NODE = 10;
 
-  private final NetworkFixture fixture = new NetworkFixture(NODE + 1);
+  private final NetworkFixture fixture = new NetworkFixture(NODE + 2);
   private final FakeListener listener = new FakeListener();
   private final List<RawPeer> peers = new ArrayList<>();
   private final ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();
@@ -51,7 +51,7 @@ class PartialFramesTest {
     Bytes frame =
         Bytes.concatenate(new FrameCodec(WireLimits.defaults()).encode(List.of(large)).parts());
     CountDownLatch finish = new CountDownLatch(1);
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < 9; i++) {
       RawPeer peer = connect(i);
       var _ =
           senders.submit(() -> {
@@ -63,18 +63,18 @@ class PartialFramesTest {
           });
     }
     waitFor(
-        "six frames do not fit", () -> fixture.unreadSockets() == 6 || !disconnects().isEmpty());
+        "five frames do not fit", () -> fixture.unreadSockets() == 5 || !disconnects().isEmpty());
     assertEquals(List.of(), disconnects());
 
-    connect(10).sendByteByByte(List.of(NetworkFixture.messages(1).bundle(1, 100)));
+    connect(9).sendByteByByte(List.of(NetworkFixture.messages(1).bundle(1, 100)));
     waitFor("a small frame passes", () -> listener.count() == 1);
     listener.hold();
     finish.countDown();
     waitFor("unprocessed messages pause reading too", () -> listener.count() >= 3);
     listener.release();
 
-    waitFor("all frames arrive", () -> listener.count() == 21);
-    for (int i = 0; i < 10; i++) {
+    waitFor("all frames arrive", () -> listener.count() == 19);
+    for (int i = 0; i < 9; i++) {
       assertEquals(List.of(large, large), listener.messages(id(i)));
     }
     assertEquals(List.of(), disconnects());
@@ -95,6 +95,26 @@ class PartialFramesTest {
         "the reason is reported",
         () -> network.statuses().stream().anyMatch(peer -> peer.lastError().contains("stalled")));
     assertTrue(NetworkFixture.faults(network).isEmpty());
+  }
+
+  @Test
+  void aPeerCannotReserveMoreByOpeningDiscoveryConnections() throws IOException {
+    start(600_000);
+    CountDownLatch closed = new CountDownLatch(2);
+
+    for (int i = 0; i < 3; i++) {
+      // The peer with the larger id dials only to exchange contacts.
+      RawPeer visitor = connect(NODE + 1);
+      visitor.sendBytes(ByteBuffer.allocate(100).putInt(0, 4 << 20).array());
+      senders.execute(() -> {
+        visitor.awaitClosed();
+        closed.countDown();
+      });
+    }
+
+    waitFor("two are closed or wait", () -> closed.getCount() == 0 || fixture.unreadSockets() > 0);
+    assertEquals(0, closed.getCount());
+    assertEquals(List.of(), listener.events());
   }
 
   private PeerNetwork start(int partialFrameMillis) {
