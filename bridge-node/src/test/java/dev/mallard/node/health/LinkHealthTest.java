@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
+import dev.mallard.c3b.base.FlowLimits;
 import dev.mallard.chain.Funds;
 import dev.mallard.guide.LedgerTraits;
 import dev.mallard.replica.destination.DestinationStatus;
@@ -146,6 +147,20 @@ class LinkHealthTest {
         health.source(source(7, 3, 3, 3), 63 * SECOND), "no receipt", "ask an operator");
     chainStatus.onReported(Blocks.STREAM, 7);
     assertTrue(health.source(source(7, 3, 3, 3), 64 * SECOND).ok());
+  }
+
+  @Test
+  @Tag("FLOW-1")
+  void inABacklogTheSourceCheckAttributesMissingCertificatesToTheDestination() {
+    long quacked = 5;
+    long certified = quacked + FlowLimits.BACKLOG_BUNDLES;
+    SourceStatus backlog = source(100, 100, certified + 1, quacked);
+    assertTrue(health.source(backlog, 0).ok());
+    assertUnhealthy(health.source(backlog, 61 * SECOND), "who is awaited", "do not acknowledge");
+    assertUnhealthy(
+        health.source(source(100, 100, certified, quacked), 61 * SECOND),
+        "who is awaited",
+        "nodes of this chain");
   }
 
   @Test
