@@ -18,7 +18,7 @@ final class Substitutes {
    * sending in place of the peer. An idle event loop checks its connections rarely, so it notices a
    * reconnection late.
    */
-  private static final long POLL_LAG_MILLIS = 2 * SimReplica.IDLE_TICK_MILLIS;
+  static final long POLL_LAG_MILLIS = 2 * SimReplica.IDLE_TICK_MILLIS;
 
   private Substitutes() {}
 
