@@ -17,6 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * kills the processes and deletes the folder.
  */
 final class HostGroup implements AutoCloseable {
+  private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+
   private final Path folder;
   private final List<HostProcess> processes = new CopyOnWriteArrayList<>();
   private final ShutdownHook shutdownHook;
@@ -38,16 +40,24 @@ final class HostGroup implements AutoCloseable {
     for (List<Integer> nodes : hosts) {
       long heapMiB = 256 + 2 * MachineLimits.memoryOf(settings, nodes);
       List<String> options =
-          List.of(
-              "-Xms" + heapMiB / 2 + "m",
-              "-Xmn" + heapMiB / 4 + "m",
-              "-Xmx" + heapMiB + "m",
-              "-XX:MaxDirectMemorySize=" + heapMiB + "m",
-              "-Dmallard.heap.trim=false",
-              // Compile in the foreground: among hundreds of busy threads, the JIT compiler's
-              // background thread gets too little CPU time, so the code would stay interpreted.
-              "-XX:TieredStopAtLevel=1",
-              "-Xbatch");
+          new ArrayList<>(
+              List.of(
+                  "-Xms" + heapMiB / 2 + "m",
+                  "-Xmn" + heapMiB / 4 + "m",
+                  "-Xmx" + heapMiB + "m",
+                  "-XX:MaxDirectMemorySize=" + heapMiB + "m",
+                  "-Dmallard.heap.trim=false",
+                  // The memory of these processes is not measured, so spend no CPU time on
+                  // returning it.
+                  "-XX:TrimNativeHeapInterval=0",
+                  // Compile in the foreground: among hundreds of busy threads, the JIT compiler's
+                  // background thread gets too little CPU time, so the code would stay interpreted.
+                  "-XX:TieredStopAtLevel=1",
+                  "-Xbatch"));
+      if (Files.exists(HUGE_PAGES)) {
+        // Heaps of several GiB otherwise take a page fault for every 4 KiB that they first use.
+        options.add("-XX:+UseTransparentHugePages");
+      }
       launch("host-" + processes.size(), options, new Host.Job(plan, nodes));
     }
   }

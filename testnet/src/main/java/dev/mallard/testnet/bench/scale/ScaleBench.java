@@ -211,6 +211,7 @@ public final class ScaleBench {
    */
   private Latencies latencies(String name, List<Long> before)
       throws IOException, InterruptedException {
+    readStatus(HostCommand.Reply.TIMES);
     LongStream.Builder millis = LongStream.builder();
     for (int stream = 0; stream < streams; stream++) {
       int streamIndex = stream;
@@ -243,6 +244,11 @@ public final class ScaleBench {
     blocks.forEach(block -> block.streams().forEach(stream -> finalMillis.get(stream).add(now)));
     hosts.broadcast(new HostCommand(isMuting, held, blocks, HostCommand.Reply.NONE));
     TimeUnit.MILLISECONDS.sleep(settings.blockMillis() * 3L / 4);
+    readStatus(reply);
+    TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+  }
+
+  private void readStatus(HostCommand.Reply reply) throws IOException, InterruptedException {
     statuses = hosts.broadcast(new HostCommand(isMuting, held, List.of(), reply));
     for (HostStatus host : statuses) {
       if (!host.halted().isEmpty()) {
@@ -253,7 +259,6 @@ public final class ScaleBench {
               times(new BundleId(arrival.stream(), arrival.sequence())).accept(arrival.millis()));
     }
     held = IntStream.range(0, streams).mapToObj(this::heldByAll).toList();
-    TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
   }
 
   private long heldByAll(int stream) {
