@@ -436,14 +436,12 @@ public final class StreamSender {
       long bytes = window.inFlightBytes() + (destination.size() - 1L) * bundle.sizeBytes();
       long timeoutMax = parameters.lossTimeoutMillisMax();
       long expected = losses.timeoutMillis() + ResendTurn.transferMillis(bytes);
-      // A resend may wait in the same queues as the first transmission.
-      long queued = bundle.resendableAt() - bundle.certifiedAt();
-      long timeout = Math.min(timeoutMax, Math.max(expected, queued));
+      long timeout = Math.min(timeoutMax, Math.max(expected, bundle.queuedMillis()));
       return new ResendTurn(
           resendOrders.resendOrder(bundle.bundle()),
           self,
           bundle.certifiedAt() + timeout,
-          timeout,
+          Math.min(timeoutMax, ResendTurn.spacingMillis(bundle, expected, parameters)),
           timeoutMax);
     });
   }

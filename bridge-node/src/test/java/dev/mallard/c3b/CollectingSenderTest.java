@@ -131,6 +131,38 @@ final class CollectingSenderTest {
         millis);
   }
 
+  /** Returns a sender whose last bundle, 30, has been presumed queued for 29 s. */
+  private static SenderHarness afterSlowBacklog(int self) {
+    SenderHarness harness = sender(self);
+    harness.certify(2, 30);
+    for (int held = 1; held < 30; held++) {
+      harness.advance(1_000);
+      acknowledge(harness, held);
+    }
+    harness.clearEffects();
+    return harness;
+  }
+
+  @Test
+  @Tag("FLOW-3")
+  void afterASlowBacklogResendGroupsFollowTwoSecondsApart() {
+    assertEquals(
+        List.of(1_500L, 3_500L, 5_500L, 7_500L),
+        IntStream.of(1, 2, 4, 8)
+            .mapToObj(position -> untilResend(afterSlowBacklog(30 + position), QUORUM, 29))
+            .toList());
+  }
+
+  @Test
+  @Tag("FLOW-3")
+  void afterASlowBacklogEverySenderPollsWithinAMinute() {
+    SenderHarness harness = afterSlowBacklog(29);
+    harness.advance(24_900);
+    assertEquals(List.of(), harness.take(Effect.SendAnnounce.class));
+    harness.advance(100);
+    assertEquals(SIZE, harness.take(Effect.SendAnnounce.class).size());
+  }
+
   @Test
   @Tag("LOSS-3")
   void aLargeBundleGetsTimeForItsBroadcast() {

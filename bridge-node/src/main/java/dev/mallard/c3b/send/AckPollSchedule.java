@@ -25,6 +25,7 @@ public final class AckPollSchedule {
   private static final int POLLS_BEFORE_BACKOFF = 3;
 
   private final OutboundWindow window;
+  private final C3bParameters parameters;
   private final long gapMillisMin;
   private final long gapMillisMax;
   private long polledAt = StepClock.LONG_AGO;
@@ -34,6 +35,7 @@ public final class AckPollSchedule {
   /** Creates a poll schedule for the bundles in flight in {@code window}. */
   public AckPollSchedule(OutboundWindow window, C3bParameters parameters) {
     this.window = window;
+    this.parameters = parameters;
     this.gapMillisMin = parameters.announceMillis();
     this.gapMillisMax = Math.max(gapMillisMin, parameters.heartbeatMillis());
     this.gapMillis = gapMillisMin;
@@ -55,8 +57,11 @@ public final class AckPollSchedule {
           || now - bundle.certifiedAt() < timeoutMillis) {
         break;
       }
-      long waitMillis = Math.max(timeoutMillis, bundle.resendableAt() - bundle.certifiedAt());
-      boolean isLate = now - bundle.certifiedAt() >= TIMEOUTS_UNTIL_ALL_POLL * waitMillis;
+      long lateMillis =
+          Math.max(timeoutMillis, bundle.queuedMillis())
+              + (TIMEOUTS_UNTIL_ALL_POLL - 1)
+                  * ResendTurn.spacingMillis(bundle, timeoutMillis, parameters);
+      boolean isLate = now - bundle.certifiedAt() >= lateMillis;
       boolean isOpen = k == oldest || !bundle.isQuacked();
       if ((k == oldest && isLate) || (isOpen && turns.apply(bundle).isDue(now))) {
         wanted = k;

@@ -92,6 +92,11 @@ public final class OutboundBundle {
     return resendableAt;
   }
 
+  /** Returns how long the bundle was presumed queued. Valid once that presumption has ended. */
+  public long queuedMillis() {
+    return resendableAt - certifiedAt;
+  }
+
   /** Records that, in a backlog, a much younger bundle has arrived before the latest attempt. */
   public void onOvertaken() {
     isOvertaken = true;

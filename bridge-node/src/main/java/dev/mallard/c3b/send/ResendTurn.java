@@ -1,5 +1,6 @@
 package dev.mallard.c3b.send;
 
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.stake.internal.Backoff;
 import java.util.ArrayList;
@@ -67,6 +68,18 @@ public final class ResendTurn {
    */
   public static long transferMillis(long bytes) {
     return bytes / QUEUE_UNIT_BYTES * QUEUE_UNIT_MILLIS;
+  }
+
+  /**
+   * Returns the timeout that spaces a bundle's later resends and polls ([FLOW-3]). A resend may
+   * wait in the same queues as the first transmission, so the time for which the bundle was
+   * presumed queued extends {@code timeoutMillis}. The extension is limited, because those queues
+   * may have drained since.
+   */
+  public static long spacingMillis(
+      OutboundBundle bundle, long timeoutMillis, C3bParameters parameters) {
+    return Math.max(
+        timeoutMillis, Math.min(bundle.queuedMillis(), 2L * parameters.lossTimeoutMillisInitial()));
   }
 
   /**

@@ -16,6 +16,7 @@ import dev.mallard.wire.PeerMessage;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -42,6 +43,9 @@ final class OverloadTest {
     Progress(ChainPair pair) {
       this.pair = pair;
       this.held = new long[pair.plan().table(1).size()];
+      // Byzantine replicas need not hold anything.
+      int first = pair.plan().table(0).size();
+      Arrays.setAll(held, i -> pair.plan().byzantine().containsKey(first + i) ? Long.MAX_VALUE : 0);
     }
 
     @Override
@@ -65,6 +69,13 @@ final class OverloadTest {
         held[replica.index()] = running.destination().core().held();
         heldAt.putIfAbsent(Arrays.stream(held).min().orElseThrow(), pair.time().now());
       }
+    }
+
+    /** Asserts that a backlog arrived completely while the bandwidth was still limited. */
+    void assertDrained(int goodputMin, double crossingsMax) {
+      assertEquals(pair.bundles(0).count(), heldAt.lastKey());
+      assertTrue(goodput() >= goodputMin, goodput() + " bytes a second");
+      assertTrue(crossings <= crossingsMax * sizes.size(), crossings + " crossings");
     }
 
     /** Returns the bytes a second that reached every destination replica during the overload. */
@@ -115,6 +126,32 @@ final class OverloadTest {
   @Tag("long")
   void nineteenReplicasKeepTheirGoodputAtTwiceTheCapacity() {
     assertNoCollapse(19, 50_000);
+  }
+
+  /** Silent receivers alone cause about 1.5 crossings for each bundle. */
+  @Test
+  @Tag("FLOW-3")
+  void aBacklogDrainsWithCollectorsWhileAThirdOfTheReplicasIsSilent() {
+    SimPlan silent =
+        ScaleOptions.defaults()
+            .plan(13, ScaleStakes.EQUAL, ScaleOptions.SILENT_PERCENT_MAX)
+            .with(draft -> draft.healAtMillis = 90_000);
+    Simulation.runWithChecker(OverloadPlans.of(silent, 40, 12_000, BYTES_PER_SECOND), Progress::new)
+        .assertDrained(15_000, 2.5);
+  }
+
+  @Test
+  @Tag("long")
+  void aBacklogDrainsAlthoughAnEpochChangeReleasesItsAttestations() {
+    SimPlan calm =
+        ScaleOptions.defaults()
+            .plan(4, ScaleStakes.EQUAL, 0)
+            .with(draft -> draft.healAtMillis = 4L * MILLIS);
+    SimPlan changing =
+        OverloadPlans.of(calm, 25, MILLIS, BYTES_PER_SECOND)
+            .with(draft ->
+                draft.faults.add(new Fault.NewEpoch(0, 0, Set.of(), MILLIS, Fault.FOREVER)));
+    Simulation.runWithChecker(changing, Progress::new).assertDrained(50_000, 1.5);
   }
 
   @Test
