@@ -38,17 +38,31 @@ final class SoakCommand extends DevCommand {
   @Option(names = "--json", paramLabel = "FILE", description = "Write the results as JSON.")
   private @Nullable Path json;
 
+  @Option(
+      names = "--samples",
+      paramLabel = "FILE",
+      description =
+          "Write the raw samples as CSV during the run (default: samples.csv beside the logs, which only a failed run keeps).")
+  private @Nullable Path samples;
+
   @Override
   public Integer call() throws IOException {
     requireInRange("--messages", messages, 2 * Soak.FIRST_MESSAGES, MESSAGES_MAX);
     requireInRange("--retention-bundles", retention, 0, RETENTION_MAX);
     checkWritable("--json", json);
+    checkWritable("--samples", samples);
     ScenarioRunner runner = new ScenarioRunner(out(), err(), json, /* isKept= */ false);
 
     return runner.finish(
         runner.play(
             Soak.plan(retention),
             JavaCommand.INSTALLED,
-            (network, view) -> Soak.run(network, messages, retention, view)));
+            (network, view) ->
+                Soak.run(
+                    network,
+                    messages,
+                    retention,
+                    samples != null ? samples : network.folder().logs().resolve("samples.csv"),
+                    view)));
   }
 }

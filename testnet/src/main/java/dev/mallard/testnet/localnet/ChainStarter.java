@@ -66,7 +66,9 @@ record ChainStarter(NetworkPlan plan, LocalNetwork network, Progress progress) {
     NetworkFolder folder = plan.folder();
     OnStarted started = network::onStarted;
     return switch (plan.chains().get(side)) {
-      case EVM -> new AnvilChain(id, /* port= */ 0, SLOTS_IN_AN_EPOCH, ACCOUNTS, folder, started);
+      case EVM ->
+          new AnvilChain(
+              id, /* port= */ 0, SLOTS_IN_AN_EPOCH, ACCOUNTS, plan.isPruned(), folder, started);
       case BFT -> new BftChain(built(BftChain.PROGRAM), id, stakes, folder, started);
       case COMETBFT -> new CometChain(built(CometChain.PROGRAM), id, stakes, folder, started);
       case ETCD ->

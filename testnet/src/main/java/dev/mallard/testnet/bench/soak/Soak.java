@@ -1,7 +1,6 @@
 package dev.mallard.testnet.bench.soak;
 
 import dev.mallard.testnet.bench.report.Spread;
-import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.node.JavaCommand;
@@ -11,7 +10,6 @@ import dev.mallard.testnet.localnet.process.Progress;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Runs a long stream of messages, with an outage and restarts, through two chains of four
@@ -31,9 +28,13 @@ public final class Soak {
   public static final int FIRST_MESSAGES = 10_000;
 
   /** The most messages that are sent but not received: several seconds of work. */
-  private static final int IN_FLIGHT_MAX = 16_384;
+  private static final int IN_FLIGHT_MAX = 8_192;
 
-  private static final int MESSAGES_PER_POLL_MAX = 2_048;
+  /**
+   * Slightly more than the nodes can deliver. Bursts would slow anvil, which scans whole blocks for
+   * each log query.
+   */
+  private static final int MESSAGES_PER_POLL_MAX = 640;
 
   /**
    * The number of messages that follow the last restarts, to show that the restarted nodes work.
@@ -41,6 +42,7 @@ public final class Soak {
   private static final int LAST_MESSAGES = 100;
 
   private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(2);
   private static final Duration OUTAGE = Duration.ofSeconds(20);
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
@@ -52,15 +54,19 @@ public final class Soak {
 
   private final LocalNetwork network;
   private final SoakTraffic traffic;
+  private final SoakSampler sampler;
   private final Progress progress;
   private final List<Position> nodes = new ArrayList<>();
   private final List<SoakVerdict.Sample> samples = new ArrayList<>();
+  private final List<SoakVerdict.LiveData> liveData = new ArrayList<>();
   private long received;
+  private long sampledNanos = System.nanoTime();
   private long shownNanos = System.nanoTime();
 
   private record Position(int side, int index) {}
 
-  private Soak(LocalNetwork network, SoakTraffic traffic, Progress progress) {
+  private Soak(LocalNetwork network, SoakTraffic traffic, SoakSampler sampler, Progress progress) {
+    this.sampler = sampler;
     this.network = network;
     this.traffic = traffic;
     this.progress = progress;
@@ -76,23 +82,26 @@ public final class Soak {
    * samples up to then.
    *
    * @param retention the nodes' {@code delivery.retention-bundles}
+   * @param csv the file for the raw samples
    */
-  public static Scorecard run(LocalNetwork network, int messages, int retention, Progress progress)
+  public static Scorecard run(
+      LocalNetwork network, int messages, int retention, Path csv, Progress progress)
       throws IOException {
     Scorecard card = new Scorecard();
     card.section("Eight node processes, " + JvmOptions.ofNode(JavaCommand.INSTALLED).describe());
-    try (SoakTraffic traffic = new SoakTraffic(network.state())) {
-      Soak soak = new Soak(network, traffic, progress);
+    SoakVerdict verdict = new SoakVerdict(messages, retention);
+    try (SoakTraffic traffic = new SoakTraffic(network.state());
+        SoakSampler sampler = new SoakSampler(csv)) {
+      Soak soak = new Soak(network, traffic, sampler, progress);
       try {
-
-        soak.play(messages, card);
+        soak.play(messages, verdict.baseline(), card);
       } catch (IOException failed) {
         if (network.isClosed() || soak.samples.isEmpty()) {
           throw failed;
         }
         card.check("the run completes", false, String.valueOf(failed.getMessage()));
       }
-      new SoakVerdict(messages, retention).judgeResources(soak.samples, card);
+      verdict.judgeResources(soak.samples, soak.liveData, card);
     }
     return card;
   }
@@ -100,17 +109,21 @@ public final class Soak {
   /** Returns the network that {@link #run} needs. */
   public static NetworkPlan plan(int retention) {
     return NetworkPlan.of(NetworkFolder.temporary(), "25,25,25,25/25,25,25,25")
+        .pruned()
         .withNodeSettings("\n[delivery]\nretention-bundles = " + retention + "\n");
   }
 
-  private void play(int messages, Scorecard card) throws IOException {
+  private void play(int messages, long baseline, Scorecard card) throws IOException {
     long began = System.nanoTime();
     transferAll(FIRST_MESSAGES);
     List<Spread> early = List.of(timeRestarts(0), timeRestarts(1));
     int bulk = messages - LAST_MESSAGES;
-    transfer(bulk, messages / 10);
-    outage(bulk);
+    transfer(baseline, messages / 10);
+    outage(baseline);
+    transferAll(baseline);
+    measureLiveData();
     transferAll(bulk);
+    measureLiveData();
     for (int side = 0; side < SIDES.size(); side++) {
       SoakVerdict.judgeRestart(SIDES.get(side), early.get(side), timeRestarts(side), card);
     }
@@ -165,15 +178,34 @@ public final class Soak {
    * Sends more messages, samples the running nodes, and returns whether any message has arrived.
    */
   private boolean poll(long total, List<Position> running) throws IOException {
+    long next = System.nanoTime() + POLL.toNanos();
     traffic.sendUpTo(
         Math.min(
             total, Math.min(received + IN_FLIGHT_MAX, traffic.sent() + MESSAGES_PER_POLL_MAX)));
-    LockSupport.parkNanos(POLL.toNanos());
+    LockSupport.parkNanos(next - System.nanoTime());
     long before = received;
-    received = traffic.received();
-    for (Position position : running) {
-      samples.add(sample(position));
+    network.await(
+        "the destination chain to respond",
+        () -> {
+          received = traffic.received();
+          return true;
+        });
+    if (secondsSince(sampledNanos) >= SAMPLE_INTERVAL.toSeconds()) {
+      sample(running);
     }
+    return received > before;
+  }
+
+  private void sample(List<Position> running) throws IOException {
+    sampledNanos = System.nanoTime();
+    for (Position position : running) {
+      samples.add(sampler.sample(process(position), data(position), received));
+    }
+    for (NetworkState.Side side : network.state().sides()) {
+      NetworkState.Running chain = side.chainNodeOf(0).process();
+      sampler.usage(chain.name(), chain.pid(), received);
+    }
+    sampler.usage("soak", ProcessHandle.current().pid(), received);
     if (secondsSince(shownNanos) >= PROGRESS_INTERVAL.toSeconds()) {
       shownNanos = System.nanoTime();
       progress.onStep(
@@ -186,24 +218,13 @@ public final class Soak {
                       sample -> Math.round(sample.memoryMiB()) + "/" + Math.round(sample.diskMiB()))
                   .collect(Collectors.joining(" "))));
     }
-    return received > before;
   }
 
-  private SoakVerdict.Sample sample(Position position) throws IOException {
-    ChildProcess process = network.process(position.side(), position.index());
-    long memory = ProcessUsage.of(process.pid()).rssMiB();
-    if (!process.isAlive()) {
-      throw new IOException(process.name() + " has exited:\n" + process.logTail());
+  private void measureLiveData() throws IOException {
+    progress.onStep("measuring live heaps and records after " + received + " messages");
+    for (Position position : nodes) {
+      liveData.add(sampler.liveData(process(position), data(position), received));
     }
-    long disk = bytesIn(Path.of(node(position).config()).resolveSibling("data").toFile());
-    return new SoakVerdict.Sample(
-        process.name(), received, (double) memory, (double) disk / (1 << 20));
-  }
-
-  /** Returns the size of a tree. A file that a compaction deletes meanwhile counts as empty. */
-  private static long bytesIn(File file) {
-    File[] children = file.listFiles();
-    return children == null ? file.length() : Stream.of(children).mapToLong(Soak::bytesIn).sum();
   }
 
   /**
@@ -220,6 +241,9 @@ public final class Soak {
         long began = System.nanoTime();
         start(List.of(position));
         seconds.add(secondsSince(began));
+        sampler.write(node(position).name(), received, "restart_seconds", seconds.getLast());
+        // The CPU time tells a slower start-up from a busier machine.
+        sampler.usage(node(position).name(), process(position).pid(), received);
       }
     }
     return Spread.of(seconds, Double::doubleValue);
@@ -236,6 +260,14 @@ public final class Soak {
     for (Position position : stopped) {
       network.await(node(position).name() + " to be ready", network.api(node(position))::isReady);
     }
+  }
+
+  private ChildProcess process(Position position) {
+    return network.process(position.side(), position.index());
+  }
+
+  private Path data(Position position) {
+    return Path.of(node(position).config()).resolveSibling("data");
   }
 
   private NetworkState.Node node(Position position) {

@@ -7,6 +7,7 @@ import dev.mallard.testnet.demo.workload.ChainUser;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.HexFormat;
 import java.util.SplittableRandom;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Hash;
@@ -52,9 +53,19 @@ final class SoakTraffic implements AutoCloseable {
 
   private static final int COUNT_OFFSET = 32 - Long.BYTES;
 
+  /** In a call of {@code send}, the payload follows the selector, six arguments and its length. */
+  private static final int PAYLOAD_OFFSET = 4 + 7 * 32;
+
   private final ChainUser source;
   private final ChainUser destination;
   private final Outbox outbox;
+
+  /**
+   * A call of {@code send} with a payload of zeros, in hex. The ABI encoder is too slow to run for
+   * each message.
+   */
+  private final String emptyCall;
+
   private final SplittableRandom payloads = new SplittableRandom(1);
 
   /**
@@ -68,6 +79,18 @@ final class SoakTraffic implements AutoCloseable {
     this.source = new ChainUser(network.sides().get(0));
     this.destination = new ChainUser(network.sides().get(1));
     this.outbox = source.chain().load(Outbox::load, source.side().deployed().outbox());
+    this.emptyCall =
+        outbox
+            .send(
+                BigInteger.valueOf(destination.side().chainId()),
+                ADDRESS,
+                MESSAGE_GAS,
+                BigInteger.valueOf(OutboxEntry.RECEIPT),
+                BigInteger.ZERO,
+                new byte[PAYLOAD_BYTES],
+                BigInteger.ZERO)
+            .encodeFunctionCall()
+            .substring(2);
     EvmNode from = source.chain().node();
     EvmNode to = destination.chain().node();
     from.order("evm_setBlockGasLimit", BLOCK_GAS);
@@ -80,7 +103,6 @@ final class SoakTraffic implements AutoCloseable {
 
   /** Sends messages until the given total is reached, without waiting for a block. */
   void sendUpTo(long total) throws IOException {
-    BigInteger chain = BigInteger.valueOf(destination.side().chainId());
     while (sent() < total) {
       StringBuilder calls =
           new StringBuilder("0x" + "00".repeat(12))
@@ -90,18 +112,10 @@ final class SoakTraffic implements AutoCloseable {
         byte[] payload = new byte[PAYLOAD_BYTES];
         payloads.nextBytes(payload);
         expected = next(expected, payload);
-        calls.append(
-            outbox
-                .send(
-                    chain,
-                    ADDRESS,
-                    MESSAGE_GAS,
-                    BigInteger.valueOf(OutboxEntry.RECEIPT),
-                    BigInteger.ZERO,
-                    payload,
-                    BigInteger.ZERO)
-                .encodeFunctionCall()
-                .substring(2));
+        calls
+            .append(emptyCall, 0, 2 * PAYLOAD_OFFSET)
+            .append(HexFormat.of().formatHex(payload))
+            .append(emptyCall, 2 * (PAYLOAD_OFFSET + PAYLOAD_BYTES), emptyCall.length());
       }
       source
           .chain()

@@ -2,19 +2,24 @@ package dev.mallard.testnet.bench.soak;
 
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.store.FamilySize;
+import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.report.Scorecard;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.DoubleUnaryOperator;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Judges a soak's samples. It ignores the start of the run, during which stores and caches fill,
- * and compares the two halves of the rest for each node.
+ * Judges a soak's samples. Growth is measured from a baseline, by which stores and caches have
+ * filled. Live data gets tight limits. Files and resident memory rise and fall with compactions and
+ * garbage collections, so their limits allow for any phase of those.
  *
  * @param messages the length of the run
  * @param retention the nodes' {@code delivery.retention-bundles}
@@ -23,13 +28,36 @@ record SoakVerdict(long messages, int retention) {
   /** The memory that operators are told to provide. */
   private static final int MEMORY_MIB_MAX = 512;
 
-  private static final double MEMORY_GROWTH_MAX = 1.1;
+  /** A leak raises resident memory in every period, whereas a resized heap raises it once. */
+  private static final double SUSTAINED_GROWTH_PERCENT_MAX = 5;
+
+  private static final double TOTAL_GROWTH_PERCENT_MAX = 25;
+  private static final int PERIODS = 3;
+
+  /** Less than a boxed number and a reference to it. */
+  private static final double LIVE_BYTES_PER_MESSAGE_MAX = 16;
+
+  private static final double MIB = 1 << 20;
+
+  /** The log's limit starts a flush, and writes continue until that ends. */
+  private static final double WAL_MIB_MAX =
+      (StoreLimits.defaults().walBytesMax() + StoreLimits.defaults().writeBuffersBytes()) / MIB;
+
+  /**
+   * The space for level 0, where four memtables of each family await compaction, and for the native
+   * library.
+   */
+  private static final double FILES_OVERHEAD_MIB = 128;
+
+  /** A compaction keeps its input until its output is complete. */
+  private static final double FILES_PER_LIVE_BYTE = 2;
+
   private static final double RESTART_FACTOR_MAX = 1.25;
 
   /** A node polls its chain and redials its peers on timers, which adds noise to a restart. */
   private static final double RESTART_NOISE_SECONDS = 0.5;
 
-  /** The fewest messages over which growth stands out from the cycle of flushes and compactions. */
+  /** The fewest messages over which growth stands out from noise. */
   private static final long JUDGED_MESSAGES_MIN = 300_000;
 
   /** The number of quacked bundles that a source node keeps. */
@@ -37,32 +65,54 @@ record SoakVerdict(long messages, int retention) {
 
   private static final int TIMELINE_STEPS = 10;
 
-  /** One node's resident memory and data folder, when the given number of messages had arrived. */
-  record Sample(String node, long received, double memoryMiB, double diskMiB) {}
+  /**
+   * One node's resident memory, data folder and write-ahead log, when the given number of messages
+   * had arrived.
+   */
+  record Sample(String node, long received, double memoryMiB, double diskMiB, double walMiB) {}
 
-  /** One node's figure in the earlier and the later half. */
-  private record Change(String node, Spread early, Spread late) {}
+  /** One node's reachable heap and undeleted records, with no message in flight. */
+  record LiveData(String node, long received, double heapMiB, Map<String, FamilySize> families) {
+    double storeMiB() {
+      return families.values().stream().mapToLong(FamilySize::bytes).sum() / MIB;
+    }
+  }
+
+  /** All measurements of one node. */
+  private record History(String node, List<Sample> samples, LiveData early, LiveData late) {}
+
+  /** A measured value and its limit. */
+  private record Reading(String subject, double value, double limit) {}
 
   /** Returns the number of messages after which both sides prune, with a margin of 1/4. */
   private long filled() {
     return 5L * BundleLimits.V1.entriesMax() * Math.max(retention, SOURCE_RETENTION) / 4;
   }
 
-  private long start() {
-    return Math.max(filled(), 2 * messages / 5);
+  private boolean isLongEnough() {
+    return messages >= filled() + JUDGED_MESSAGES_MIN;
   }
 
-  private long half() {
-    return (messages - start()) / 2;
+  /** Returns the number of messages from which growth is measured. */
+  long baseline() {
+    return isLongEnough()
+        ? Math.max(filled(), 2 * messages / 5)
+        : (Soak.FIRST_MESSAGES + messages) / 2;
   }
 
-  void judgeResources(List<Sample> samples, Scorecard card) {
+  /**
+   * Adds the figures and checks. A complete run has each node's live data twice: at the baseline
+   * and at the end.
+   */
+  void judgeResources(List<Sample> samples, List<LiveData> live, Scorecard card) {
     timeline("Peak resident memory of a node", samples, Sample::memoryMiB, card);
     timeline(
         "Peak data folder of a node, with delivery.retention-bundles = " + retention,
         samples,
         Sample::diskMiB,
         card);
+    liveFigures("Live heap of a node", live, LiveData::heapMiB, card);
+    liveFigures("Live records of a node", live, LiveData::storeMiB, card);
     Spread memory = Spread.of(samples, Sample::memoryMiB);
     card.check(
         "every node stays within " + MEMORY_MIB_MAX + " MiB",
@@ -70,71 +120,136 @@ record SoakVerdict(long messages, int retention) {
         memory.min() > 0
             ? "peak " + Math.round(memory.max()) + " MiB"
             : "resident memory is not available on this system");
-    if (messages - start() < JUDGED_MESSAGES_MIN) {
+    check(
+        "the write-ahead log is bounded",
+        "MiB",
+        samples.stream().map(sample -> new Reading(sample.node(), sample.walMiB(), WAL_MIB_MAX)),
+        card);
+    if (!isLongEnough()) {
       card.section("Growth of memory and disk is NOT judged: the run is too short");
       card.figure(
           "needed with this retention", (double) (filled() + JUDGED_MESSAGES_MIN), "messages");
       return;
     }
-    judge(
-        "memory is flat (median)",
-        changes(samples, Sample::memoryMiB),
-        Spread::median,
-        early -> early * MEMORY_GROWTH_MAX,
-        card);
-    // A store that never prunes grows by at least the payload, which is twice this allowance.
-    double allowance = 0.5 * half() * SoakTraffic.PAYLOAD_BYTES / (1 << 20);
-    judge(
-        "disk is bounded (peak)",
-        changes(samples, Sample::diskMiB),
-        Spread::max,
-        early -> early + allowance,
-        card);
-  }
-
-  /** Returns each node's change, or nothing if a node lacks samples in either half. */
-  private List<Change> changes(List<Sample> samples, ToDoubleFunction<Sample> figure) {
-    List<Change> changes = new ArrayList<>();
+    List<History> nodes = new ArrayList<>();
     for (String node : samples.stream().map(Sample::node).distinct().toList()) {
       List<Sample> own = samples.stream().filter(sample -> sample.node().equals(node)).toList();
-      List<Sample> early = between(own, start(), start() + half());
-      List<Sample> late = between(own, start() + half(), messages);
-      if (early.isEmpty() || late.isEmpty()) {
-        return List.of();
+      List<LiveData> ends = live.stream().filter(data -> data.node().equals(node)).toList();
+      if (ends.size() < 2 || periods(own).anyMatch(List::isEmpty)) {
+        card.check("growth is measured", false, "too few samples of " + node);
+        return;
       }
-      changes.add(new Change(node, Spread.of(early, figure), Spread.of(late, figure)));
+      nodes.add(new History(node, own, ends.getFirst(), ends.getLast()));
     }
-    return changes;
+    check("resident memory is flat", "%", nodes.stream().flatMap(this::residentGrowth), card);
+    check(
+        "the live heap is flat",
+        "B a message",
+        nodes.stream().map(node -> liveGrowth(node, LiveData::heapMiB)),
+        card);
+    check(
+        "the live records are flat",
+        "B a message",
+        nodes.stream().map(node -> liveGrowth(node, LiveData::storeMiB)),
+        card);
+    check(
+        "every column family is pruned",
+        "more rows",
+        nodes.stream().flatMap(this::rowGrowth),
+        card);
+    check("the other files are bounded", "MiB", nodes.stream().map(SoakVerdict::peakFiles), card);
   }
 
-  private void judge(
-      String claim,
-      List<Change> changes,
-      ToDoubleFunction<Spread> figure,
-      DoubleUnaryOperator limit,
-      Scorecard card) {
-    if (changes.isEmpty()) {
-      card.check(claim, false, "too few samples");
-      return;
-    }
-    ToDoubleFunction<Change> excess =
-        change ->
-            figure.applyAsDouble(change.late())
-                - limit.applyAsDouble(figure.applyAsDouble(change.early()));
-    Change worst = Collections.max(changes, Comparator.comparingDouble(excess));
-    double early = figure.applyAsDouble(worst.early());
-    card.check(
-        claim,
-        excess.applyAsDouble(worst) <= 0,
+  private Stream<List<Sample>> periods(List<Sample> samples) {
+    long length = (messages - baseline()) / PERIODS;
+    return IntStream.range(0, PERIODS)
+        .mapToObj(i -> between(samples, baseline() + i * length, baseline() + (i + 1) * length));
+  }
+
+  private Stream<Reading> residentGrowth(History node) {
+    double[] medians =
+        periods(node.samples())
+            .mapToDouble(period -> Spread.of(period, Sample::memoryMiB).median())
+            .toArray();
+    String subject =
         String.format(
             Locale.ROOT,
-            "worst is %s: %.0f MiB from message %,d, then %.0f from %,d; limit %.0f",
-            worst.node(),
-            early,
-            start(),
-            figure.applyAsDouble(worst.late()),
-            start() + half(),
-            limit.applyAsDouble(early)));
+            "%s (%.0f, %.0f, %.0f MiB)",
+            node.node(),
+            medians[0],
+            medians[1],
+            medians[2]);
+    double sustained = Math.min(medians[1] - medians[0], medians[2] - medians[1]);
+    return Stream.of(
+        new Reading(
+            subject + ", smaller rise", 100 * sustained / medians[0], SUSTAINED_GROWTH_PERCENT_MAX),
+        new Reading(
+            subject + ", total rise",
+            100 * (medians[2] / medians[0] - 1),
+            TOTAL_GROWTH_PERCENT_MAX));
+  }
+
+  private static Reading liveGrowth(History node, ToDoubleFunction<LiveData> mebibytes) {
+    double bytes =
+        MIB * (mebibytes.applyAsDouble(node.late()) - mebibytes.applyAsDouble(node.early()));
+    return new Reading(
+        node.node(),
+        bytes / (node.late().received() - node.early().received()),
+        LIVE_BYTES_PER_MESSAGE_MAX);
+  }
+
+  /**
+   * The stream of receipts has only about one bundle a block, so it may still be filling its
+   * retention.
+   */
+  private Stream<Reading> rowGrowth(History node) {
+    return node.late().families().entrySet().stream()
+        .map(family -> {
+          FamilySize early = Objects.requireNonNull(node.early().families().get(family.getKey()));
+          return new Reading(
+              node.node() + ", " + family.getKey(),
+              (double) (family.getValue().rows() - early.rows()),
+              (double) Math.max(retention, SOURCE_RETENTION));
+        });
+  }
+
+  private static Reading peakFiles(History node) {
+    return new Reading(
+        node.node(),
+        Spread.of(node.samples(), sample -> sample.diskMiB() - sample.walMiB()).max(),
+        FILES_OVERHEAD_MIB + FILES_PER_LIVE_BYTE * node.early().storeMiB());
+  }
+
+  private static void check(String claim, String unit, Stream<Reading> readings, Scorecard card) {
+    Reading worst =
+        readings
+            .max(Comparator.comparingDouble(reading -> reading.value() / reading.limit()))
+            .orElseThrow();
+    card.check(
+        claim,
+        worst.value() <= worst.limit(),
+        String.format(
+            Locale.ROOT,
+            "worst is %s: %,.1f %s; limit %,.0f",
+            worst.subject(),
+            worst.value(),
+            unit,
+            worst.limit()));
+  }
+
+  private static void liveFigures(
+      String title, List<LiveData> live, ToDoubleFunction<LiveData> figure, Scorecard card) {
+    card.section(title);
+    for (long received : live.stream().map(LiveData::received).distinct().toList()) {
+      Spread nodes =
+          Spread.of(live.stream().filter(data -> data.received() == received).toList(), figure);
+      card.figure(
+          String.format(Locale.ROOT, "after message %,d", received),
+          nodes.median(),
+          nodes.min(),
+          nodes.max(),
+          "MiB");
+    }
   }
 
   /**

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -28,9 +29,17 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
    */
   private static final Duration GENESIS_AGE = Duration.ofHours(1);
 
+  /**
+   * The number of blocks whose states, transactions and logs a pruned chain keeps. Anvil omits
+   * older logs without an error, so a node that starts later than this after the last delivery
+   * reports a faulty RPC until the next one.
+   */
+  private static final int RETAINED_BLOCKS = 256;
+
   private final int port;
   private final int slotsInAnEpoch;
   private final int accounts;
+  private final boolean isPruned;
 
   /**
    * Creates the chain without launching it.
@@ -39,18 +48,22 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
    * @param slotsInAnEpoch the number of blocks per consensus epoch; finality is two epochs behind
    *     the head
    * @param accounts the number of funded accounts, derived from anvil's well-known test mnemonic
+   * @param isPruned whether to discard old history; otherwise anvil keeps all transactions in
+   *     memory, and writes old states to the home folder
    */
   public AnvilChain(
       RsmId id,
       int port,
       int slotsInAnEpoch,
       int accounts,
+      boolean isPruned,
       NetworkFolder folder,
       OnStarted onStarted) {
     super(id, folder, onStarted);
     this.port = port;
     this.slotsInAnEpoch = slotsInAnEpoch;
     this.accounts = accounts;
+    this.isPruned = isPruned;
   }
 
   /**
@@ -61,7 +74,9 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
       throws IOException {
     NetworkFolder folder = new NetworkFolder(parent.resolve("anvil"));
     folder.create();
-    AnvilChain chain = new AnvilChain(id, port, slotsInAnEpoch, accounts, folder, process -> {});
+    AnvilChain chain =
+        new AnvilChain(
+            id, port, slotsInAnEpoch, accounts, /* isPruned= */ false, folder, process -> {});
     chain.launch();
     try {
       chain.awaitUp();
@@ -77,16 +92,21 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
   public void launch() throws IOException {
     int rpc = port == 0 ? FreePorts.pick(1).getFirst() : port;
     List<String> command =
-        List.of(
-            binary().toString(),
-            "--host=127.0.0.1",
-            "--port=" + rpc,
-            "--chain-id=" + id(),
-            "--slots-in-an-epoch=" + slotsInAnEpoch,
-            "--accounts=" + accounts,
-            "--balance=1000000",
-            "--timestamp=" + Instant.now().minus(GENESIS_AGE).getEpochSecond(),
-            "--quiet");
+        new ArrayList<>(
+            List.of(
+                binary().toString(),
+                "--host=127.0.0.1",
+                "--port=" + rpc,
+                "--chain-id=" + id(),
+                "--slots-in-an-epoch=" + slotsInAnEpoch,
+                "--accounts=" + accounts,
+                "--balance=1000000",
+                "--timestamp=" + Instant.now().minus(GENESIS_AGE).getEpochSecond(),
+                "--quiet"));
+    if (isPruned) {
+      command.add("--prune-history=" + RETAINED_BLOCKS);
+      command.add("--transaction-block-keeper=" + RETAINED_BLOCKS);
+    }
     Running process = start("chain-" + id(), command, folder.chains());
     nodes.add(
         new ChainNode("http://" + LOOPBACK + rpc, "ws://" + LOOPBACK + rpc, List.of(), process));

@@ -17,6 +17,7 @@ import java.util.List;
  * @param isShortLived whether the network is needed for less than an hour, which lets Algorand
  *     start sooner
  * @param nodeSettings TOML tables that are appended to the configuration of each initial node
+ * @param isPruned whether anvil chains keep only their recent states and transactions
  */
 public record NetworkPlan(
     NetworkFolder folder,
@@ -25,7 +26,8 @@ public record NetworkPlan(
     Duration notice,
     LedgerOptions ledgers,
     boolean isShortLived,
-    String nodeSettings) {
+    String nodeSettings,
+    boolean isPruned) {
   /** The maximum number of chains, which is small because they all run on one machine. */
   public static final int CHAINS_MAX = 4;
 
@@ -82,7 +84,8 @@ public record NetworkPlan(
         Safeguards.DEFAULT.notice(),
         LedgerOptions.DEFAULT,
         /* isShortLived= */ false,
-        "");
+        "",
+        /* isPruned= */ false);
   }
 
   private static void requireAlgorandPair(List<ChainFamily> chains) {
@@ -95,23 +98,33 @@ public record NetworkPlan(
 
   /** Returns a copy with the given notice period. */
   public NetworkPlan withNotice(Duration other) {
-    return new NetworkPlan(folder, stakes, chains, other, ledgers, isShortLived, nodeSettings);
+    return new NetworkPlan(
+        folder, stakes, chains, other, ledgers, isShortLived, nodeSettings, isPruned);
   }
 
   /** Returns a copy with the given options for etcd clusters. */
   public NetworkPlan with(LedgerOptions other) {
-    return new NetworkPlan(folder, stakes, chains, notice, other, isShortLived, nodeSettings);
+    return new NetworkPlan(
+        folder, stakes, chains, notice, other, isShortLived, nodeSettings, isPruned);
   }
 
   /** Returns a copy for a network that is needed for less than an hour. */
   public NetworkPlan shortLived() {
     return new NetworkPlan(
-        folder, stakes, chains, notice, ledgers, /* isShortLived= */ true, nodeSettings);
+        folder, stakes, chains, notice, ledgers, /* isShortLived= */ true, nodeSettings, isPruned);
   }
 
   /** Returns a copy whose nodes also get the given TOML tables. */
   public NetworkPlan withNodeSettings(String toml) {
-    return new NetworkPlan(folder, stakes, chains, notice, ledgers, isShortLived, toml);
+    return new NetworkPlan(folder, stakes, chains, notice, ledgers, isShortLived, toml, isPruned);
+  }
+
+  /**
+   * Returns a copy whose anvil chains discard old history, so that a long run does not slow them.
+   */
+  public NetworkPlan pruned() {
+    return new NetworkPlan(
+        folder, stakes, chains, notice, ledgers, isShortLived, nodeSettings, /* isPruned= */ true);
   }
 
   /**

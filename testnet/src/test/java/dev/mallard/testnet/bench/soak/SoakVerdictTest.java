@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.store.FamilySize;
 import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.report.Scorecard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.function.LongToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,22 +21,42 @@ import tools.jackson.databind.json.JsonMapper;
 final class SoakVerdictTest {
   private static final int MILLION = 1_000_000;
 
-  /** Judges a run with the given curves on one node, beside a larger node that is steady. */
-  private static Scorecard judge(
-      SoakVerdict verdict, long sampled, LongToDoubleFunction memory, LongToDoubleFunction disk) {
+  private static final double MIB = 1 << 20;
+
+  // The suspect node's figures, by the number of messages received.
+  private LongToDoubleFunction memory = _ -> 250;
+  private LongToDoubleFunction files = _ -> 100;
+  private LongToDoubleFunction wal = _ -> 50;
+  private LongToDoubleFunction heap = _ -> 30;
+  private LongFunction<FamilySize> records = _ -> new FamilySize(4_096, 50 << 20);
+
+  /** Judges a run of the suspect node beside a larger node that is steady. */
+  private Scorecard judge(int retention, long sampled) {
+    SoakVerdict verdict = new SoakVerdict(MILLION, retention);
     List<SoakVerdict.Sample> samples = new ArrayList<>();
+    List<SoakVerdict.LiveData> live = new ArrayList<>();
     for (long at = 1_000; at <= sampled; at += 1_000) {
-      samples.add(new SoakVerdict.Sample("steady", at, 500, 900));
+      double log = wal.applyAsDouble(at);
+      samples.add(new SoakVerdict.Sample("steady", at, 500, 900, 90));
       samples.add(
-          new SoakVerdict.Sample("suspect", at, memory.applyAsDouble(at), disk.applyAsDouble(at)));
+          new SoakVerdict.Sample(
+              "suspect", at, memory.applyAsDouble(at), files.applyAsDouble(at) + log, log));
+      if (at == verdict.baseline() || at == MILLION) {
+        live.add(
+            new SoakVerdict.LiveData(
+                "steady", at, 90, Map.of("outbound", new FamilySize(90_000, 800 << 20))));
+        live.add(
+            new SoakVerdict.LiveData(
+                "suspect", at, heap.applyAsDouble(at), Map.of("outbound", records.apply(at))));
+      }
     }
     Scorecard card = new Scorecard();
-    verdict.judgeResources(samples, card);
+    verdict.judgeResources(samples, live, card);
     return card;
   }
 
-  private static Scorecard judge(LongToDoubleFunction memory, LongToDoubleFunction disk) {
-    return judge(new SoakVerdict(MILLION, 1_000), MILLION, memory, disk);
+  private void assertFailures(String... checks) {
+    assertEquals(List.of(checks), failed(judge(1_000, MILLION)));
   }
 
   private static List<String> failed(Scorecard card) {
@@ -47,46 +70,76 @@ final class SoakVerdictTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {30_000, 110_000, 290_000})
-  void compactionCyclesPassButDoNotHideAStoreThatNeverPrunes(int period) {
-    LongToDoubleFunction cycle = at -> Math.min(at, 300_000) / 3e3 + 60.0 * (at % period) / period;
-    assertEquals(List.of(), failed(judge(_ -> 200, cycle)));
-    assertEquals(
-        List.of("disk is bounded (peak)"),
-        failed(judge(_ -> 200, at -> cycle.applyAsDouble(at) + 100.0 * at / (1 << 20))));
+  @ValueSource(ints = {30_000, 110_000, 290_000, 450_000})
+  void flushesAndCompactionsPassInEveryPhase(int period) {
+    for (int tenth = 0; tenth < 10; tenth++) {
+      int shift = period / 10 * tenth;
+      LongToDoubleFunction phase = at -> (double) ((at + shift) % period) / period;
+      files = at -> 60 + 130 * phase.applyAsDouble(at);
+      wal = at -> 100 * phase.applyAsDouble(at);
+      memory = at -> 250 + 32 * phase.applyAsDouble(at);
+      assertFailures();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {350_000, 550_000, 700_000, 850_000})
+  void aResizedHeapAndASpikeAreNotALeak(int resizedAt) {
+    memory = at -> at == 900_000 ? 450 : at < resizedAt ? 250 : 290;
+    assertFailures();
   }
 
   @Test
-  void warmUpAndASpikeAreNotALeak() {
-    assertEquals(
-        List.of(),
-        failed(judge(at -> at == 900_000 ? 450 : 100 + Math.min(at, 350_000) / 2e3, _ -> 200)));
+  void aNativeLeakFailsEvenIfItBeginsLate() {
+    memory = at -> 250 + 100 * at / MIB;
+    assertFailures("resident memory is flat");
+    memory = at -> 250 + 1_000 * Math.max(0, at - 800_000) / MIB;
+    assertFailures("resident memory is flat");
   }
 
   @Test
-  void oneNodeThatKeepsEveryPayloadInMemoryFails() {
-    Scorecard card = judge(at -> 200 + 100.0 * at / (1 << 20), _ -> 200);
-    assertEquals(List.of("memory is flat (median)"), failed(card));
-    assertTrue(card.toJson().contains("worst is suspect"));
+  void oneSmallObjectForEachMessageFails() {
+    heap = at -> 30 + 20 * at / MIB;
+    assertFailures("the live heap is flat");
+  }
+
+  @Test
+  void oneStoredHashForEachMessageFails() {
+    records = at -> new FamilySize(4_096, 32 * at);
+    assertFailures("the live records are flat");
+  }
+
+  @Test
+  void oneSmallRowForEachBundleFails() {
+    records = at -> new FamilySize(at / 64, at);
+    assertFailures("every column family is pruned");
+  }
+
+  @Test
+  void filesThatAreNeverDeletedFail() {
+    wal = at -> 250 * at / MIB;
+    files = wal;
+    assertFailures("the write-ahead log is bounded", "the other files are bounded");
   }
 
   @Test
   void tooMuchOrUnknownMemoryFails() {
-    assertFalse(judge(at -> at == 5_000 ? 513 : 200, _ -> 200).isHeld());
-    assertFalse(judge(_ -> -1, _ -> 200).isHeld());
+    memory = at -> at == 5_000 ? 513 : 200;
+    assertFailures("every node stays within 512 MiB");
+    memory = _ -> -1;
+    assertFailures("every node stays within 512 MiB");
   }
 
   @Test
   void missingSamplesFail() {
-    assertEquals(
-        2, failed(judge(new SoakVerdict(MILLION, 1_000), 600_000, _ -> 200, _ -> 200)).size());
+    assertEquals(List.of("growth is measured"), failed(judge(1_000, 900_000)));
   }
 
   @Test
   void aRunThatBarelyFillsItsRetentionClaimsNothing() {
-    String report = judge(new SoakVerdict(MILLION, 10_000), MILLION, _ -> 200, _ -> 200).toJson();
+    String report = judge(10_000, MILLION).toJson();
     assertTrue(report.contains("NOT judged"), report);
-    assertFalse(report.contains("disk is bounded"), report);
+    assertFalse(report.contains("flat"), report);
   }
 
   @ParameterizedTest
