@@ -57,6 +57,17 @@ class RegressionSeedsTest {
   }
 
   /**
+   * The only upgraded destination replica is down, so the sender resends in rounds. A round may end
+   * before the resend would be due with collectors, which is not a violation.
+   */
+  @Test
+  @Tag("LOSS-3")
+  void aSenderConnectedOnlyToOlderNodesMayResendInRounds() {
+    SimPlan plan = PlanFileTest.plan("only-older-peers.json");
+    assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
+  }
+
+  /**
    * After a validator set change, the replicas that built a lost bundle must still resend it. In
    * this plan, some replicas have not read the change yet because their send window is full. If the
    * rest scheduled resends by the new set alone, each group would wait for the other to resend.
