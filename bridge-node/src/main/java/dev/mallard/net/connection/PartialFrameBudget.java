@@ -2,8 +2,9 @@ package dev.mallard.net.connection;
 
 import dev.mallard.net.flow.NetLimits;
 import dev.mallard.stake.ReplicaId;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds the memory of partly received frames across all connections ([G-4]). A large frame
- * reserves its whole length before it is buffered, or waits in order of arrival. A frame with a
+ * reserves its whole length before it is buffered, or waits for its turn. A frame with a
  * reservation never needs more, so frames cannot deadlock.
+ *
+ * <p>Turns follow virtual clock scheduling: each MiB that a peer holds for a second advances its
+ * clock by a second, and its frames queue as if they arrived at that clock's time. Peers that use
+ * little memory therefore overtake those that use much.
  *
  * <p>A peer that delays its frame on purpose looks like one on a slow link. So all peers that have
  * kept others waiting count as slow, and together they must leave room for one maximum frame. While
@@ -27,6 +32,12 @@ public final class PartialFrameBudget {
 
   private static final long SLOW_EXPIRY_NANOS = TimeUnit.HOURS.toNanos(1);
   private static final int STALLS_PER_FRAME_TIMEOUT = 6;
+
+  /** The memory that a peer can hold on average without losing its place in the queue. */
+  private static final double FAIR_SHARE_BYTES = 1 << 20;
+
+  /** Limits how long a frame can be overtaken. It is the cost of holding 4 MiB for 30 s. */
+  private static final long CLOCK_LEAD_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
 
   /** A connection. Its methods are called under the budget's lock, and must only schedule work. */
   interface Receiver {
@@ -45,6 +56,7 @@ public final class PartialFrameBudget {
   private final Map<Receiver, Frame> waiting = new LinkedHashMap<>();
   private final Map<ReplicaId, Long> slowSinceNanos = new HashMap<>();
   private final Map<Receiver, ReplicaId> visits = new HashMap<>();
+  private final Map<ReplicaId, Long> clockNanos = new HashMap<>();
   private long bytes;
   private long slowBytes;
 
@@ -99,6 +111,7 @@ public final class PartialFrameBudget {
     waiting.remove(receiver);
     Frame frame = reserved.remove(receiver);
     if (frame != null) {
+      advanceClock(frame, nowNanos);
       bytes -= frame.bytes;
       slowBytes -= frame.isSlow ? frame.bytes : 0;
       if (hasWaiting() && nowNanos - frame.sinceNanos > SLOW_NANOS) {
@@ -113,6 +126,9 @@ public final class PartialFrameBudget {
    * do not extend a reservation, because a peer can cause them by exceeding its rate limit.
    */
   synchronized void onSweep(long nowNanos) {
+    if (!hasWaiting()) {
+      clockNanos.values().removeIf(clock -> clock - nowNanos < 0);
+    }
     slowSinceNanos.values().removeIf(since -> nowNanos - since > SLOW_EXPIRY_NANOS);
     for (Map.Entry<Receiver, Frame> oldest : List.copyOf(reserved.entrySet())) {
       if (!hasWaiting() || nowNanos - oldest.getValue().sinceNanos <= expiryNanos(nowNanos)) {
@@ -135,12 +151,13 @@ public final class PartialFrameBudget {
     return isOverdue ? stallNanos : timeoutNanos;
   }
 
-  /** Admits waiting frames in order. Slow peers are overtaken only while their share is full. */
+  /** Admits waiting frames in turn. Slow peers lose theirs only while their share is full. */
   private void admit(long nowNanos) {
     boolean isSlowShareFull = false;
-    Iterator<Map.Entry<Receiver, Frame>> queue = waiting.entrySet().iterator();
-    while (queue.hasNext()) {
-      Map.Entry<Receiver, Frame> next = queue.next();
+    List<Map.Entry<Receiver, Frame>> queue = new ArrayList<>(waiting.entrySet());
+    queue.sort(Comparator.comparingLong(entry -> turnNanos(entry.getValue()) - nowNanos));
+    for (Map.Entry<Receiver, Frame> next : queue) {
+
       Frame frame = next.getValue();
       isSlowShareFull |= exceedsSlowShare(frame);
       if (frame.isSlow && isSlowShareFull) {
@@ -150,9 +167,24 @@ public final class PartialFrameBudget {
         return;
       }
       Receiver receiver = next.getKey();
-      queue.remove();
+      waiting.remove(receiver);
       grant(receiver, new Frame(frame.peer, frame.bytes, frame.isSlow, nowNanos));
       receiver.resumeSoon();
+    }
+  }
+
+  /** Returns the later of a frame's start and its peer's virtual clock. */
+  private long turnNanos(Frame frame) {
+    long clock = clockNanos.getOrDefault(frame.peer, frame.sinceNanos);
+    return frame.sinceNanos + Math.max(0, clock - frame.sinceNanos);
+  }
+
+  /** Charges a peer for a finished reservation, unless memory is plentiful. */
+  private void advanceClock(Frame frame, long nowNanos) {
+    if (hasWaiting()) {
+      long costNanos = (long) ((nowNanos - frame.sinceNanos) * (frame.bytes / FAIR_SHARE_BYTES));
+      long leadNanos = turnNanos(frame) + costNanos - nowNanos;
+      clockNanos.put(frame.peer, nowNanos + Math.min(leadNanos, CLOCK_LEAD_NANOS_MAX));
     }
   }
 

@@ -76,6 +76,24 @@ class PartialFrameBudgetTest {
     assertEquals(0, fast.closes);
   }
 
+  /** Without other peers, each correct one completes 200 frames. */
+  @ParameterizedTest
+  @CsvSource({"2, 29, 100", "6, 29, 100", "6, 9999, 100", "6, 1, 100", "12, 29, 80"})
+  void slowPeersOvertakePeersThatHoldMuchMemory(int count, int seconds, int framesMin) {
+    for (int i = 0; i < 19 + count; i++) {
+      add(i < 19 ? MIB : 4 * MIB, i < 19 ? 3 : seconds);
+    }
+    List<Peer> correctPeers = List.copyOf(peers.subList(0, 19));
+    run(120);
+
+    run(600);
+
+    for (Peer correct : correctPeers) {
+      assertEquals(0, correct.closes);
+      assertTrue(correct.frames >= framesMin, correct.frames + " frames");
+    }
+  }
+
   @Test
   void framesThatNeverEndDoNotStarveASlowPeer() {
     for (int i = 0; i < 10; i++) {
