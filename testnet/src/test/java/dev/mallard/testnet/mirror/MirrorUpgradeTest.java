@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdWatch;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class MirrorUpgradeTest {
   private static final String BLOCKS = "mallard/blocks/";
   private static final String SWITCH = "digestsFromBlock";
+  private static final String BULK = "bulk/";
   private static final int TIMEOUT_RETRIES = 3;
 
   /**
@@ -96,7 +99,48 @@ final class MirrorUpgradeTest {
         awaitFurtherWrites(copy, writer);
       }
       assertEachWriteIsAppliedOnce(primary, copy);
+      sendFullBatchesAndPages(release, primary, copy);
     }
+  }
+
+  /**
+   * Sends a backlog from current nodes to a released copy, first as changes and then as a snapshot.
+   * The small keys fill a batch and a page by their number, and the large ones a batch by its size.
+   */
+  private static void sendFullBatchesAndPages(ReleasedProgram release, Site primary, Site copy)
+      throws Exception {
+    primary.stopNodes();
+    copy.stopNodes();
+    copy.hosts().getFirst().startReleasedNode(release);
+    for (int first = 0; first < 12_000; first += 1_000) {
+      Transaction writes = new Transaction();
+      for (int index = first; index < first + 1_000; index++) {
+        writes.put(Key.of(BULK + index), "v");
+      }
+      primary.client().commit(writes);
+    }
+    for (int index = 0; index < 30; index++) {
+      primary
+          .client()
+          .commit(new Transaction().put(Key.of(BULK + "large" + index), "v".repeat(102_800)));
+    }
+    primary.startNodes();
+    awaitBulkKeys(primary, copy);
+
+    copy.client().commit(new Transaction().delete(KeyRange.below(Key.of(BULK))));
+    mallard(
+        "mirror", "start", "--primary", primary.ledger(), "--copy", copy.ledger(), "--unfenced");
+    awaitBulkKeys(primary, copy);
+  }
+
+  private static void awaitBulkKeys(Site primary, Site copy) throws IOException {
+    KeyRange bulk = KeyRange.below(Key.of(BULK));
+    long count = primary.client().range(bulk, 1, EtcdClient.NOW).count();
+    eventually(
+        "the backlog arrives",
+        () -> assertEquals(count, copy.client().range(bulk, 1, EtcdClient.NOW).count()));
+    Map<Key, KeyValue> copied = copy.keys(BULK);
+    primary.keys(BULK).forEach((key, pair) -> assertEquals(pair.value(), copied.get(key).value()));
   }
 
   private static void startReleasedMirror(ReleasedProgram release, Site primary, Site copy)
