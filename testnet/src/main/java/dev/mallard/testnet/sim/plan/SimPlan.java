@@ -218,7 +218,7 @@ public record SimPlan(
    * that a run has many turns.
    */
   public int turnBundles() {
-    return 1 + (int) (seed % 8);
+    return 1 + Math.floorMod(seed, 8);
   }
 
   /**
