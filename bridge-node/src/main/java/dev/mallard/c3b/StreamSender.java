@@ -373,7 +373,9 @@ public final class StreamSender {
       if (isShown && bundle != null && bundle.onHolder(receiver)) {
         announcer.onProgress(clock.now());
         losses.onHeld(receiver, bundle);
-        if (bundle.tryMarkQuacked()) {
+        if (bundle.isQuacked()) {
+          resends.onHeldAfterQuack(bundle, clock.active());
+        } else if (bundle.tryMarkQuacked()) {
           boolean isDirect = !hasCollectors() || schedule.collectors(k).contains(self);
           congestion.onDelivered(k, isDirect, clock.active());
           resends.onDelivered(bundle, clock.active());

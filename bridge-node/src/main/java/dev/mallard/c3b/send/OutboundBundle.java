@@ -138,6 +138,11 @@ public final class OutboundBundle {
     return isQuacked;
   }
 
+  /** Returns whether the quack rests on the ack of just one of several destination replicas. */
+  boolean isQuackedWithoutBroadcast() {
+    return isQuacked && holders.size() == 1 && quorum.table().size() > 1;
+  }
+
   /**
    * Marks the bundle as quacked if its holders have reached the quack threshold, and returns
    * whether this call did so ([QUACK-1]).

@@ -47,9 +47,25 @@ public final class ResendWindow {
     if (bundle.isPresumedQueued()) {
       deliveredAt = now;
       deliveryMillis = now - bundle.certifiedAt();
-      long reorderMillis = Math.max(parameters.announceMillis(), deliveryMillis);
-      overtakenUpTo = Math.max(overtakenUpTo, bundle.certifiedAt() - reorderMillis);
+      if (!bundle.isQuackedWithoutBroadcast()) {
+        overtakeWith(bundle, now);
+      }
     }
+  }
+
+  /**
+   * Records a further holder of a quacked bundle. If one replica's stake made the quack, only the
+   * second holder shows that the bundle has passed the queues of the broadcast.
+   */
+  public void onHeldAfterQuack(OutboundBundle bundle, long now) {
+    if (bundle.isPresumedQueued() && bundle.holders().size() == 2) {
+      overtakeWith(bundle, now);
+    }
+  }
+
+  private void overtakeWith(OutboundBundle bundle, long now) {
+    long reorderMillis = Math.max(parameters.announceMillis(), now - bundle.certifiedAt());
+    overtakenUpTo = Math.max(overtakenUpTo, bundle.certifiedAt() - reorderMillis);
   }
 
   /** Records a new quack frontier. Must be called before the send window drops the bundles. */

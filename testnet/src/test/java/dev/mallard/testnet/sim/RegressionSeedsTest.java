@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.testnet.sim.plan.PlanFileTest;
+import dev.mallard.testnet.sim.plan.PlanGenerator;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;
@@ -65,6 +66,24 @@ class RegressionSeedsTest {
   void aSenderConnectedOnlyToOlderNodesMayResendInRounds() {
     SimPlan plan = PlanFileTest.plan("only-older-peers.json");
     assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
+  }
+
+  /**
+   * One destination replica's ack is a quack, so bundles with a short queue are quacked long before
+   * the others. Under overload, that must not make the others appear lost.
+   */
+  @Test
+  @Tag("FLOW-3")
+  void aQuackFromOneReplicaDoesNotOvertakeQueuedBundles() {
+    SimPlan plan = PlanFileTest.plan("quack-of-one.json");
+
+    assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
+  }
+
+  @Test
+  void aNegativeSeedRuns() {
+    assertEquals(
+        Optional.empty(), Simulation.run(PlanGenerator.draw(-3), Mutant.NONE, false).violation());
   }
 
   /**
