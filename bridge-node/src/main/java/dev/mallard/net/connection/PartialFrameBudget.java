@@ -140,14 +140,14 @@ public final class PartialFrameBudget {
   }
 
   /**
-   * Returns how long a reservation lasts, which is less once a frame has waited for a whole
-   * timeout. Waiting slow peers do not shorten it, or they could keep each other from ever
+   * Returns how long a reservation lasts, which is less once a frame has waited for a whole timeout
+   * beyond its turn. Waiting slow peers do not shorten it, or they could keep each other from ever
    * finishing a frame.
    */
   private long expiryNanos(long nowNanos) {
     boolean isOverdue =
         waiting.values().stream()
-            .anyMatch(frame -> !frame.isSlow && nowNanos - frame.sinceNanos > timeoutNanos);
+            .anyMatch(frame -> !frame.isSlow && nowNanos - turnNanos(frame) > timeoutNanos);
     return isOverdue ? stallNanos : timeoutNanos;
   }
 
@@ -156,6 +156,7 @@ public final class PartialFrameBudget {
     boolean isSlowShareFull = false;
     List<Map.Entry<Receiver, Frame>> queue = new ArrayList<>(waiting.entrySet());
     queue.sort(Comparator.comparingLong(entry -> turnNanos(entry.getValue()) - nowNanos));
+
     for (Map.Entry<Receiver, Frame> next : queue) {
 
       Frame frame = next.getValue();

@@ -95,6 +95,23 @@ class PartialFrameBudgetTest {
   }
 
   @Test
+  void aPeerThatLostItsTurnDoesNotShortenOtherReservations() {
+    Peer heavy = add(4 * MIB, 1);
+    for (int i = 0; i < 40; i++) {
+      add(MIB, 10);
+    }
+    run(120);
+    for (int i = 0; i < 8; i++) {
+      add(MIB, 1);
+    }
+
+    run(600);
+
+    assertTrue(heavy.frames > 0);
+    assertTrue(peers.stream().allMatch(peer -> peer.closes == 0));
+  }
+
+  @Test
   void framesThatNeverEndDoNotStarveASlowPeer() {
     for (int i = 0; i < 10; i++) {
       add(4 * MIB, 9_999);
