@@ -81,6 +81,14 @@ class RegressionSeedsTest {
   }
 
   @Test
+  @Tag("FLOW-3")
+  void aBundleThatIsCertifiedDuringAHaltWaitsFromThen() {
+    SimPlan plan = PlanFileTest.plan("certified-while-halted.json");
+
+    assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
+  }
+
+  @Test
   void aNegativeSeedRuns() {
     assertEquals(
         Optional.empty(), Simulation.run(PlanGenerator.draw(-3), Mutant.NONE, false).violation());

@@ -92,8 +92,13 @@ final class FlowCheck extends PairCheck {
 
   @Override
   public void onStep(SimReplica replica, BridgeReplica running) {
+    StreamSender sender = running.source().core();
+    // Bundles that were built before a halt can be certified during it.
+    if (sender.inFlight() > 0) {
+      histories[replica.node()].inFlightAt.putIfAbsent(sender.quacked() + sender.inFlight(), now());
+    }
     if (hasFixedValidators && running.source().status().halted().isEmpty()) {
-      StreamSender sender = running.source().core();
+
       checkSize(replica, sender);
       checkHeldBack(replica, sender, histories[replica.node()]);
       checkQueued(replica, sender, histories[replica.node()].inFlightAt);
@@ -157,7 +162,6 @@ final class FlowCheck extends PairCheck {
     if (sender.inFlight() == 0) {
       return;
     }
-    inFlightAt.putIfAbsent(sender.quacked() + sender.inFlight(), now());
     Map.Entry<Long, Long> next =
         inFlightAt.higherEntry(Math.max(sender.quacked(), sender.resendable()));
     if (next != null) {
