@@ -269,7 +269,11 @@ final class BenchCommand {
         Files.writeString(html, BenchPage.of(report));
       }
       if (svg != null) {
-        for (Map.Entry<String, String> chart : BenchPlots.of(report).entrySet()) {
+        Map<String, String> charts = BenchPlots.of(report);
+        if (charts.isEmpty()) {
+          throw new IOException(run + " has no series to draw; use a run of `mallard bench full`");
+        }
+        for (Map.Entry<String, String> chart : charts.entrySet()) {
           Files.writeString(
               Files.createDirectories(svg).resolve(chart.getKey() + ".svg"), chart.getValue());
         }

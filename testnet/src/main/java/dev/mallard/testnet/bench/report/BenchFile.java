@@ -51,7 +51,7 @@ public final class BenchFile {
           fields.putIfAbsent("rounds", fields.arrayNode());
         }
       }
-      if (!(report instanceof ObjectNode root)) {
+      if (!(report instanceof ObjectNode root) || root.isEmpty()) {
         throw new IOException(file + " is not a 'mallard bench' report");
       }
       List.of("realPathRounds", "notes", "failures")
