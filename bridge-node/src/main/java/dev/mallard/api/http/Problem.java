@@ -80,7 +80,8 @@ public record Problem(
           404,
           "no-such-message",
           "No such message",
-          "This node does not know that message: it has not been sent yet, or has been pruned.",
+          "This node does not know that message: it has not been sent yet, has been pruned,"
+              + " or was executed before it reached this node.",
           "Check the id; retry after a few blocks, or query a node of the other chain.");
 
   public static final Problem NO_DETAILS_YET =
