@@ -357,7 +357,14 @@ public final class LinkFollower {
           });
       latestEvents.moveTo(finalizedEvents);
     } else {
-      finalizedEvents.read(finalized, head, isAnyAwaited, listener::onFinalEvents);
+      finalizedEvents.read(
+          finalized,
+          head,
+          isAnyAwaited,
+          events -> {
+            listener.onRereadEvents(events);
+            listener.onFinalEvents(events);
+          });
     }
     latestEvents.read(latest, head, isAnyAwaited, listener::onInboxEvents);
   }

@@ -110,4 +110,10 @@ public interface LinkListener {
    * same events without waiting for finality.
    */
   default void onFinalEvents(List<InboxEvent> events) {}
+
+  /**
+   * Called before {@link #onFinalEvents} if the blocks are read separately for {@link
+   * #onInboxEvents}. That read can miss events, because of a reorg or an RPC that lags.
+   */
+  default void onRereadEvents(List<InboxEvent> events) {}
 }

@@ -408,6 +408,20 @@ class PendingEntriesTest {
   }
 
   @Test
+  void anOutcomeThatWasMissedInTheLatestBlockIsRecordedAtFinality() {
+    chain.accepted = 3;
+    chain.finalityLag = 1;
+    nextBlock();
+    assertEquals(List.of(), outcomes);
+
+    chain.events = List.of(delivered(3, List.of(Outcome.EXECUTED)));
+    chain.finalityLag = 0;
+    int _ = monitor.follower().poll(true);
+
+    assertEquals(List.of(1L), outcomes);
+  }
+
+  @Test
   @Tag("EPOCH-9")
   void aPendingEntryDoesNotHideAForgery() {
     chain.accepted = 3;

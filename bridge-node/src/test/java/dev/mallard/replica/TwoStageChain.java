@@ -25,9 +25,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A fake chain with instant finality, whose Inbox accepts bundles before it executes them. */
+/** A fake chain whose Inbox accepts bundles before it executes them. */
 final class TwoStageChain implements ChainConnector {
   long block = 100;
+  int finalityLag;
   int accepted;
   int settled;
   Epoch epoch = Epoch.FIRST;
@@ -53,9 +54,12 @@ final class TwoStageChain implements ChainConnector {
 
   @Override
   public ChainHeads heads() {
-    BlockHead head =
-        new BlockHead(new BlockRef(block, Blocks.hash(block)), Blocks.hash(block - 1), block);
-    return new ChainHeads(head, head);
+    return new ChainHeads(head(block), head(block - finalityLag));
+  }
+
+  private static BlockHead head(long number) {
+    return new BlockHead(
+        new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), number);
   }
 
   @Override

@@ -168,31 +168,14 @@ final class LinkEvents implements LinkListener {
           if (delivered.sequence() > 0) {
             destination.onDelivered(delivered.sequence(), delivered.submitter());
           }
-          if (!delivered.outcomes().isEmpty()) {
-            index.onOutcomes(
-                incoming,
-                delivered.firstIndex(),
-                delivered.outcomes(),
-                MessageStage.EXECUTED,
-                delivered.transaction(),
-                wall);
-          }
         }
         case InboxEvent.EntryFailed failed -> {
           index.onFailure(incoming, failed.index(), failed.reason());
           retryable.onFailed(failed.index(), wall);
         }
         case InboxEvent.Retried retry -> onRetried(retry, /* isFinal= */ false);
-        case InboxEvent.ReceiptReceived receipt -> {
-          chainStatus.onReceipt(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
-          index.onOutcomes(
-              outgoing,
-              receipt.firstIndex(),
-              receipt.outcomes(),
-              MessageStage.RECEIPT,
-              receipt.transaction(),
-              wall);
-        }
+        case InboxEvent.ReceiptReceived receipt ->
+            chainStatus.onReceipt(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
         case InboxEvent.AnswerReceived answer -> {
           LOG.info(
               "stream {}: the sender of message {} received its outcome: {}",
@@ -207,18 +190,12 @@ final class LinkEvents implements LinkListener {
           } else {
             retryable.onReceiptUnhandled(answer.index(), answer.entry(), wall);
           }
-          index.onOutcomes(
-              outgoing,
-              answer.index(),
-              List.of(answer.outcome()),
-              MessageStage.RECEIPT,
-              answer.transaction(),
-              wall);
         }
         case InboxEvent.TransferDelayed delayed ->
             delays.onDelayed(messageOf(delayed), delayed.delay());
         case InboxEvent.DelayEnded ended -> delays.onEnded(ended.id(), ended.end());
       }
+      recordOutcomes(event, wall);
     }
   }
 
@@ -228,6 +205,42 @@ final class LinkEvents implements LinkListener {
    */
   private MessageId messageOf(InboxEvent.TransferDelayed delayed) {
     return new MessageId(delayed.isRefund() ? outgoing : incoming, delayed.index());
+  }
+
+  /** Records the outcomes again. The index keeps those that it already has. */
+  @Override
+  public void onRereadEvents(List<InboxEvent> events) {
+    events.forEach(event -> recordOutcomes(event, clock.wallMillis()));
+  }
+
+  private void recordOutcomes(InboxEvent event, long wall) {
+    switch (event) {
+      case InboxEvent.Delivered delivered when !delivered.outcomes().isEmpty() ->
+          index.onOutcomes(
+              incoming,
+              delivered.firstIndex(),
+              delivered.outcomes(),
+              MessageStage.EXECUTED,
+              event.transaction(),
+              wall);
+      case InboxEvent.ReceiptReceived receipt ->
+          index.onOutcomes(
+              outgoing,
+              receipt.firstIndex(),
+              receipt.outcomes(),
+              MessageStage.RECEIPT,
+              event.transaction(),
+              wall);
+      case InboxEvent.AnswerReceived answer ->
+          index.onOutcomes(
+              outgoing,
+              answer.index(),
+              List.of(answer.outcome()),
+              MessageStage.RECEIPT,
+              event.transaction(),
+              wall);
+      default -> {}
+    }
   }
 
   @Override
