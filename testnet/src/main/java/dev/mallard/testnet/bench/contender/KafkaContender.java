@@ -123,8 +123,6 @@ public final class KafkaContender implements Contender {
 
     /**
      * The number of partitions of the topic: each writing replica has as many as there are brokers.
-     * A partition has a single writer, so a record's partition and offset determine its batch
-     * number.
      */
     private final int partitions;
 
@@ -206,7 +204,8 @@ public final class KafkaContender implements Contender {
             byte[] value = batches.batch(batch).toArrayUnsafe();
             var _ =
                 producer.send(
-                    new ProducerRecord<>(TOPIC, partition, null, value),
+                    new ProducerRecord<>(
+                        TOPIC, partition, Bytes.ofUnsignedLong(batch).toArray(), value),
                     (metadata, error) ->
                         Optional.ofNullable(error)
                             .ifPresent(cause -> failure.compareAndSet(null, cause)));
@@ -241,8 +240,7 @@ public final class KafkaContender implements Contender {
         consumer.seekToBeginning(all);
         while (!isClosed) {
           for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-            long before = record.partition() == 0 ? partitions : record.partition();
-            sink.accept(record.offset() * partitions + before, Bytes.wrap(record.value()));
+            sink.accept(Bytes.wrap(record.key()).toLong(), Bytes.wrap(record.value()));
           }
         }
       }
