@@ -96,6 +96,7 @@ class SourceStreamTest {
   private final Queue<PeerMessage> sent = new ConcurrentLinkedQueue<>();
   private final ThreadWorkers workers = new ThreadWorkers("test", 1, 1024);
   private final Queue<PeerFault> faults = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger queueRoom = new AtomicInteger(Integer.MAX_VALUE);
   private final AtomicInteger done = new AtomicInteger();
 
   private static BridgeKey key(int number) {
@@ -195,6 +196,9 @@ class SourceStreamTest {
   private final class RecordingTransport implements PeerTransport {
     @Override
     public boolean send(ReplicaId to, PeerMessage message) {
+      if (message instanceof PeerMessage.BundleMessage && queueRoom.getAndDecrement() <= 0) {
+        return false;
+      }
       recipients.add(to.key());
       return sent.add(message);
     }
@@ -321,6 +325,29 @@ class SourceStreamTest {
             source.onAck(ack(next, second, 3));
             return source.status().quacked() == 3;
           });
+    }
+  }
+
+  @Test
+  @Tag("SEND-2")
+  void bundlesWaitForAFullSendQueueUntilTheyAreQuacked(@TempDir Path folder) throws Exception {
+    queueRoom.set(1);
+    try (BridgeStore store = open(folder);
+        RunningReplica source = new RunningReplica(store)) {
+      source.replica.source().onOutbox(reading(5));
+      waitFor("certified", () -> source.status().certified() == 5);
+      source.onAck(ack(2));
+      waitFor("quacked", () -> source.status().quacked() == 2);
+
+      queueRoom.set(Integer.MAX_VALUE);
+
+      waitFor("the others cross", () -> bundlesSent() >= 4);
+      assertEquals(
+          List.of(1L, 3L, 4L, 5L),
+          sent.stream()
+              .filter(PeerMessage.BundleMessage.class::isInstance)
+              .map(message -> ((PeerMessage.BundleMessage) message).bundle().header().sequence())
+              .toList());
     }
   }
 

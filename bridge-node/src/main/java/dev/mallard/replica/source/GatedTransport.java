@@ -24,6 +24,10 @@ final class GatedTransport implements PeerTransport {
     isOpen = open;
   }
 
+  boolean isOpen() {
+    return isOpen;
+  }
+
   @Override
   public boolean send(ReplicaId to, PeerMessage message) {
     return isOpen && peers.send(to, message);

@@ -66,6 +66,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private final AckRouteMonitor routes;
   private final ReplicaPorts ports;
   private final GatedTransport peers;
+  private final Transmissions transmissions;
   private final StreamJournal disk;
   private final EpochTransitions epochs;
   private final Topology topology;
@@ -114,6 +115,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     this.stream = values.outgoing();
     this.topology = values.topology();
     this.peers = new GatedTransport(shared.peers());
+    this.transmissions = new Transmissions(peers);
     this.ports = shared.withPeers(peers);
     this.loop = ports.loops().create("out-" + stream);
     this.core = machines.sender(values, recovered.quacked());
@@ -302,6 +304,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   private void onAck(Input.AckArrived ack) {
     rollbackDetector.onReport(ack.replica(), ack.cumulative(), loop.nowMillis());
     step(ack);
+    transmissions.retry();
   }
 
   private void build(OutboxRead.Progress progress) {
@@ -412,6 +415,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     }
     routes.poll().ifPresent(changed -> core.step(nowMillis, changed, this::execute));
     core.step(nowMillis, new Input.Tick(), this::execute);
+    transmissions.retry();
     certification.onTick();
     StakeTable remote = topology.remoteTable();
     if (withdrawnTo.isEmpty() && topology.remotes().isBelieved(remote.epoch())) {
@@ -464,7 +468,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
     } else {
       resends++;
     }
-    peers.send(
+    transmissions.send(
         send.receiver(),
         new PeerMessage.BundleMessage(
             new OfferedBundle(bundle.header(), bundle.body(), bundle.proof()),
@@ -474,6 +478,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
 
   private void onQuacked(long frontier, Map<ReplicaId, SignedAck> proofs) {
     quacked = frontier;
+    transmissions.onQuacked(frontier);
     long wall = loop.wallMillis();
     NavigableMap<Long, Unquacked> done = unquacked.headMap(frontier, true);
     long bytes = 0;
