@@ -94,7 +94,7 @@ public sealed interface Input {
    *
    * @param down all suspected replicas, of both chains
    */
-  record PeersChanged(Set<ReplicaId> down) implements Sender {
+  record PeersChanged(Set<ReplicaId> down) implements Sender, Receiver {
     public PeersChanged {
       down = Set.copyOf(down);
     }

@@ -29,6 +29,7 @@ import dev.mallard.stake.StreamId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -72,6 +73,7 @@ public final class StreamReceiver {
   private final FetchDelay fetchDelay;
   private final Acknowledger acks;
   private boolean isStarted;
+  private Set<ReplicaId> down = Set.of();
 
   /**
    * For each epoch, the schedule between the source's validator set of that epoch and the
@@ -178,6 +180,7 @@ public final class StreamReceiver {
       case Input.InboxAccepted accepted -> held.accept(accepted.sequence());
       case Input.FetchRequested request -> onFetchRequested(request, out);
       case Input.TablesChanged changed -> onValidatorSetsChanged();
+      case Input.PeersChanged changed -> down = changed.down();
       case Input.RoutesChanged routes -> acks.onRoutes(routes);
       case Input.SourceRewound rewound -> reset(held.executed());
     }
@@ -331,10 +334,17 @@ public final class StreamReceiver {
 
   /**
    * Returns whether the schedule of the bundle's epoch names this replica as the receiver of the
-   * bundle's first transmission.
+   * bundle's first transmission, or as the substitute of a receiver that is down ([DLV-5]).
    */
   private boolean isFirstReceiver(BundleHeader header) {
-    return scheduleOf(header.epoch()).firstPair(header.sequence()).receiver() == self;
+    Schedule schedule = scheduleOf(header.epoch());
+    SendPair pair = schedule.firstPair(header.sequence());
+    if (down.contains(destination.replica(pair.receiver()))) {
+      pair =
+          SuspectedPeers.of(down, source, destination)
+              .substitute(pair, schedule.pairs(header.sequence()));
+    }
+    return pair.receiver() == self;
   }
 
   /**

@@ -8,6 +8,8 @@ import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.fixture.FakeStream;
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.c3b.receive.BroadcastBudget;
+import dev.mallard.c3b.schedule.Schedule;
+import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.stake.Epoch;
@@ -17,8 +19,11 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how destination replica 0 of four verifies, persists and broadcasts the bundles that it
@@ -238,6 +243,25 @@ final class ReceiveTest {
         () -> broadcasts + ": resends need some");
     assertTrue(
         broadcasts < 2 * inTurn + BroadcastBudget.OFF_SCHEDULE_MAX, () -> broadcasts + " of 300");
+  }
+
+  /** The harness runs replica 0, which substitutes for replica 3 but not for replica 1. */
+  @ParameterizedTest
+  @CsvSource({"3, true", "1, false"})
+  @Tag("RECV-2")
+  @Tag("DLV-5")
+  void onlyASubstituteBroadcastsAllBundlesOfAReplicaThatIsDown(int down, boolean isSubstitute) {
+    ReceiverHarness harness = harness();
+    Schedule schedule = new TransmissionSchedule(SOURCE, DESTINATION, 4);
+    harness.step(new Input.PeersChanged(Set.of(DESTINATION.replica(down))));
+    for (long k = 1; k <= 400; k++) {
+      harness.deliver(schedule.firstPair(k).receiver() == down ? REMOTE : PEER, k, k);
+      harness.execute(k);
+    }
+
+    assertEquals(
+        isSubstitute ? 100 : BroadcastBudget.OFF_SCHEDULE_MAX,
+        harness.take(Effect.BroadcastBundle.class).size());
   }
 
   /** A copy from a local peer must not be relayed to the other local peers. */

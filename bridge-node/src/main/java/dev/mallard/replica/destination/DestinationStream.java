@@ -320,6 +320,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     core.step(nowMillis, new Input.Tick(), this::execute);
     broadcasts.onTick(core.executed());
     if (failureDetector.poll(nowMillis)) {
+      core.step(nowMillis, new Input.PeersChanged(failureDetector.down()), this::execute);
       delivery.onDown(failureDetector.down());
     }
     delivery.onTick(nowMillis);
