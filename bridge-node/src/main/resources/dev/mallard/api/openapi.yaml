@@ -1275,7 +1275,7 @@ components:
         stake: { type: string }
         share: { type: number }
         queuedBytes: { type: integer }
-        dropped: { type: integer, description: Messages that were dropped because the peer was unreachable or its queue full. }
+        dropped: { type: integer, description: Messages that were dropped because the peer was unreachable or its queue full. A bundle that is retried counts each time. }
         faults:
           type: object
           description: The number of the peer's messages that were rejected, by kind of fault.

@@ -5,8 +5,8 @@ import java.util.Arrays;
 /**
  * Limits how many off-schedule bundles from each source replica this replica broadcasts to its
  * local peers ([RECV-2]). A bundle is off-schedule if its first pair has a different receiver. Some
- * off-schedule bundles are legitimate: resends, and bundles redirected from an offline peer
- * ([DLV-5]). Without a limit, however, one Byzantine sender could send every bundle to every
+ * off-schedule bundles are legitimate: resends, and bundles redirected from a peer that only
+ * the sender suspects ([DLV-5]). Without a limit, however, one Byzantine sender could send every bundle to every
  * receiver, and each receiver would broadcast it.
  */
 public final class BroadcastBudget {
@@ -42,7 +42,7 @@ public final class BroadcastBudget {
    * if none is left.
    *
    * @param isScheduled whether the schedule names this replica as the bundle's first receiver
-   *     ([SCHED-2])
+   *     ([SCHED-2]), or as the substitute of one that is down
    */
   public boolean takeBroadcast(int sender, boolean isScheduled) {
     if (isScheduled) {
