@@ -10,10 +10,10 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
- * The replicas that one replica suspects to be down ([DLV-5]). A bundle whose sender or
- * receiver is suspected is reassigned at once, without waiting for loss detection ([LOSS-1]).
- * Replicas need not agree on their suspicions: at worst a bundle is sent twice, or no replica sends
- * it until it is detected as lost.
+ * The replicas that one replica suspects to be down ([DLV-5]). A bundle whose sender or receiver is
+ * suspected is reassigned at once, without waiting for loss detection ([LOSS-1]). Replicas need not
+ * agree on their suspicions: at worst a bundle is sent twice, or no replica sends it until it is
+ * detected as lost.
  *
  * @param locals the suspected replicas' indices in the source's validator set
  * @param remotes the suspected replicas' indices in the destination's validator set

@@ -5,9 +5,9 @@ import java.util.Arrays;
 /**
  * Limits how many off-schedule bundles from each source replica this replica broadcasts to its
  * local peers ([RECV-2]). A bundle is off-schedule if its first pair has a different receiver. Some
- * off-schedule bundles are legitimate: resends, and bundles redirected from a peer that only
- * the sender suspects ([DLV-5]). Without a limit, however, one Byzantine sender could send every bundle to every
- * receiver, and each receiver would broadcast it.
+ * off-schedule bundles are legitimate: resends, and bundles redirected from a peer that only the
+ * sender suspects ([DLV-5]). Without a limit, however, one Byzantine sender could send every bundle
+ * to every receiver, and each receiver would broadcast it.
  */
 public final class BroadcastBudget {
   /**

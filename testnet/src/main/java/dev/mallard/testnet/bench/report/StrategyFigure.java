@@ -86,7 +86,7 @@ public final class StrategyFigure {
 
   private static String rounds(BenchReport.ExperimentResult result) {
     int fewest = result.rows().stream().mapToInt(row -> row.rounds().size()).min().orElse(0);
-    return fewest == 1 ? "single runs, or medians where repeated" : "medians";
+    return fewest == 1 ? "medians where repeated" : "medians";
   }
 
   private static void draw(Svg svg, Panel panel, BenchReport.ExperimentResult result) {
