@@ -74,7 +74,7 @@ public record StoreLimits(
         1_000,
         8 * MIB,
         32 * MIB,
-        96 * MIB,
+        48 * MIB,
         128);
   }
 

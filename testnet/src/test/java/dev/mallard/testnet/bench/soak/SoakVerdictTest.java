@@ -37,7 +37,7 @@ final class SoakVerdictTest {
     List<SoakVerdict.LiveData> live = new ArrayList<>();
     for (long at = 1_000; at <= sampled; at += 1_000) {
       double log = wal.applyAsDouble(at);
-      samples.add(new SoakVerdict.Sample("steady", at, 500, 900, 90));
+      samples.add(new SoakVerdict.Sample("steady", at, 500, 900, 70));
       samples.add(
           new SoakVerdict.Sample(
               "suspect", at, memory.applyAsDouble(at), files.applyAsDouble(at) + log, log));
@@ -76,7 +76,7 @@ final class SoakVerdictTest {
       int shift = period / 10 * tenth;
       LongToDoubleFunction phase = at -> (double) ((at + shift) % period) / period;
       files = at -> 60 + 130 * phase.applyAsDouble(at);
-      wal = at -> 100 * phase.applyAsDouble(at);
+      wal = at -> 52 * phase.applyAsDouble(at);
       memory = at -> 250 + 32 * phase.applyAsDouble(at);
       assertFailures();
     }
