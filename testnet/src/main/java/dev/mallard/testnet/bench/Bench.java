@@ -132,6 +132,7 @@ public final class Bench {
       }
       saver.save(results.report());
     }
+    results.finish();
     BenchReport report = results.report();
     saver.save(report);
     return report;

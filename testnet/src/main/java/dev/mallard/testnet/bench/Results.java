@@ -26,7 +26,7 @@ final class Results {
   private final Map<Cell, Map<Integer, BenchReport.Round>> rounds = new HashMap<>();
   private final Map<Cell, BenchReport.TimeSeries> series = new LinkedHashMap<>();
   private final List<BenchReport.RealPath> chains = new ArrayList<>();
-  private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<String> notes = new LinkedHashSet<>(List.of(BenchSummary.UNFINISHED));
   private final List<String> failures = new ArrayList<>();
   private final List<String> savedFailures = new ArrayList<>();
 
@@ -157,6 +157,11 @@ final class Results {
 
   void fail(String failure) {
     failures.add(failure);
+  }
+
+  /** Records that every measurement of the plan has been tried. */
+  void finish() {
+    notes.remove(BenchSummary.UNFINISHED);
   }
 
   BenchReport report() {

@@ -167,6 +167,19 @@ final class BenchTest {
   }
 
   @Test
+  void anInterruptedRunSaysSoUntilItIsFinished() throws Exception {
+    BenchPlan plan = plan(Topic.REPLICAS, Protocol.ONE_SHOT);
+    Bench interrupted = bench(plan);
+    assertThrows(InterruptedException.class, () -> run(interrupted, 1, 1));
+    BenchReport saved = BenchFile.read(file());
+    assertPrints(saved, "UNFINISHED");
+    assertTrue(BenchPlots.of(saved).get("throughput").contains("UNFINISHED"));
+
+    run(bench(plan).resume(saved), 1, 1, 1, 1);
+    assertFalse(Files.readString(file()).contains("UNFINISHED"));
+  }
+
+  @Test
   void warmUpLastsUntilTheCompilerIsIdleOrItsLimit() throws Exception {
     for (int busyRuns : List.of(0, 6, 99)) {
       AtomicLong warmUps = new AtomicLong();

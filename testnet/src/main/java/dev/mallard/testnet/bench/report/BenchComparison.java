@@ -37,6 +37,8 @@ public final class BenchComparison {
       }
     }
     before.realPath().ifPresent(then -> after.realPath().ifPresent(now -> print(then, now, out)));
+    BenchSummary.warning(before).ifPresent(warning -> out.println("before: " + warning));
+    BenchSummary.warning(after).ifPresent(warning -> out.println("after: " + warning));
     before.failures().forEach(failure -> out.println("FAILED before: " + failure));
     after.failures().forEach(failure -> out.println("FAILED after: " + failure));
     out.flush();

@@ -21,6 +21,9 @@ public final class BenchSummary {
   /** The start of the note about a failure whose retry succeeded. */
   public static final String RETRIED = "failed before the run was resumed: ";
 
+  /** The note of a report that was saved before its run ended. */
+  public static final String UNFINISHED = "UNFINISHED run: continue it with --resume";
+
   static final String ALL_TO_ALL = "all to all";
 
   private BenchSummary() {}
@@ -118,14 +121,19 @@ public final class BenchSummary {
         .orElseThrow();
   }
 
-  /** Returns the line with which charts disclose the run's failures, if it had any. */
+  /** Returns the line with which charts disclose that the run is unfinished or had failures. */
   static Optional<String> warning(BenchReport report) {
     long retried = report.notes().stream().filter(note -> note.startsWith(RETRIED)).count();
     long failed = retried + report.failures().size();
-    return failed == 0
-        ? Optional.empty()
-        : Optional.of(
-            "FAILED measurements in this run: " + failed + " (" + retried + " passed a retry)");
+    List<String> warnings = new ArrayList<>();
+    if (report.notes().contains(UNFINISHED)) {
+      warnings.add("UNFINISHED run");
+    }
+    if (failed > 0) {
+      warnings.add(
+          "FAILED measurements in this run: " + failed + " (" + retried + " passed a retry)");
+    }
+    return warnings.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", warnings));
   }
 
   static List<String> chains(BenchReport report) {
