@@ -49,6 +49,8 @@
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- -Djacoco.skip=false measures coverage. -->
     <jacoco.skip>true</jacoco.skip>
+    <!-- A further tag that the parallel system tests omit. No test has this default; .ci/run sets "daily". -->
+    <system.excludedTag>nothing</system.excludedTag>
     <!-- -Psystem tests the packages. -->
     <skipITs>true</skipITs>
     <!-- The coverage agent; empty where JaCoCo doesn't run. -->
@@ -761,7 +763,7 @@
                 </goals>
                 <configuration>
                   <groups>system</groups>
-                  <excludedGroups>alone,compute,long,clients</excludedGroups>
+                  <excludedGroups>alone,compute,long,clients,${system.excludedTag}</excludedGroups>
                   <!-- A waiting network costs CPU too, so more forks only slow each other down. -->
                   <forkCount>2</forkCount>
                   <!-- The longest start early then. -->

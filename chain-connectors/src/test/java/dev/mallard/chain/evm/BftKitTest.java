@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
+@Tag("daily")
 final class BftKitTest extends ConnectorKit {
   private Optional<BftNode> node = Optional.empty();
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * complete in each direction.
  */
 @Tag("system")
+@Tag("daily")
 final class DialectTest {
   @FunctionalInterface
   interface Scenario {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the demos that involve chains without contracts, through the command line. */
 @Tag("system")
+@Tag("daily")
 final class EtcdDemoTest {
   @ParameterizedTest
   @ValueSource(

@@ -19,6 +19,7 @@ final class PageTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
+  @Tag("daily")
   void tokensMoveInABrowser() throws Exception {
     BrowserTests tests = new BrowserTests(temp);
     try {

@@ -20,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests {@code mallard bench scale} with a minimal network. */
 @Tag("system")
+@Tag("daily")
 final class ScaleCommandTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

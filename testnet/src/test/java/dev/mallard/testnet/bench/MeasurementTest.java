@@ -49,6 +49,7 @@ final class MeasurementTest {
   @ParameterizedTest
   @MethodSource("contenders")
   @Tag("system")
+  @Tag("daily")
   void everyContenderDeliversTheSourceMessages(Contender contender) throws IOException {
     MeasurementResult figures = new Measurement(contender, BenchScenario.of(4, 1_000), 500).run();
     assertTrue(figures.messagesPerSecond() > 0, () -> contender.title() + " " + figures);
@@ -66,6 +67,7 @@ final class MeasurementTest {
 
   @Test
   @Tag("system")
+  @Tag("daily")
   void deliversWithAThirdCrashed() throws IOException {
     BenchScenario scenario = BenchScenario.of(4, 1_000).withThirdCrashed();
     MeasurementResult figures = new Measurement(MallardContender.SIGNED, scenario, 2_000).run();
@@ -76,6 +78,7 @@ final class MeasurementTest {
   @ParameterizedTest
   @EnumSource(MallardContender.class)
   @Tag("system")
+  @Tag("daily")
   void deliversAcrossValidatorSetChanges(MallardContender contender) throws IOException {
     BenchScenario scenario = BenchScenario.of(List.of(40L, 30L, 20L, 10L), 1_000);
     List<Double> series = new Measurement(contender, scenario, 1_000).runWithTurnover(10, 2);
@@ -86,6 +89,7 @@ final class MeasurementTest {
   @ParameterizedTest
   @EnumSource(FalseAck.class)
   @Tag("system")
+  @Tag("daily")
   void deliversWithAThirdByzantine(FalseAck falseAck) throws IOException {
     BenchScenario scenario = BenchScenario.of(4, 1_000).withThirdByzantine(falseAck, 256);
     MeasurementResult figures = new Measurement(MallardContender.SIGNED, scenario, 1_000).run();

@@ -20,6 +20,7 @@ final class BurstTest {
 
   @Test
   @Tag("system")
+  @Tag("daily")
   void chainsReplayABurstWithoutBridgeNodes(@TempDir Path temp) throws IOException {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), "1/1");
     try (LocalNetwork network = NetworkStarter.start(plan, step -> {}, begun -> {})) {

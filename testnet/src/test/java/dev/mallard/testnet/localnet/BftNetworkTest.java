@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a chain of four validators with real BFT consensus that is bridged to an EVM chain. */
 @Tag("system")
+@Tag("daily")
 public final class BftNetworkTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

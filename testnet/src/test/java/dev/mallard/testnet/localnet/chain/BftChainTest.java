@@ -27,6 +27,7 @@ import org.web3j.utils.Numeric;
 
 /** Tests the BFT chain without the bridge, with one validator that proposes every block. */
 @Tag("system")
+@Tag("daily")
 public final class BftChainTest {
   private static final long ID = 71;
   private static final BigInteger GAS = BigInteger.valueOf(21_000);

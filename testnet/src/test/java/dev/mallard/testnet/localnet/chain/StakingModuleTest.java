@@ -52,6 +52,7 @@ import org.web3j.tx.gas.DefaultGasProvider;
  * registry itself.
  */
 @Tag("system")
+@Tag("daily")
 final class StakingModuleTest {
   private static final long ID = 72;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
