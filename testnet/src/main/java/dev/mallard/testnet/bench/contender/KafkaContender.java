@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -150,12 +152,31 @@ public final class KafkaContender implements Contender {
               }
               NewTopic topic = new NewTopic(TOPIC, partitions, (short) KafkaBrokers.COUNT);
               var _ = admin.createTopics(List.of(topic)).all().get();
+              if (!Await.until(START_TIMEOUT, () -> areLeadersReady(admin))) {
+                throw new IOException("the Kafka topic's partitions have no leaders");
+              }
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             } catch (ExecutionException e) {
               throw new IOException("cannot create the Kafka topic: " + e.getMessage(), e);
             }
           });
+    }
+
+    /** Returns whether each partition's leader responds. A new topic refuses writes until then. */
+    private boolean areLeadersReady(Admin admin) {
+      Map<TopicPartition, OffsetSpec> all = new HashMap<>();
+      for (int partition = 0; partition < partitions; partition++) {
+        all.put(new TopicPartition(TOPIC, partition), OffsetSpec.latest());
+      }
+      try {
+        return admin.listOffsets(all).all().get().size() == partitions;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      } catch (ExecutionException notYet) {
+        return false;
+      }
     }
 
     private static int brokersIn(Admin admin) {
