@@ -147,7 +147,9 @@ public record JvmOptions(List<String> differences) {
     return isShipped()
         ? Optional.empty()
         : Optional.of(
-            subject + " do not use the shipped JVM options: " + String.join(", ", differences));
+            subject
+                + " do not use the shipped JVM options; the differences: "
+                + String.join(", ", differences));
   }
 
   /** Returns the options before the main class, including those in argument files. */

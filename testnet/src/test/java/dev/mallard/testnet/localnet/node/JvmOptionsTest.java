@@ -34,7 +34,7 @@ final class JvmOptionsTest {
   void onlyAnInstalledNodeWithoutExtraOptionsRunsAsShipped() throws IOException {
     assertEquals(Optional.empty(), ofNode(JavaCommand.INSTALLED, "").notice("nodes"));
     assertEquals(
-        Optional.of("nodes do not use the shipped JVM options: -Xmx1g, -Xint"),
+        Optional.of("nodes do not use the shipped JVM options; the differences: -Xmx1g, -Xint"),
         ofNode(JavaCommand.INSTALLED, " -Xmx1g  -Xint").notice("nodes"));
     assertTrue(ofNode(JavaCommand.MAIN, "").differences().contains("-XX:TieredStopAtLevel=1"));
     assertFalse(JvmOptions.ofThisJvm(1).isShipped());
