@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MonitoringTest {
   private static final Path ALERTS = Path.of("src/main/package/monitoring/alerts.yml");
   private static final Path DASHBOARD = Path.of("src/main/package/monitoring/dashboard.json");
-  private static final Path OPERATORS = Path.of("../docs/OPERATORS.md");
+  private static final Path GUIDE = Path.of("../docs/MONITORING.md");
   private static final Pattern METRIC = Pattern.compile("mallard_[a-z_]+");
 
   private static Set<String> metrics(String text) {
@@ -56,10 +56,9 @@ final class MonitoringTest {
             .scrape());
   }
 
-  /** Returns the section of OPERATORS.md that lists the metrics worth an alert. */
+  /** Returns the section of MONITORING.md that lists the metrics worth an alert. */
   private static String alertSection() throws IOException {
-    String section =
-        Files.readString(OPERATORS).split("## Which metrics are worth an alert", -1)[1];
+    String section = Files.readString(GUIDE).split("## Alert on metrics", -1)[1];
     return section.substring(0, section.indexOf("\n## "));
   }
 
