@@ -10,6 +10,7 @@ import dev.mallard.evm.audit.EvmAuditedChain;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.check.EvmChecks;
 import dev.mallard.evm.claim.EvmClaims;
+import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.connect.EvmConnections;
 import dev.mallard.evm.install.EvmDeployments;
 import dev.mallard.evm.message.EvmDelivery;
@@ -58,6 +59,11 @@ public final class EvmFamily implements Family {
   @Override
   public Currency currency() {
     return Currency.EVM;
+  }
+
+  @Override
+  public Currency currency(ChainDescriptor file) {
+    return NativeToken.currency((ChainFile) file);
   }
 
   @Override

@@ -40,6 +40,11 @@ public interface Family {
   /** Returns the unit of the native token. */
   Currency currency();
 
+  /** Returns the unit of one chain's native token for display, with its symbol if that is known. */
+  default Currency currency(ChainDescriptor file) {
+    return currency();
+  }
+
   /** Parses the keys of a chain file, and records all errors in {@code fields}. */
   Optional<? extends ChainDescriptor> parse(TomlFields fields);
 

@@ -7,6 +7,8 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * An ordered list of steps on Algorand that one account pays for.
@@ -22,9 +24,38 @@ public record AlgorandPlan(String chain, AlgorandWallet payer, List<Step> steps)
    * One step, usually a single transaction group.
    *
    * @param description the step in the imperative
-   * @param microAlgos an estimate of its fees, payments and deposits
+   * @param microAlgos an estimate of its fees and storage deposits
+   * @param sent the exact microALGO that it transfers in addition
+   * @param permanentEffects the effects that cannot be undone, which the user sees before
+   *     confirming
    */
-  public record Step(String description, long microAlgos, Check isDone, Task task) {}
+  public record Step(
+      String description,
+      long microAlgos,
+      Check isDone,
+      Task task,
+      long sent,
+      List<String> permanentEffects) {
+    public Step {
+      permanentEffects = List.copyOf(permanentEffects);
+    }
+
+    /** Creates a step that transfers no ALGO and has no permanent effects. */
+    public Step(String description, long microAlgos, Check isDone, Task task) {
+      this(description, microAlgos, isDone, task, 0, List.of());
+    }
+
+    /** Returns this step with the microALGO that it transfers in addition to its fees. */
+    public Step sending(long amount) {
+      return new Step(description, microAlgos, isDone, task, amount, permanentEffects);
+    }
+
+    /** Returns this step with one more effect that cannot be undone, given as a clause. */
+    public Step permanent(String effect) {
+      List<String> effects = Stream.concat(permanentEffects.stream(), Stream.of(effect)).toList();
+      return new Step(description, microAlgos, isDone, task, sent, effects);
+    }
+  }
 
   /** Checks on chain whether a step is complete, so that a repeated command skips it. */
   @FunctionalInterface
@@ -57,17 +88,27 @@ public record AlgorandPlan(String chain, AlgorandWallet payer, List<Step> steps)
   }
 
   @Override
+  public List<String> permanentEffects() {
+    return steps.stream().flatMap(step -> step.permanentEffects().stream()).distinct().toList();
+  }
+
+  @Override
   public Estimate estimate() throws IOException {
-    BigInteger cost =
-        steps.stream()
-            .map(step -> BigInteger.valueOf(step.microAlgos()))
-            .reduce(BigInteger.ZERO, BigInteger::add);
+
     return new Estimate(
         chain,
         payer.address().toString(),
-        cost,
+        sum(Step::sent),
+        sum(Step::microAlgos),
         BigInteger.valueOf(payer.spendable()),
         AlgorandChain.ALGO);
+  }
+
+  private BigInteger sum(ToLongFunction<Step> amount) {
+    return steps.stream()
+        .mapToLong(amount)
+        .mapToObj(BigInteger::valueOf)
+        .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
   @Override

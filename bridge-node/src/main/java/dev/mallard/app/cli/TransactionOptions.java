@@ -1,6 +1,8 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.Printable;
 import dev.mallard.family.AccountAddress;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
@@ -210,19 +212,31 @@ public final class TransactionOptions extends CommandSupport {
         .startsWith("y");
   }
 
-  private static void show(Plan plan, PrintWriter out) throws IOException {
+  /** Prints a plan, and fails if its payer cannot afford it. */
+  static void show(Plan plan, PrintWriter out) throws IOException {
     Plan.Estimate estimate = plan.estimate();
-    String label = estimate.currency().label();
-    String cost = estimate.currency().rounded(estimate.cost());
-    String balance = estimate.currency().brief(estimate.balance());
+    Currency currency = estimate.currency();
+    boolean sends = estimate.sent().signum() > 0;
+    String sent = currency.exact(estimate.sent());
+    String fees = currency.estimate(estimate.fees());
+    String balance = currency.balance(estimate.balance());
     out.println("On chain " + estimate.chain() + ", account " + estimate.payer() + " will");
     plan.descriptions().forEach(step -> out.println("  - " + step));
-    out.println("  for about " + cost + " " + label + "; it has " + balance + ".");
+    out.println(
+        "  It pays "
+            + (sends ? sent + ", plus " : "")
+            + fees
+            + " in network costs; it has "
+            + balance
+            + ".");
+    plan.permanentEffects()
+        .forEach(effect -> out.println("  Permanent: " + Printable.of(effect) + "."));
     if (estimate.balance().compareTo(estimate.cost()) < 0) {
       throw new IOException(
           ("account " + estimate.payer() + " on chain " + estimate.chain())
-              + (" has " + balance + " " + label + " and needs about " + cost)
-              + ": send it some with `mallard key send`");
+              + (" has " + balance + " and needs " + fees + " for network costs")
+              + (sends ? ", plus the " + sent + " that it sends" : "")
+              + ": fund it with `mallard key send`");
     }
   }
 }

@@ -12,6 +12,7 @@ import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -21,13 +22,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
@@ -54,9 +51,6 @@ import org.web3j.utils.Numeric;
  * the user either runs or has chosen.
  */
 public final class ChainClient implements AutoCloseable {
-  private static final Pattern REVERT_DATA = Pattern.compile("0x((?:[0-9a-f]{2}){4,})");
-
-  private static final ContractErrors ERRORS = new ContractErrors();
   private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(3);
 
   /**
@@ -85,11 +79,13 @@ public final class ChainClient implements AutoCloseable {
   private final EvmNode node;
   private final TransactionClient transactions;
   private @Nullable ProbeReport probed;
+  private volatile Currency currency;
   private volatile Consumer<String> progress = line -> {};
 
   private ChainClient(long chainId, EvmNode node, boolean isBatched) {
     this.chainId = chainId;
     this.node = node;
+    this.currency = NativeToken.currency(chainId);
     this.unbatched = node.web3j();
     this.web3j = isBatched ? node.web3jForMany() : unbatched;
     this.transactions = node.transactions(new RsmId(chainId));
@@ -117,7 +113,9 @@ public final class ChainClient implements AutoCloseable {
 
   /** Connects to the chain of a chain file, with the file's profile overrides. */
   public static ChainClient connect(ChainFile file) throws IOException {
-    return connect(file.rpc(), file.profile(), file.outbox());
+    ChainClient chain = connect(file.rpc(), file.profile(), file.outbox());
+    chain.setCurrency(NativeToken.currency(file));
+    return chain;
   }
 
   /**
@@ -222,6 +220,16 @@ public final class ChainClient implements AutoCloseable {
     return node;
   }
 
+  /** Returns the unit in which plans and errors show this chain's native token. */
+  public Currency currency() {
+    return currency;
+  }
+
+  /** Names the native token, which no RPC method reports. */
+  public void setCurrency(Currency named) {
+    currency = named;
+  }
+
   public long chainId() {
     return chainId;
   }
@@ -303,7 +311,7 @@ public final class ChainClient implements AutoCloseable {
         new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);
     EthEstimateGas response = web3j.ethEstimateGas(call).send();
     if (response.hasError()) {
-      throw new IOException(reason(response));
+      throw new IOException(Reverts.reason(response));
     }
     long needed = response.getAmountUsed().longValueExact();
     return Math.max(needed, Math.min(needed / 4 * 5, transactions.gasMax()));
@@ -379,27 +387,10 @@ public final class ChainClient implements AutoCloseable {
       }
     }
     if (!found.get().isStatusOK()) {
-      String reason = replayFailure(hash).map(ChainClient::reason).orElse("unknown");
+      String reason = replayFailure(hash).map(Reverts::reason).orElse("unknown");
       throw new IOException("chain " + chainId + ": transaction " + hash + " reverted: " + reason);
     }
     return found.get();
-  }
-
-  /**
-   * Explains the contract's revert reason in an error response, or returns the node's message if
-   * there is no revert data.
-   */
-  private static String reason(Response<?> response) {
-    return reason(response, ERRORS::explain);
-  }
-
-  private static String reason(Response<?> response, Function<byte[], String> ofRevertData) {
-    return revertData(response).map(ofRevertData).orElse(response.getError().getMessage());
-  }
-
-  private static Optional<byte[]> revertData(Response<?> response) {
-    Matcher data = REVERT_DATA.matcher(String.valueOf(response.getError().getData()));
-    return data.find() ? Optional.of(HexFormat.of().parseHex(data.group(1))) : Optional.empty();
   }
 
   /**
@@ -407,7 +398,7 @@ public final class ChainClient implements AutoCloseable {
    * node's message if there is no revert data, and "unknown" if the failure cannot be reproduced.
    */
   public String revertError(String hash) throws IOException {
-    return replayFailure(hash).map(response -> reason(response, ERRORS::nameOf)).orElse("unknown");
+    return replayFailure(hash).map(Reverts::errorName).orElse("unknown");
   }
 
   /**
@@ -448,7 +439,8 @@ public final class ChainClient implements AutoCloseable {
   private String view(Transaction call, DefaultBlockParameter block) throws IOException {
     EthCall response = web3j.ethCall(call, block).send();
     if (response.hasError() && isRevert(response)) {
-      throw new RefusedException(reason(response), revertData(response).orElse(new byte[0]));
+      throw new RefusedException(
+          Reverts.reason(response), Reverts.revertData(response).orElse(new byte[0]));
     }
     return requireSuccess(response).getValue();
   }
@@ -458,7 +450,7 @@ public final class ChainClient implements AutoCloseable {
    * failed, for example from overload.
    */
   private static boolean isRevert(Response<?> response) {
-    return revertData(response).isPresent()
+    return Reverts.revertData(response).isPresent()
         || ContractErrors.isExecutionFailure(String.valueOf(response.getError().getMessage()));
   }
 

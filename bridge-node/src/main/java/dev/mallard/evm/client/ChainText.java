@@ -17,8 +17,7 @@ public final class ChainText {
    * unknown.
    */
   public static String nativeUnit(ChainFile file) {
-    String symbol = NativeToken.declared(file).symbol();
-    return symbol.isEmpty() ? "native tokens" : symbol;
+    return NativeToken.currency(file).label();
   }
 
   /** Returns a label such as "token 0x… of chain 1" or "the native token of chain 1". */

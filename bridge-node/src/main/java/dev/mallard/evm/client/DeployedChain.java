@@ -17,6 +17,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -79,6 +80,11 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
 
   public ChainClient chain() {
     return chain;
+  }
+
+  /** Returns the unit of the native token, with its symbol if that is known. */
+  public Currency currency() {
+    return NativeToken.currency(file);
   }
 
   public RsmId id() {

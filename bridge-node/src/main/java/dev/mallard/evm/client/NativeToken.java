@@ -3,6 +3,7 @@ package dev.mallard.evm.client;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.token.TokenMetadata;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -27,6 +28,17 @@ public final class NativeToken {
           Map.entry(11_155_111L, named("Sepolia Ether", "ETH")));
 
   private NativeToken() {}
+
+  /** Returns the unit of a chain's native token, with its symbol if that is known. */
+  public static Currency currency(ChainFile file) {
+    return Currency.EVM.withSymbol(declared(file).symbol());
+  }
+
+  /** Like {@link #currency(ChainFile)}, for a chain of which only the id is known. */
+  static Currency currency(long chainId) {
+    TokenMetadata wellKnown = WELL_KNOWN.get(chainId);
+    return wellKnown == null ? Currency.EVM : Currency.EVM.withSymbol(wellKnown.symbol());
+  }
 
   private static TokenMetadata named(String name, String symbol) {
     return new TokenMetadata(name, symbol, OptionalInt.of(Amounts.NATIVE_DECIMALS));

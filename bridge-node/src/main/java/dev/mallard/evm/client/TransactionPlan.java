@@ -1,7 +1,6 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.chain.evm.UnconfirmedException;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -30,10 +29,20 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
   }
 
   @Override
+  public List<String> permanentEffects() {
+    return steps.stream().flatMap(step -> step.permanentEffects().stream()).distinct().toList();
+  }
+
+  @Override
   public Estimate estimate() throws IOException {
     BigInteger balance = chain().balance(payer.signer().address().toHex());
     return new Estimate(
-        Long.toString(chain().chainId()), payer.address(), cost(), balance, Currency.EVM);
+        Long.toString(chain().chainId()),
+        payer.address(),
+        value,
+        cost().subtract(value),
+        balance,
+        chain().currency());
   }
 
   @Override

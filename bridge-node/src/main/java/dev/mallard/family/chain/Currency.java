@@ -1,10 +1,13 @@
 package dev.mallard.family.chain;
 
+import dev.mallard.chain.Printable;
 import dev.mallard.config.input.Amounts;
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 
 /**
- * The unit of a chain's native token.
+ * The unit of a chain's native token, and the formats in which users read its amounts.
  *
  * @param label the words that follow an amount
  */
@@ -13,6 +16,16 @@ public record Currency(String label, int decimals) {
   public static final Currency EVM = new Currency("native tokens", Amounts.NATIVE_DECIMALS);
 
   private static final int EXACT_DECIMALS_MAX = 6;
+  private static final int BALANCE_DIGITS_MIN = 3;
+
+  public Currency {
+    label = Printable.of(label);
+  }
+
+  /** Returns this unit with a token's symbol as its label, or unchanged if the symbol is empty. */
+  public Currency withSymbol(String symbol) {
+    return symbol.isEmpty() ? this : new Currency(symbol, decimals);
+  }
 
   /** Returns whether amounts are short enough to be shown without rounding. */
   public boolean hasFewDecimals() {
@@ -24,13 +37,30 @@ public record Currency(String label, int decimals) {
     return Amounts.format(units, decimals) + " " + label;
   }
 
-  /** Formats a cost or balance without the label, rounded up to three significant digits. */
+  /**
+   * Formats an estimated cost, rounded up to three significant digits, as in "about 0.0124 ETH".
+   */
+  public String estimate(BigInteger units) {
+    return "about " + rounded(units) + " " + label;
+  }
+
+  /**
+   * Formats a balance, as in "9999.998731 ETH". It is rounded down to six decimals, or to three
+   * significant digits if that is more precise.
+   */
+  public String balance(BigInteger units) {
+    return brief(units) + " " + label;
+  }
+
+  /** Formats an estimated cost without the label, rounded up to three significant digits. */
   public String rounded(BigInteger units) {
     return Amounts.rounded(units, decimals);
   }
 
-  /** Formats an amount without the label: exactly if it has few decimals, otherwise rounded. */
+  /** Like {@link #balance}, without the label. */
   public String brief(BigInteger units) {
-    return hasFewDecimals() ? Amounts.format(units, decimals) : rounded(units);
+    BigDecimal amount = new BigDecimal(units, decimals);
+    int scale = Math.max(EXACT_DECIMALS_MAX, decimals - amount.precision() + BALANCE_DIGITS_MIN);
+    return amount.setScale(scale, RoundingMode.FLOOR).stripTrailingZeros().toPlainString();
   }
 }

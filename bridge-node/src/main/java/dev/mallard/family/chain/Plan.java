@@ -13,6 +13,9 @@ public interface Plan {
   /** Describes each step in the imperative, as in "deploy the Outbox". */
   List<String> descriptions();
 
+  /** Describes the steps' effects that cannot be undone, each as a clause without a full stop. */
+  List<String> permanentEffects();
+
   /** Estimates the cost of all steps, and reads the payer's balance. */
   Estimate estimate() throws IOException;
 
@@ -36,7 +39,19 @@ public interface Plan {
    *
    * @param chain the chain's id, or its network's name if it has no id yet
    * @param payer the account in the chain's notation
+   * @param sent the exact amount that the steps transfer
+   * @param fees an estimate of the network's charges: gas, or transaction fees and storage deposits
    */
   record Estimate(
-      String chain, String payer, BigInteger cost, BigInteger balance, Currency currency) {}
+      String chain,
+      String payer,
+      BigInteger sent,
+      BigInteger fees,
+      BigInteger balance,
+      Currency currency) {
+    /** Returns the balance that the payer needs. */
+    public BigInteger cost() {
+      return sent.add(fees);
+    }
+  }
 }

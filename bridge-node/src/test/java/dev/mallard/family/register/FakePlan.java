@@ -26,6 +26,11 @@ public record FakePlan(List<Action> actions) implements Plan {
   }
 
   @Override
+  public List<String> permanentEffects() {
+    return List.of();
+  }
+
+  @Override
   public Plan.Estimate estimate() {
     throw new UnsupportedOperationException();
   }

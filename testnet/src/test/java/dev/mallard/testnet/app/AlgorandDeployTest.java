@@ -124,7 +124,8 @@ final class AlgorandDeployTest {
     Account after = algod.client().account(admin);
     assertContains(
         plan,
-        "for about " + AlgorandChain.ALGO.rounded(BigInteger.valueOf(before - after.spendable())));
+        "It pays about "
+            + AlgorandChain.ALGO.rounded(BigInteger.valueOf(before - after.spendable())));
     assertEquals(
         DeploySettings.defaults(new RsmId(7), admin), chain().reader().globals().settings());
     String text = Files.readString(file);
