@@ -6,6 +6,7 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.family.Families;
@@ -49,6 +50,16 @@ public final class ValidatorCommand extends CommandGroup {
   private static final String UNUSED_KEY =
       "Confirm that the key was never used in another deployment on this chain, and skip searching"
           + " the chain's logs for it.";
+
+  final Optional<NodeDependencies> dependencies;
+
+  public ValidatorCommand() {
+    this.dependencies = Optional.empty();
+  }
+
+  public ValidatorCommand(NodeDependencies dependencies) {
+    this.dependencies = Optional.of(dependencies);
+  }
 
   @Override
   public CommandLine withSubcommands() {
