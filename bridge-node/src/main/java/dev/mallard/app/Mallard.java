@@ -1,5 +1,6 @@
 package dev.mallard.app;
 
+import dev.mallard.app.cli.ChainArguments;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.CompletionCommand;
 import dev.mallard.app.cli.ExitCode;
@@ -7,6 +8,7 @@ import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.HelpCommand;
 import dev.mallard.app.cli.PrintableWriter;
 import dev.mallard.app.cli.RpcCaOption;
+import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.UserPath;
 import dev.mallard.app.cli.admin.ConnectCommand;
 import dev.mallard.app.cli.admin.DeployCommand;
@@ -173,7 +175,15 @@ public final class Mallard extends CommandGroup {
     }
     warnOfFileUrls(named.getLast());
     RpcCaOption.apply(named.getLast(), System.getenv());
-    return new CommandLine.RunLast().execute(parsed);
+    ChainArguments chains = new ChainArguments(named.getLast(), Terminal.ofProcess());
+    try {
+      chains.resolve();
+      return new CommandLine.RunLast().execute(parsed);
+    } catch (IOException failure) {
+      throw new CommandLine.ExecutionException(named.getLast(), describeFailure(failure), failure);
+    } finally {
+      chains.reportChangedFiles();
+    }
   }
 
   /**
@@ -194,7 +204,7 @@ public final class Mallard extends CommandGroup {
     return List.of(
         new KeyCommand(),
         new InitCommand(),
-        new ValidatorCommand(),
+        new ValidatorCommand(new ConfiguredNodeDependencies()),
         new CouncilCommand(),
         new RecoverCommand(),
         new CheckCommand(new ConfiguredNodeDependencies()),

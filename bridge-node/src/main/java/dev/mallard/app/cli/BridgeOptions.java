@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
  * The options that select the bridge that a command works on: its chain files, given with {@code
  * --chain} or found in a folder.
  */
-public final class BridgeOptions extends CommandSupport {
+public final class BridgeOptions extends CommandSupport implements ChainName.Directory {
   private static final Path WORKING_DIRECTORY = Path.of("");
   private static final Path LOCAL_NETWORK = Path.of(".mallard/testnet");
 
@@ -59,7 +59,9 @@ public final class BridgeOptions extends CommandSupport {
   @Option(
       names = "--chain",
       paramLabel = "FILE",
-      description = "A chain file written by `mallard deploy`. Repeat for each chain.")
+      converter = ChainSource.class,
+      description =
+          "A chain file written by `mallard deploy`. Repeat for each chain." + ChainSource.HELP)
   private List<Path> files = List.of();
 
   @Option(
@@ -172,6 +174,7 @@ public final class BridgeOptions extends CommandSupport {
    * different contracts on the same chain is an error, or a warning for {@link
    * #COMMANDS_USING_FIRST_DEPLOYMENT}.
    */
+  @Override
   public List<ChainDescriptor> findDescriptors() throws IOException {
     List<ChainDescriptor> chains = new ArrayList<>();
     for (Path file : files.isEmpty() ? filesIn(folder()) : files) {

@@ -12,7 +12,10 @@ public final class ChainPairParameters extends CommandSupport {
   @Parameters(
       arity = "0..2",
       paramLabel = "FILE",
-      description = "The two chain files written by `mallard deploy`; an alternative to --chain.")
+      converter = ChainSource.class,
+      description =
+          "The two chain files written by `mallard deploy`; an alternative to --chain."
+              + ChainSource.HELP)
   private List<Path> files = List.of();
 
   /** Returns whether the command line has no FILE parameter. */

@@ -21,13 +21,12 @@ public final class RpcCaOption {
   private static final String NAME = "--rpc-ca-file";
   private static final String VARIABLE = "MALLARD_RPC_CA_FILE";
 
-  /** The commands that call no chain's RPC endpoint, and whose subcommands call none either. */
+  /** The commands that neither call a chain's RPC endpoint nor download a chain file. */
   private static final Set<String> WITHOUT_RPC =
       Set.of(
           "key new",
           "key import",
           "doctor",
-          "ledger init",
           "ledger status",
           "ledger describe",
           "ledger members",
@@ -57,7 +56,10 @@ public final class RpcCaOption {
           OptionSpec.builder(NAME)
               .paramLabel("FILE")
               .type(String.class)
-              .description("PEM file with private CAs of https RPCs (default: " + VARIABLE + ").")
+              .description(
+                  "PEM file with private CAs of https RPCs and chain files (default: "
+                      + VARIABLE
+                      + ").")
               .build());
     }
   }

@@ -8,18 +8,23 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.Set;
 
 /** Thrown when a server responds with a status other than 200. */
 public final class HttpStatusException extends IOException {
+  private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+
   private final int status;
   private final String retryAfter;
   private final String body;
+  private final String location;
 
   HttpStatusException(HttpResponse<byte[]> response) {
     this(
         response.statusCode(),
         response.headers().firstValue("retry-after").orElse("").strip(),
-        new String(response.body(), StandardCharsets.UTF_8));
+        new String(response.body(), StandardCharsets.UTF_8),
+        response.headers().firstValue("location").orElse(""));
   }
 
   /**
@@ -27,14 +32,26 @@ public final class HttpStatusException extends IOException {
    * if absent) and body.
    */
   public HttpStatusException(int status, String retryAfter, String body) {
+    this(status, retryAfter, body, "");
+  }
+
+  private HttpStatusException(int status, String retryAfter, String body, String location) {
     super("HTTP status " + status);
     this.status = status;
     this.retryAfter = retryAfter;
     this.body = body;
+    this.location = location;
   }
 
   public int status() {
     return status;
+  }
+
+  /** Returns the untrusted {@code Location} header, if the response is a redirect. */
+  public Optional<String> redirectLocation() {
+    return REDIRECTS.contains(status) && !location.isEmpty()
+        ? Optional.of(location)
+        : Optional.empty();
   }
 
   /** Returns the response body, which is untrusted text. */

@@ -1,0 +1,130 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.Fingerprint;
+import dev.mallard.family.chain.PrivateRpcFile;
+import dev.mallard.setup.LedgerFile;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Keeps downloaded chain and ledger files in a folder, byte for byte, as {@code chain-ID.toml}. It
+ * never replaces a file.
+ */
+record ChainFileStore(Path folder) {
+  /** Returns the folder's file with the given fingerprint, whatever its name. */
+  Optional<Path> find(Fingerprint fingerprint) throws IOException {
+    return files().stream()
+        .filter(file -> fingerprintOf(file).equals(Optional.of(fingerprint)))
+        .findFirst();
+  }
+
+  /** Returns a regular file's fingerprint, if it is readable. A pipe is left unread. */
+  static Optional<Fingerprint> fingerprintOf(Path file) {
+    try {
+      return Files.isRegularFile(file) ? Optional.of(Fingerprint.of(file)) : Optional.empty();
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Validates and stores a file whose fingerprint has been checked.
+   *
+   * @param origin the file's name in error messages
+   */
+  Path add(byte[] content, String origin) throws IOException {
+    if (!Files.isDirectory(folder.toAbsolutePath())) {
+      Files.createDirectories(folder);
+    }
+    if (!Files.isWritable(folder.toAbsolutePath())) {
+      throw new IOException(
+          "cannot store " + origin + ": " + folder.toAbsolutePath() + " is not writable");
+    }
+    Path draft = folder.resolve(".download-" + UUID.randomUUID());
+    try {
+      Files.write(draft, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+      RsmId id = validate(draft, origin);
+      Path file = folder.resolve("chain-" + id + ".toml");
+      try {
+        requireNoConflict(id, file, origin);
+        publish(draft, file);
+        return file;
+      } catch (IOException conflict) {
+        // A concurrent command may have stored the same file.
+        return find(Fingerprint.of(content)).orElseThrow(() -> conflict);
+      }
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  private static RsmId validate(Path draft, String origin) throws IOException {
+    try {
+      return idOf(draft);
+    } catch (IOException invalid) {
+      throw new IOException(
+          String.valueOf(invalid.getMessage()).replace(draft.toString(), origin), invalid);
+    }
+  }
+
+  private void requireNoConflict(RsmId id, Path file, String origin) throws IOException {
+    for (Path other : files()) {
+      if (other.equals(file) || describes(other, id)) {
+        throw new IOException(
+            (origin + " differs from " + other + ", this folder's file for chain " + id)
+                + (". Nothing was changed. To accept the new file, move " + other)
+                + " to another folder and repeat the command");
+      }
+    }
+    Path secret = PrivateRpcFile.beside(file).path();
+    if (Files.exists(secret, LinkOption.NOFOLLOW_LINKS)) {
+      throw new IOException(
+          (secret + " holds the private RPC URL of an earlier file. Move it away and repeat the")
+              + (" command; then move it back if it should apply to " + origin));
+    }
+  }
+
+  /** Prefers a hard link, which fails atomically if the name is taken. */
+  private static void publish(Path draft, Path file) throws IOException {
+    try {
+      Files.createLink(file, draft);
+    } catch (UnsupportedOperationException | FileSystemException notLinked) {
+      Files.move(draft, file);
+    }
+  }
+
+  private static boolean describes(Path file, RsmId id) {
+    try {
+      return idOf(file).equals(id);
+    } catch (IOException unrelatedFile) {
+      return false;
+    }
+  }
+
+  private static RsmId idOf(Path file) throws IOException {
+    Optional<LedgerFile> ledger = LedgerFile.read(file);
+    return ledger.isPresent() ? ledger.get().id() : Families.read(file).id();
+  }
+
+  private List<Path> files() throws IOException {
+    if (!Files.isDirectory(folder.toAbsolutePath())) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries
+          .filter(file -> file.toString().endsWith(".toml") && Files.isRegularFile(file))
+          .sorted()
+          .toList();
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.family.chain.ChainFileUrl;
+import java.nio.file.Path;
+import picocli.CommandLine.ITypeConverter;
+
+/**
+ * The converter of every argument that names a chain or ledger file, by path or by URL. A download
+ * depends on other options, so {@link ChainArguments} performs it after parsing, and sets the
+ * argument to the stored file's path before the command runs.
+ */
+public final class ChainSource implements ITypeConverter<Path> {
+  /** The sentence that ends the description of such an argument. */
+  public static final String HELP = " A path, or https://HOST/FILE#sha256=HEX.";
+
+  private static final Path UNRESOLVED = Path.of("unresolved URL");
+
+  @Override
+  public Path convert(String text) {
+    return ChainFileUrl.isUrl(text) ? UNRESOLVED : new UserPath().convert(text);
+  }
+
+  /** For a file of a second bridge between the same chains, which is stored in a subfolder. */
+  public static final class Successor implements ITypeConverter<Path> {
+    @Override
+    public Path convert(String text) {
+      return new ChainSource().convert(text);
+    }
+  }
+
+  /** For a string argument that may also be something other than a file. */
+  public static final class OrText implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      return text;
+    }
+  }
+}
