@@ -272,6 +272,16 @@ public final class ChainClient implements AutoCloseable {
    */
   public TransactionReceipt transact(Wallet from, String to, BigInteger valueWei, String data)
       throws IOException {
+    return transactUnless(() -> false, from, to, valueWei, data).orElseThrow();
+  }
+
+  /**
+   * Like {@link #transact}, but returns empty instead of retrying if {@code isDone} holds after the
+   * nonce was taken, as it does when an interrupted run sent the same transaction.
+   */
+  public Optional<TransactionReceipt> transactUnless(
+      Step.Check isDone, Wallet from, String to, BigInteger valueWei, String data)
+      throws IOException {
     TransactionTemplate template =
         new TransactionTemplate(to, valueWei, data, gasFor(from, to, valueWei, data));
     for (int attempt = 1; ; attempt++) {
@@ -284,8 +294,12 @@ public final class ChainClient implements AutoCloseable {
                 hash -> progress.accept("sending transaction " + hash.toHex()),
                 receiptWait());
         from.onSent();
-        return awaitReceipt(mined.transaction().toHex());
+        return Optional.of(awaitReceipt(mined.transaction().toHex()));
       } catch (NonceTakenException taken) {
+        if (isDone.holds()) {
+          from.skipTo(nonce(from.address()));
+          return Optional.empty();
+        }
         // A deployment cannot change its nonce, because the planned contract address depends on it.
         if (to.isEmpty() || attempt == NONCES_TRIED_MAX) {
           throw taken;
