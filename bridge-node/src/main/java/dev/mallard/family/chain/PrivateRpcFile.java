@@ -32,7 +32,7 @@ public record PrivateRpcFile(Path path) {
     }
   }
 
-  void write(URI url) throws IOException {
+  public void write(URI url) throws IOException {
     Path next = path.resolveSibling(path.getFileName() + ".new");
     Files.deleteIfExists(next);
     SecretFile.write(next, url + "\n");
