@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * certificate ([CERT-4]). Thread-safe.
  */
 public final class CertificateCheck {
+  /**
+   * The number of valid certificates that are remembered, so that a second collector's certificate
+   * for the same bundle needs no verification.
+   */
   private static final int CACHE_SIZE = 256;
 
   /**

@@ -32,6 +32,10 @@ import java.util.Set;
  * OfferedBundle} becomes a {@link CertifiedBundle}. Thread-safe.
  */
 public final class CertificateVerifier {
+  /**
+   * The number of valid certificates whose digests are cached. An evicted certificate is verified
+   * again. Rejections are never cached.
+   */
   private static final int CACHE_SIZE = 4096;
 
   private final StakeTables source;

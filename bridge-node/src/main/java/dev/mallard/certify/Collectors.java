@@ -37,8 +37,12 @@ public final class Collectors {
   /** The minimum timeout before an attestation is sent to more collectors. */
   public static final long TIMEOUT_MILLIS_MIN = 250;
 
+  /** The number of further collectors that receive an attestation after the first timeout. */
   private static final int SECOND_STAGE_SIZE = 4;
+
   private static final long TIMEOUT_MILLIS_INITIAL = 400;
+
+  /** The upper bound of the timeout, which otherwise follows the slowest recent delay. */
   private static final long TIMEOUT_MILLIS_MAX = 4_000;
 
   /**

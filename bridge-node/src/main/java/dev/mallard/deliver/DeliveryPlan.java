@@ -29,6 +29,10 @@ public final class DeliveryPlan {
   /** The maximum number of consecutive transactions that this replica has pending at once. */
   static final int PENDING_MAX = 8;
 
+  /**
+   * The longest back-off after a failed delivery. It delays only this replica's retry; other
+   * replicas do not wait for it.
+   */
   private static final int BACKOFF_BLOCKS_MAX = 32;
 
   /**

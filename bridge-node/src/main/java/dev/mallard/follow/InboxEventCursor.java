@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
  */
 final class InboxEventCursor {
   private static final Logger LOG = LoggerFactory.getLogger(InboxEventCursor.class);
+
+  /** The maximum number of blocks in one query for Inbox events. */
   private static final int BLOCKS_MAX = 100;
 
   /**

@@ -26,8 +26,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class LinkFollower {
   private static final Logger LOG = LoggerFactory.getLogger(LinkFollower.class);
+
+  /** The maximum number of blocks in one Outbox read. The next read continues from there. */
   private static final int READ_BLOCKS_MAX = 32;
 
+  /** The number of blocks whose Inbox state is cached. Older state is fetched again. */
   private static final int CACHED_BLOCKS_MAX = 256;
 
   /**

@@ -60,8 +60,19 @@ final class RunningNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
 
   private static final int DELIVERY_ENTRIES_MAX = 128;
+
+  /**
+   * The maximum number of peer messages that wait for an event loop. Further messages are dropped,
+   * which is safe because the protocol resends them.
+   */
   private static final int OFFERED_MAX = 16_384;
+
+  /**
+   * The queue limit of the workers. Above it, peers' acks and attestations are dropped, and the
+   * peers repeat them. Bundles are still accepted, because the windows bound their number.
+   */
   private static final int WORK_MAX = 8_192;
+
   private static final int WORKER_THREADS = 2;
 
   /**
@@ -70,6 +81,10 @@ final class RunningNode implements AutoCloseable {
    */
   private static final int SIGNING_THREADS = 4;
 
+  /**
+   * The queue limit of the signing pool. Above it, acks are dropped, and later acks supersede them.
+   * Attestations are still accepted, because the windows bound their number.
+   */
   private static final int SIGNING_MAX = 1_024;
 
   /**

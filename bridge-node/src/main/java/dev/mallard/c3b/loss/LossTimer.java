@@ -19,7 +19,11 @@ final class LossTimer {
   private static final int VARIATION_FACTOR = 4;
   private static final long QUICK_FACTOR = 8;
   private static final long INITIAL_TIMEOUT_FACTOR = 2;
+
+  /** The number of doublings after which the resend back-off stops growing. */
   private static final int DOUBLINGS_MAX = 20;
+
+  /** The resend back-off doubles once in this many rounds, up to the maximum loss timeout. */
   private static final int ROUNDS_PER_DOUBLING = 2;
 
   private final long initialMillis;

@@ -17,7 +17,13 @@ import java.util.List;
  */
 public final class ResendTurn {
   private static final int STEPS_PER_TIMEOUT = 3;
+
+  /**
+   * The maximum number of a bundle's resend pairs that come due together. Further pairs wait for
+   * another timeout ([LOSS-3]).
+   */
   private static final int PAIRS_AT_ONCE = 8;
+
   private static final int QUICK_POSITIONS = 2 * PAIRS_AT_ONCE - 1;
   private static final int DOUBLINGS_MAX = 20;
   private static final long QUEUE_UNIT_BYTES = 256 << 10;

@@ -26,7 +26,9 @@ public final class ContactGossip {
    */
   static final int FAN_OUT = 8;
 
+  /** Peers that have not received all contacts get them later, one peer per interval. */
   static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private static final int BOOKS_PER_SECOND = 1;
 
   private final ReplicaId self;

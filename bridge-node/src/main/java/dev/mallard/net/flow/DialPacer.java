@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
  * depend on how long dials take, so an unreachable or slow peer delays no other dial. Thread-safe.
  */
 public final class DialPacer {
+  /** The longest pause between two dials, however busy the machine is. */
   static final long PAUSE_MILLIS_MAX = 2_000;
 
   /**

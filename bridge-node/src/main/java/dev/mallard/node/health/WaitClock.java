@@ -9,7 +9,9 @@ import java.util.ArrayDeque;
  * is reached, the error is about 1/30 of the maximum wait given to the constructor. Thread-safe.
  */
 final class WaitClock {
+  /** The maximum number of timestamps kept. Longer waits are reported less precisely. */
   private static final int SAMPLES_MAX = 64;
+
   private static final int SAMPLES_PER_WAIT = 30;
 
   private final long waitMillisMax;

@@ -15,6 +15,8 @@ final class WritePacer {
   static final int BUSY_MESSAGES = 2_000;
 
   static final Duration WINDOW = Duration.ofSeconds(1);
+
+  /** How long index writes are deferred under heavy load. A read ends the pause early. */
   static final Duration PAUSE = Duration.ofMillis(50);
 
   /** Nothing is deferred for this long after a read, so that a series of reads waits only once. */

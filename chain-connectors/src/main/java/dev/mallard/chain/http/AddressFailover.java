@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class AddressFailover {
+  /** The maximum number of a host name's addresses that are tried. */
   private static final int ADDRESSES_MAX = 16;
+
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
   /**

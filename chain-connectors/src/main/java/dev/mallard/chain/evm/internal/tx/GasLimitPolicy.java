@@ -21,8 +21,15 @@ import dev.mallard.chain.OutboxEntry;
  * entries, but no recipient can make them fail.
  */
 final class GasLimitPolicy {
+  /** The gas limit exceeds the simulated gas by one part in this many. */
   private static final int MARGIN_DIVISOR = 8;
+
+  /**
+   * After a delivery has run out of gas, at least this many deliveries get the sum of their
+   * senders' gas limits instead of the simulated gas.
+   */
   private static final int WORST_CASE_DELIVERIES_MIN = 16;
+
   private static final int WORST_CASE_DELIVERIES_MAX = 4096;
 
   /**
