@@ -14,6 +14,7 @@ public final class Amounts {
   /** The number of decimals of the native token. */
   public static final int NATIVE_DECIMALS = 18;
 
+  private static final int GWEI_DECIMALS = 9;
   private static final int BITS_MAX = 256;
   private static final MathContext DISPLAY_ROUNDING = new MathContext(3, RoundingMode.UP);
   private static final Pattern NUMBER =
@@ -66,7 +67,7 @@ public final class Amounts {
 
   /**
    * Formats wei as a decimal amount of native tokens, rounded up to three significant digits. Used
-   * to display costs and balances.
+   * to display estimated costs, never balances.
    */
   public static String rounded(BigInteger wei) {
     return rounded(wei, NATIVE_DECIMALS);
@@ -78,6 +79,11 @@ public final class Amounts {
         .round(DISPLAY_ROUNDING)
         .stripTrailingZeros()
         .toPlainString();
+  }
+
+  /** Formats a gas price without rounding, as in "1.5 gwei". */
+  public static String gwei(BigInteger wei) {
+    return format(wei, GWEI_DECIMALS) + " gwei";
   }
 
   /** Converts a decimal amount of native tokens to wei. */

@@ -234,6 +234,13 @@ public record CouncilCall(
     }
   }
 
+  /**
+   * Returns the position of the chain among the arguments that users give, or -1 if it has none.
+   */
+  public int chainPosition() {
+    return userParameters().indexOf("uint64 chain");
+  }
+
   private List<String> userParameters() {
     return parameters.stream().filter(parameter -> !parameter.equals(TABLE)).toList();
   }

@@ -11,7 +11,7 @@ import dev.mallard.stake.StreamId;
  */
 public record StreamFault(StreamId stream, String text, boolean isReorg) {
   private static final String REORG_RUNBOOK =
-      "\"A finalized block was replaced\" in docs/OPERATORS.md";
+      "\"Recover from a reorg of finalized blocks\" in docs/TROUBLESHOOTING.md";
 
   /**
    * Returns the fault for an Inbox that has executed entries which the source's Outbox does not

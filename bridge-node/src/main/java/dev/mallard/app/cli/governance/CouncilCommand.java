@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.governance;
 
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
@@ -28,6 +29,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +70,8 @@ public final class CouncilCommand extends CommandGroup {
     @Option(
         names = "--at",
         paramLabel = "CHAIN",
-        description = "The ID of the council's chain (default: the first EVM chain found).")
+        converter = ChainName.class,
+        description = "The name or ID of the council's chain (default: the first EVM chain found).")
     private @Nullable Long at;
 
     @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -196,10 +199,11 @@ public final class CouncilCommand extends CommandGroup {
               description =
                   "The call and its arguments, for example TokenBridge.cancel 7, or"
                       + " Inbox.renewTable 1002")
-          List<String> what,
+          List<String> words,
       @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
       throws IOException {
+    List<String> what = withChainId(words, at);
     CouncilCall call = named(what);
     return runAction(
         at,
@@ -228,10 +232,11 @@ public final class CouncilCommand extends CommandGroup {
               description =
                   "The call and its arguments, for example TokenBridge.setPaused 1002 true, or"
                       + " Inbox.reanchor 1002")
-          List<String> what,
+          List<String> words,
       @Mixin ChainSelection at,
       @Mixin TransactionOptions options)
       throws IOException {
+    List<String> what = withChainId(words, at);
     if (what.getFirst().equalsIgnoreCase(CouncilCall.CANCEL)) {
       return cancelPayout(what, at, options);
     }
@@ -310,6 +315,22 @@ public final class CouncilCommand extends CommandGroup {
       throw usageError(String.valueOf(invalid.getMessage()));
     }
     return call;
+  }
+
+  /** Replaces a chain's name among a call's arguments with its id. */
+  private List<String> withChainId(List<String> words, ChainSelection at) throws IOException {
+    int index = 1 + CouncilCall.named(words.getFirst()).map(CouncilCall::chainPosition).orElse(-1);
+    if (index == 0 || index >= words.size() || words.get(index).matches("[+-]?[0-9]+")) {
+      return words;
+    }
+    List<String> resolved = new ArrayList<>(words);
+    try {
+      resolved.set(
+          index, Long.toString(ChainName.resolve(words.get(index), at.bridge.findDescriptors())));
+    } catch (IllegalArgumentException unknown) {
+      throw usageError("chain " + unknown.getMessage());
+    }
+    return resolved;
   }
 
   private static List<String> arguments(List<String> what) {

@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.governance;
 
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
@@ -33,15 +34,18 @@ final class PauseOptions extends CommandSupport {
   @Option(
       names = "--at",
       paramLabel = "CHAIN",
+      converter = ChainName.class,
       description =
-          "The ID of the chain with the contracts (default: every known chain on which --key is the"
+          "The name or ID of the chain with the contracts (default: every known chain on which --key is the"
               + " guardian).")
   private @Nullable Long at;
 
   @Option(
       names = "--with",
       paramLabel = "CHAIN",
-      description = "Only the traffic with this chain (default: with all connected chains).")
+      converter = ChainName.class,
+      description =
+          "Only the traffic with this chain, by name or ID (default: with all connected chains).")
   private @Nullable Long with;
 
   @Option(

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.governance;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
@@ -52,7 +53,8 @@ public final class RecoverCommand extends CommandGroup {
     @Option(
         names = "--from",
         paramLabel = "CHAIN",
-        description = "Only the streams from this chain (default: all).")
+        converter = ChainName.class,
+        description = "Only the streams from this chain, by name or ID (default: all).")
     private @Nullable Long from;
 
     @Mixin private BridgeOptions bridge = new BridgeOptions();

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.holder;
 
+import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.RpcTokenOption;
@@ -21,7 +22,9 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
   @Option(
       names = "--chain",
       paramLabel = "FILE",
-      description = "A chain file written by `mallard deploy`. Repeat for each chain.")
+      converter = ChainSource.class,
+      description =
+          "A chain file written by `mallard deploy`. Repeat for each chain." + ChainSource.HELP)
   private List<Path> files = List.of();
 
   @Option(

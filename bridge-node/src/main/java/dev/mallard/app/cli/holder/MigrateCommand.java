@@ -2,6 +2,8 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
+import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.HaltReports;
@@ -47,8 +49,10 @@ public final class MigrateCommand extends BaseCommand {
   @Option(
       names = "--successor",
       paramLabel = "FILE",
+      converter = ChainSource.Successor.class,
       required = true,
-      description = "A chain file of the new bridge. Give it twice, once for each chain.")
+      description =
+          "A chain file of the new bridge. Give it twice, once for each chain." + ChainSource.HELP)
   private List<Path> successors = List.of();
 
   @Option(
@@ -68,8 +72,9 @@ public final class MigrateCommand extends BaseCommand {
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
+      converter = ChainName.class,
       description =
-          "Chain id of the wrapped token (default: the first where the account holds it).")
+          "The name or ID of the wrapped token's chain (default: the first where the account holds it).")
   private @Nullable Long from;
 
   @Option(

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
@@ -51,7 +52,8 @@ public final class ReleaseCommand extends BaseCommand {
   @Option(
       names = "--at",
       paramLabel = "CHAIN",
-      description = "The id of the chain that pays (default: every known chain).")
+      converter = ChainName.class,
+      description = "The name or ID of the chain that pays (default: every known chain).")
   private @Nullable Long at;
 
   @Option(names = "--list", description = "Only list the payouts; needs no key.")

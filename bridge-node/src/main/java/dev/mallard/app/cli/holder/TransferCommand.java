@@ -2,6 +2,7 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.HaltReports;
@@ -116,15 +117,17 @@ public final class TransferCommand extends BaseCommand {
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
+      converter = ChainName.class,
       description =
-          "Chain id to send from (default: the first chain; a pair of one family is preferred).")
+          "The name or ID of the chain to send from (default: the first chain; a pair of one family is preferred).")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "CHAIN",
+      converter = ChainName.class,
       description =
-          "Chain id to send to (default: the first other chain, of the same family if there is one).")
+          "The name or ID of the chain to send to (default: the first other chain, of the same family if there is one).")
   private @Nullable Long to;
 
   @Option(

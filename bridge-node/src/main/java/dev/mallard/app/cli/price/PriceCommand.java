@@ -2,6 +2,7 @@ package dev.mallard.app.cli.price;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ChainPairParameters;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
@@ -63,7 +64,8 @@ public final class PriceCommand extends BaseCommand {
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "The ID of the source chain (default: both directions).")
+      converter = ChainName.class,
+      description = "The name or ID of the source chain (default: both directions).")
   private @Nullable Long from;
 
   @Option(
