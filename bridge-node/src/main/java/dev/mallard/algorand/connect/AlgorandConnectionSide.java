@@ -8,6 +8,7 @@ import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
@@ -75,6 +76,11 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
   @Override
   public boolean admitsKeys() {
     return true;
+  }
+
+  @Override
+  public Candidates candidates(ConnectionTerms terms) throws IOException {
+    return planFirstEpoch(terms).candidates();
   }
 
   @Override

@@ -8,7 +8,6 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.StakeModule;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.Candidates.Candidate;
 import dev.mallard.stake.BridgeAddress;
@@ -35,7 +34,7 @@ public final class FirstEpoch {
   private FirstEpoch(WritableChain deployment, List<Candidate> candidates) {
     this.deployment = deployment;
     this.registry = deployment.registry();
-    this.candidates = new Candidates(deployment.id(), Currency.EVM, candidates);
+    this.candidates = new Candidates(deployment.id(), deployment.currency(), candidates);
   }
 
   /**

@@ -12,7 +12,9 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
@@ -34,6 +36,11 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
   @Override
   public ChainView view() {
     return new EvmChainView(chain);
+  }
+
+  @Override
+  public Currency currency() {
+    return chain.currency();
   }
 
   @Override
@@ -69,6 +76,11 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
   @Override
   public boolean admitsKeys() {
     return false;
+  }
+
+  @Override
+  public Candidates candidates(ConnectionTerms terms) throws IOException {
+    return FirstEpoch.read(chain, terms.excluded()).candidates();
   }
 
   @Override

@@ -1,12 +1,15 @@
 package dev.mallard.evm.connect;
 
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.WritableChain;
+import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.family.connect.Dialog;
 import dev.mallard.family.connect.Gateways;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Links two chains' ERC-7786 gateways by registering each in the other. It sends transactions only
@@ -22,7 +25,7 @@ public record GatewayLinking(WritableChain one, WritableChain other, Dialog dial
    */
   @Override
   public boolean afterConnect() throws IOException {
-    Dialog.Result end = dialog.execute(check().planLinks(List.of(one, other)));
+    Dialog.Result end = link();
     if (end.isDone()) {
       printState(check());
     }
@@ -50,6 +53,26 @@ public record GatewayLinking(WritableChain one, WritableChain other, Dialog dial
       dialog.println("Later, once the chains are connected:");
       lines.forEach(dialog::println);
     }
+  }
+
+  @Override
+  public Dialog.Result link() throws IOException {
+    return dialog.execute(check().planLinks(List.of(one, other)));
+  }
+
+  @Override
+  public boolean awaitsOtherAdministrator() throws IOException {
+    Optional<GatewayContract> gateway = GatewayContract.find(other);
+    Optional<GatewayContract> own = GatewayContract.find(one);
+    // This account has linked its own gateway, so a missing link is the other gateway's.
+    return own.isPresent()
+        && own.get().isAdministeredBy(one.wallet())
+        && gateway.isPresent()
+        && gateway
+            .get()
+            .admin()
+            .equals(Optional.of(ContractViews.callAddressView(other.outbox().admin())))
+        && check().lacksOnlyLinks();
   }
 
   public GatewayLink check() throws IOException {

@@ -4,20 +4,25 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The validators that have registered for a chain's first epoch. Registration is permissionless, so
  * the administrator must review them.
  *
- * @param all empty once the first epoch has begun
+ * @param all empty if the registry no longer takes candidates for a first epoch
+ * @param hasEndpoints false for the members of a validator set, which holds no endpoints
  */
-public record Candidates(RsmId chain, Currency currency, List<Candidate> all) {
+public record Candidates(
+    RsmId chain, Currency currency, List<Candidate> all, boolean hasEndpoints) {
   /**
    * A registered validator.
    *
@@ -29,6 +34,30 @@ public record Candidates(RsmId chain, Currency currency, List<Candidate> all) {
 
   public Candidates {
     all = List.copyOf(all);
+  }
+
+  public Candidates(RsmId chain, Currency currency, List<Candidate> all) {
+    this(chain, currency, all, /* hasEndpoints= */ true);
+  }
+
+  /** Returns the members of an epoch's validator set. */
+  static Candidates of(StakeTable table, Currency currency) {
+    List<Candidate> members =
+        table.validators().stream()
+            .map(member ->
+                new Candidate(
+                    member.key(),
+                    member.stake().units(),
+                    Optional.empty(),
+                    /* isExcluded= */ false))
+            .toList();
+    return new Candidates(table.rsm(), currency, members, /* hasEndpoints= */ false);
+  }
+
+  /** Returns the stake of each included candidate. */
+  Map<BridgeAddress, BigInteger> stakes() {
+    return included().stream()
+        .collect(Collectors.toMap(Candidate::key, Candidate::stake, BigInteger::add));
   }
 
   /** Returns a phrase such as "the 4 validators". */
@@ -49,10 +78,10 @@ public record Candidates(RsmId chain, Currency currency, List<Candidate> all) {
   /** Fails unless a candidate is included, and the included stake reaches the floor. */
   public void requireStake(BigInteger floor) throws IOException {
     if (included().isEmpty()) {
-      throw new IOException("chain " + chain + " has no validators yet: they must register first");
+      throw new Refusal("chain " + chain + " has no validators yet: they must register first");
     }
     if (totalStake().compareTo(floor) < 0) {
-      throw new IOException(
+      throw new Refusal(
           ("the validators of chain " + chain + " have a stake of ")
               + Amounts.format(totalStake(), currency.decimals())
               + (", below its stake floor of " + Amounts.format(floor, currency.decimals()))
@@ -62,15 +91,18 @@ public record Candidates(RsmId chain, Currency currency, List<Candidate> all) {
 
   /** Formats a table. An endpoint is untrusted text, so it is shown only if it is well-formed. */
   List<String> lines() {
-    TextTable table = new TextTable(List.of("bridge key", "stake", "share", "endpoint"));
+    int columns = hasEndpoints ? 4 : 3;
+    TextTable table =
+        new TextTable(List.of("bridge key", "stake", "share", "endpoint").subList(0, columns));
     BigInteger total = totalStake();
     for (Candidate candidate : all) {
       table.row(
           List.of(
-              candidate.key().toHex(),
-              currency.rounded(candidate.stake()),
-              candidate.isExcluded() ? "excluded" : share(candidate.stake(), total),
-              candidate.endpoint().map(Endpoint::toString).orElse("malformed")));
+                  candidate.key().toHex(),
+                  currency.exact(candidate.stake()),
+                  candidate.isExcluded() ? "excluded" : share(candidate.stake(), total),
+                  candidate.endpoint().map(Endpoint::toString).orElse("malformed"))
+              .subList(0, columns));
     }
     return table.lines();
   }

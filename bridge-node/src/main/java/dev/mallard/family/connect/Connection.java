@@ -5,7 +5,6 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Dialog.Result;
 import dev.mallard.family.register.LimitChoices;
 import dev.mallard.family.register.TokenLink;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,36 +41,151 @@ public final class Connection {
     this.finality = new Finality(dialog);
   }
 
+  /** How an {@link #attempt} ended. */
+  sealed interface Outcome {
+    /** The run is over. */
+    record Ended(Result result) implements Outcome {}
+
+    /** Another attempt must follow. The phrase is as in {@link Awaited}. */
+    record Waiting(String awaited) implements Outcome {}
+  }
+
   /** Takes steps until the chains are connected, or the other chain's administrator must act. */
   public Result run() throws IOException {
     List<Finding> findings = prepare();
     TokenLink tokens = prepareTokens();
-    for (ConnectionSide side : List.of(first, second)) {
-      side.describeStake(terms.excluded()).forEach(dialog::println);
-    }
+    describeStake();
     Result end = FirstEpochs.begin(administered, terms, dialog);
-    if (end.isDone() && remoteOf(administered.getFirst()).epoch().signum() == 0) {
-      // The other chain has no epoch yet, so this run cannot finish. Opening this chain's stream
-      // now lets the other administrator register this chain without waiting for another run.
-      end = dialog.execute(List.of(planOpening(administered.getFirst(), pricing.now())));
-    }
+    end = openEarly(end, Optional.empty());
     if (end.isDone()) {
       finality.awaitEpoch(first.view());
       finality.awaitEpoch(second.view());
-      tokens.chooseLimits().forEach(dialog::println);
-      end = advance(pricing.now(), tokens);
-    } else if (end == Result.ONLY_SHOWN) {
+      end = advance(tokens, Optional.empty());
+    }
+    return end.isDone() ? finish(tokens) : stop(end, findings);
+  }
+
+  /**
+   * Like {@link #run}, but holds every step to the review, returns instead of waiting, and finishes
+   * only when both chains are complete. A hand-over therefore comes after all steps of both
+   * administrators.
+   */
+  Outcome attempt(Review review) throws IOException {
+    List<Finding> findings = prepare();
+    TokenLink tokens = prepareTokens();
+    if (review.isShown()) {
+      verifyValidators(review);
+    } else {
+      describeStake();
+      FirstEpochs.checkKeys(List.of(first, second), terms, dialog);
+      review.show(first, second, pricing);
+    }
+    requireUnexpired();
+    Result end = FirstEpochs.beginReviewed(administered, terms, dialog, review);
+    end = openEarly(end, Optional.of(review));
+    if (end.isDone()) {
+      Optional<String> epochs = Awaited.epochs(first.view(), second.view());
+      if (epochs.isPresent()) {
+        return new Outcome.Waiting(epochs.get());
+      }
+      end = advance(tokens, Optional.of(review));
+    }
+    return end.isDone() ? finishTogether(tokens, review) : new Outcome.Ended(stop(end, findings));
+  }
+
+  /** After an attempt, returns what it waits for, or empty if it is time for the next attempt. */
+  Optional<String> awaited() throws IOException {
+    return Awaited.next(administered.getFirst(), otherThan(administered.getFirst()));
+  }
+
+  void verifyValidators(Review review) throws IOException {
+    review.verify(first);
+    review.verify(second);
+  }
+
+  /** Fails if an Inbox holds an expired set, which no amount of waiting resolves. */
+  private void requireUnexpired() throws IOException {
+    for (ConnectionSide side : List.of(first, second)) {
+      if (TrustedSet.read(remoteOf(side), side.view()).state() == TrustedSet.State.EXPIRED) {
+        throw new Refusal(
+            ("chain "
+                    + side.id()
+                    + " holds an expired validator set of chain "
+                    + remoteOf(side).id())
+                + ": its administrator must replace the set");
+      }
+    }
+  }
+
+  private Outcome finishTogether(TokenLink tokens, Review review) throws IOException {
+    ConnectionSide here = administered.getFirst();
+    ChainView there = remoteOf(here);
+    if (!Stages.isConnected(here.view(), there) || !TrustedSet.areBothValid(here.view(), there)) {
+      return new Outcome.Waiting("each chain to register the other's validators");
+    }
+    Optional<Gateways> gateways = here.gatewaysWith(otherThan(here), dialog);
+    Result linked = gateways.isEmpty() ? Result.DONE : gateways.get().link();
+    if (!linked.isDone()) {
+      return new Outcome.Ended(linked);
+    }
+    if (!Stages.isConnected(there, here.view()) || !tokens.missingLimits().isEmpty()) {
+      return new Outcome.Waiting(Awaited.administrator(there, Awaited.LAST_STAGE));
+    }
+    if (gateways.isPresent() && gateways.get().awaitsOtherAdministrator()) {
+      return new Outcome.Waiting(Awaited.administrator(there, "link its gateway"));
+    }
+    verifyValidators(review);
+    return new Outcome.Ended(finish(tokens));
+  }
+
+  private void describeStake() throws IOException {
+    for (ConnectionSide side : List.of(first, second)) {
+      side.describeStake(terms.excluded()).forEach(dialog::println);
+    }
+  }
+
+  /**
+   * Opens this chain's stream if the other chain has no epoch yet. The other administrator can then
+   * register this chain without waiting for another run.
+   *
+   * @param firstEpochs the result of beginning the first epochs
+   */
+  private Result openEarly(Result firstEpochs, Optional<Review> review) throws IOException {
+    ConnectionSide side = administered.getFirst();
+    Result end =
+        firstEpochs.isDone() && remoteOf(side).epoch().signum() == 0
+            ? dialog.execute(List.of(planOpening(side, price(review))))
+            : firstEpochs;
+    if (end == Result.ONLY_SHOWN) {
       dialog.println(
           "Later, once both chains have an epoch: connect them, and " + limits().describe() + ".");
     }
+    return end;
+  }
+
+  private MessagePrice price(Optional<Review> review) throws IOException {
+    MessagePrice price = pricing.now();
+    for (ConnectionSide side : administered) {
+      if (review.isPresent() && !side.view().hasPrice(remoteOf(side).id())) {
+        review.get().verifyPrice(side, pricing.on(side, price));
+      }
+    }
+    return price;
+  }
+
+  /** Ends a run whose plan was declined or only shown. */
+  private Result stop(Result end, List<Finding> findings) throws IOException {
     if (end == Result.ONLY_SHOWN) {
       printWarnings(findings);
       Optional<Gateways> gateways = first.gatewaysWith(second, dialog);
       if (gateways.isPresent()) {
         gateways.get().preview();
       }
+      if (terms.isHandOverRequested()) {
+        dialog.println("Last, --hand-over permanently gives up this key's administrator role.");
+      }
     }
-    return end.isDone() ? finish(tokens) : end;
+    return end;
   }
 
   /**
@@ -108,7 +222,7 @@ public final class Connection {
           first.account().equals(second.account())
               ? ""
               : " (" + second.account() + " on chain " + second.id() + ")";
-      throw new IOException(
+      throw new Refusal(
           ("account " + first.account() + alias)
               + " is the administrator of neither chain: give the key that deployed the contracts"
               + (first.hasCouncil() || second.hasCouncil()
@@ -134,9 +248,15 @@ public final class Connection {
     }
   }
 
-  private Result advance(MessagePrice price, TokenLink tokens) throws IOException {
+  /** Takes the stages that are possible. With a review, the caller waits for finality. */
+  private Result advance(TokenLink tokens, Optional<Review> review) throws IOException {
+    tokens.chooseLimits().forEach(dialog::println);
+    MessagePrice price = price(review);
     List<String> last = new ArrayList<>();
     for (ConnectionSide side : administered) {
+      if (review.isPresent()) {
+        review.get().verifyLimits(side.id(), tokens.limits());
+      }
       for (String step : planLastStage(side, price, tokens).descriptions()) {
         last.add("  - on chain " + side.id() + ", " + step);
       }
@@ -144,8 +264,10 @@ public final class Connection {
     for (int round = 0; round < ROUNDS_MAX; round++) {
       List<Plan> plans = new ArrayList<>();
       for (ConnectionSide side : administered) {
-        finality.awaitOpening(side.view(), remoteOf(side));
-        planNextStage(side, price, tokens).ifPresent(plans::add);
+        if (review.isEmpty()) {
+          finality.awaitOpening(side.view(), remoteOf(side));
+        }
+        planNextStage(side, price, tokens, review).ifPresent(plans::add);
       }
       List<String> steps = plans.stream().flatMap(plan -> plan.descriptions().stream()).toList();
       Result end = dialog.execute(plans);
@@ -163,14 +285,20 @@ public final class Connection {
     return Result.DONE;
   }
 
-  private Optional<Plan> planNextStage(ConnectionSide side, MessagePrice price, TokenLink tokens)
+  private Optional<Plan> planNextStage(
+      ConnectionSide side, MessagePrice price, TokenLink tokens, Optional<Review> review)
       throws IOException {
     ChainView remote = remoteOf(side);
     return Stages.planNext(
         side.view(),
         remote,
         planOpening(side, price),
-        set -> side.planRegistration(remote, set),
+        set -> {
+          if (review.isPresent()) {
+            review.get().verifyRegistration(set.validators().table());
+          }
+          return side.planRegistration(remote, set);
+        },
         () -> planLastStage(side, price, tokens));
   }
 
@@ -201,11 +329,12 @@ public final class Connection {
     ChainView here = administered.getFirst().view();
     ChainView there = remoteOf(administered.getFirst());
     List<Finding> findings = compare(administered.getFirst());
-    boolean isConnectedThere = isConnected(there, here);
-    boolean isDone = isConnected(here, there) && (isConnectedThere || administered.size() == 1);
+    boolean isConnectedThere = Stages.isConnected(there, here);
+    boolean isDone =
+        Stages.isConnected(here, there) && (isConnectedThere || administered.size() == 1);
     printWarnings(findings);
     if (!isDone && administered.size() == 2) {
-      throw new IOException(
+      throw new Refusal(
           "the chains are not connected: resolve the warnings above, then repeat this command");
     }
     if (isDone && !linkGateways(administered.getFirst())) {
@@ -233,14 +362,8 @@ public final class Connection {
   }
 
   private boolean linkGateways(ConnectionSide side) throws IOException {
-    Optional<Gateways> gateways = side.gatewaysWith(side.equals(first) ? second : first, dialog);
+    Optional<Gateways> gateways = side.gatewaysWith(otherThan(side), dialog);
     return gateways.isEmpty() || gateways.get().afterConnect();
-  }
-
-  private static boolean isConnected(ChainView local, ChainView remote) throws IOException {
-    return local.heldSet(remote.id()).isPresent()
-        && local.hasPrice(remote.id())
-        && !local.boundBridge(remote.id()).equals(BridgeAddress.ZERO);
   }
 
   private Result handOver() throws IOException {
@@ -289,7 +412,11 @@ public final class Connection {
   }
 
   private ChainView remoteOf(ConnectionSide side) {
-    return side.equals(first) ? second.view() : first.view();
+    return otherThan(side).view();
+  }
+
+  private ConnectionSide otherThan(ConnectionSide side) {
+    return side.equals(first) ? second : first;
   }
 
   private List<ConnectionSide> withCouncil() {

@@ -1,6 +1,7 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.stake.BridgeAddress;
@@ -24,6 +25,11 @@ public interface ConnectionSide extends AutoCloseable {
     return view().id();
   }
 
+  /** Returns the native token's unit, with its symbol if the chain file has one. */
+  default Currency currency() {
+    return view().currency();
+  }
+
   /** Returns the account in the chain's notation. */
   String account();
 
@@ -44,6 +50,9 @@ public interface ConnectionSide extends AutoCloseable {
 
   /** Returns whether a key takes part in the first epoch only if the administrator admits it. */
   boolean admitsKeys();
+
+  /** Reads the candidates, if no epoch has begun. Fails if they are too few to begin one. */
+  Candidates candidates(ConnectionTerms terms) throws IOException;
 
   /** Reads the candidates, and plans the first epoch. Its plan fails if they change meanwhile. */
   Activation planFirstEpoch(ConnectionTerms terms) throws IOException;

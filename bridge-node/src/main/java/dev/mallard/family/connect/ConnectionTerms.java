@@ -2,7 +2,6 @@ package dev.mallard.family.connect;
 
 import dev.mallard.family.register.LimitChoices;
 import dev.mallard.stake.BridgeAddress;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -32,7 +31,7 @@ public record ConnectionTerms(
   }
 
   /** Signals, before any transaction, that the terms do not suit this pair of chains. */
-  public static final class Unsuitable extends IOException {
+  public static final class Unsuitable extends Refusal {
     private static final long serialVersionUID = 1L;
 
     Unsuitable(String message) {

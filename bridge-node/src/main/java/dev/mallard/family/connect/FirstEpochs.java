@@ -14,9 +14,7 @@ public final class FirstEpochs {
   /** Shows each chain's candidates, and begins its first epoch if the administrator approves. */
   static Dialog.Result begin(List<ConnectionSide> sides, ConnectionTerms terms, Dialog dialog)
       throws IOException {
-    checkExcluded(sides, terms.excluded());
-    checkAdmitted(
-        sides.stream().filter(ConnectionSide::admitsKeys).toList(), terms.admitted(), dialog);
+    checkKeys(sides, terms, dialog);
     List<Plan> plans = new ArrayList<>();
     for (ConnectionSide side : sides) {
       ConnectionSide.Activation activation = side.planFirstEpoch(terms);
@@ -27,6 +25,29 @@ public final class FirstEpochs {
       plans.add(activation.plan());
     }
     return dialog.execute(plans);
+  }
+
+  /** Begins each chain's first epoch, only with the candidates that the review has shown. */
+  static Dialog.Result beginReviewed(
+      List<ConnectionSide> sides, ConnectionTerms terms, Dialog dialog, Review review)
+      throws IOException {
+    List<Plan> plans = new ArrayList<>();
+    for (ConnectionSide side : sides) {
+      ConnectionSide.Activation activation = side.planFirstEpoch(terms);
+      if (!activation.candidates().all().isEmpty()) {
+        review.verify(activation.candidates());
+        plans.add(activation.plan());
+      }
+    }
+    return dialog.execute(plans);
+  }
+
+  /** Checks the keys that the terms exclude or admit against the given chains. */
+  static void checkKeys(List<ConnectionSide> sides, ConnectionTerms terms, Dialog dialog)
+      throws IOException {
+    checkExcluded(sides, terms.excluded());
+    checkAdmitted(
+        sides.stream().filter(ConnectionSide::admitsKeys).toList(), terms.admitted(), dialog);
   }
 
   private static void checkAdmitted(
@@ -63,7 +84,7 @@ public final class FirstEpochs {
     for (BridgeAddress key : excluded) {
       for (ConnectionSide side : sides) {
         if (side.isActive(key)) {
-          throw new IOException(
+          throw new Refusal(
               "chain "
                   + side.id()
                   + " has begun its first epoch with "
@@ -85,7 +106,7 @@ public final class FirstEpochs {
       isKnown |= side.isRegistered(key);
     }
     if (isNeeded && !isKnown) {
-      throw new IOException(
+      throw new Refusal(
           ("no validator has registered " + key.toHex() + ", which is to be " + action)
               + ": check the list of candidates");
     }

@@ -34,7 +34,7 @@ public record MessagePrice(BigDecimal weiPerGas, BigDecimal coinValue) {
 
   /** Returns the error for a price that the source's Outbox cannot store. */
   public static IOException tooHigh(RsmId destination, BigInteger weiPerGas, Currency currency) {
-    return new IOException(
+    return new Refusal(
         ("a message to chain " + destination + " would cost ")
             + (exampleFee(weiPerGas, MESSAGE_GAS_MIN) + " " + currency.label())
             + ", more than the Outbox can charge: check --coin-value and --wei-per-gas");

@@ -64,7 +64,7 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
                 coinValue())
             .onFirst();
     if (price.onFirst().compareTo(least) < 0) {
-      throw new IOException(
+      throw new Refusal(
           ("a price of " + price.onFirst() + " wei per gas does not cover the minimum")
               + " transaction fees, so senders could drain the validators' accounts and block the stream:"
               + (" omit --wei-per-gas, or give at least " + least));

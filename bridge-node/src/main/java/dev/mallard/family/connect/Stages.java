@@ -3,6 +3,7 @@ package dev.mallard.family.connect;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -63,7 +64,7 @@ public final class Stages {
     if (source.opening(destination.id()).isEmpty()) {
       source.requireCanOpen();
     } else if (!fitting.equals(limits.bundles())) {
-      throw new IOException(
+      throw new Refusal(
           ("chain " + source.id() + " has opened its stream with bundles that are too large")
               + (" for chain " + destination.id())
               + ": raise that chain's transaction limits, or deploy again");
@@ -79,6 +80,15 @@ public final class Stages {
     return set.needsRegistration()
         && set.firstEpoch().signum() > 0
         && !remote.isOpenInFinalBlock(local.id());
+  }
+
+  /**
+   * Returns whether the local chain has the remote validator set, a price and the remote bridge.
+   */
+  static boolean isConnected(ChainView local, ChainView remote) throws IOException {
+    return local.heldSet(remote.id()).isPresent()
+        && local.hasPrice(remote.id())
+        && !local.boundBridge(remote.id()).equals(BridgeAddress.ZERO);
   }
 
   /** Plans the second stage. */
@@ -114,8 +124,7 @@ public final class Stages {
   }
 
   /** Returns the remote validator set to register now, or empty if that is done or must wait. */
-  private static Optional<FirstSet> setToRegister(ChainView local, ChainView remote)
-      throws IOException {
+  static Optional<FirstSet> setToRegister(ChainView local, ChainView remote) throws IOException {
     TrustedSet set = TrustedSet.read(remote, local);
     if (!set.needsRegistration()) {
       return Optional.empty();

@@ -3,13 +3,16 @@ package dev.mallard.family.register;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.TokenId;
 import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Plans the initial rate limits of tokens, one for each direction of transfer. If {@code setLimit}
@@ -22,6 +25,11 @@ public final class LimitSetup {
 
   private final List<Change> changes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private final Set<Target> planned = new HashSet<>();
+  private final Set<Target> skipped = new HashSet<>();
+
+  /** Identifies a rate limit between two chains by its token and the chain that enforces it. */
+  public record Target(TokenId token, RsmId chain) {}
 
   /**
    * One direction in which a token is transferred. The chain {@code to} enforces its limit.
@@ -33,6 +41,10 @@ public final class LimitSetup {
       return List.of(
           new Direction(asset, asset.origin(), other, asset.formOn(other)),
           new Direction(asset, other, asset.origin(), Wrapping.exact(asset.metadata())));
+    }
+
+    Target target() {
+      return new Target(asset.id(), to.id());
     }
 
     boolean isReturn() {
@@ -123,10 +135,27 @@ public final class LimitSetup {
     return List.copyOf(notes);
   }
 
+  /** Returns the limits that {@link #changes} set. */
+  public Set<Target> planned() {
+    return Set.copyOf(planned);
+  }
+
+  /**
+   * Returns the absent limits that are not planned, although no administrator is known to have
+   * chosen that.
+   */
+  public Set<Target> skipped() {
+    return Set.copyOf(skipped);
+  }
+
   /** Plans a token's rate limits in both directions between its origin chain and another chain. */
   public void add(BridgedAsset asset, TokenAdmin other, LimitChoice choice) throws IOException {
     for (Direction direction : Direction.both(asset, other)) {
+      int before = changes.size();
       add(direction, choice);
+      if (changes.size() > before) {
+        planned.add(direction.target());
+      }
     }
   }
 
@@ -163,6 +192,7 @@ public final class LimitSetup {
       candidates.add(change);
     }
     if (isRegistered && direction.isInUse()) {
+      skipped.add(direction.target());
       notes.add(
           noLimit(direction)
               + ". The token is in use, so no default is proposed; --limit sets one.");
@@ -202,6 +232,7 @@ public final class LimitSetup {
         return false;
       }
     } catch (IOException unread) {
+      skipped.add(direction.target());
       notes.add(
           (none + ". None is proposed, because its administrator may have removed one (")
               + (unread.getMessage() + "); " + REMEDY + " sets one."));

@@ -88,6 +88,11 @@ public final class TokenLink {
     return plans;
   }
 
+  /** Returns the result of {@link #chooseLimits}. */
+  public LimitSetup limits() {
+    return setup;
+  }
+
   /** Returns the chosen limits that are not set yet, on the chains that have bound their peer. */
   public List<Change> missingLimits() throws IOException {
     List<Change> missing = new ArrayList<>();

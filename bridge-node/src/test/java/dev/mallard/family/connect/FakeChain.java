@@ -19,12 +19,15 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** A deployment in memory that has at most one remote chain. */
@@ -50,6 +53,9 @@ public final class FakeChain implements ChainView, ConnectionSide {
   public BridgeAddress outbox = BridgeAddress.fromHex("0x" + "b0".repeat(20));
 
   public final FakeTokens tokens;
+  final Map<BridgeAddress, BigInteger> bonds = new TreeMap<>();
+  boolean isFinal = true;
+  private final Map<Long, Map<BridgeAddress, BigInteger>> sets = new TreeMap<>();
   private final RsmId id;
   private final BridgeAddress address;
 
@@ -57,6 +63,7 @@ public final class FakeChain implements ChainView, ConnectionSide {
     this.id = new RsmId(id);
     this.address = this.id.asAddress();
     this.tokens = new FakeTokens(id);
+    bonds.put(address, BigInteger.ONE);
   }
 
   @Override
@@ -138,13 +145,13 @@ public final class FakeChain implements ChainView, ConnectionSide {
     if (number.longValue() < oldestStoredEpoch || number.longValue() > epoch) {
       return Optional.empty();
     }
-    Stake stake = new Stake(number);
+    Map<BridgeAddress, BigInteger> set =
+        sets.getOrDefault(number.longValue(), Map.of(address, number));
+    List<Validator> members = new ArrayList<>();
+    set.forEach((key, units) -> members.add(new Validator(members.size(), key, new Stake(units))));
+    Stake stake = new Stake(set.values().stream().reduce(BigInteger.ZERO, BigInteger::add));
     StakeTable table =
-        new StakeTable(
-            id,
-            new Epoch(number.longValue()),
-            List.of(new Validator(0, address, stake)),
-            FaultModel.bft(stake));
+        new StakeTable(id, new Epoch(number.longValue()), members, FaultModel.bft(stake));
     return Optional.of(new NamedTable(table, number.longValue() * TRUSTING_SECONDS));
   }
 
@@ -155,7 +162,7 @@ public final class FakeChain implements ChainView, ConnectionSide {
 
   @Override
   public boolean isOpenInFinalBlock(RsmId destination) {
-    return opening.isPresent();
+    return opening.isPresent() && isFinal;
   }
 
   @Override
@@ -236,7 +243,7 @@ public final class FakeChain implements ChainView, ConnectionSide {
 
   @Override
   public boolean isRegistered(BridgeAddress key) {
-    return key.equals(address);
+    return bonds.containsKey(key);
   }
 
   @Override
@@ -250,9 +257,36 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
-  public Activation planFirstEpoch(ConnectionTerms terms) {
+  public Candidates candidates(ConnectionTerms terms) throws IOException {
+    if (epoch > 0) {
+      return new Candidates(id, currency, List.of());
+    }
+    List<Candidates.Candidate> all = new ArrayList<>();
+    bonds.forEach((key, stake) ->
+        all.add(
+            new Candidates.Candidate(
+                key, stake, Optional.empty(), terms.excluded().contains(key))));
+    Candidates candidates = new Candidates(id, currency, all);
+    candidates.requireStake(BigInteger.ZERO);
+    return candidates;
+  }
+
+  /** Begins an epoch with the current bonds. */
+  void beginEpoch() {
+    sets.put(++epoch, new TreeMap<>(bonds));
+  }
+
+  @Override
+  public Activation planFirstEpoch(ConnectionTerms terms) throws IOException {
     return new Activation(
-        new Candidates(id, currency, List.of()), plan("begin", epoch > 0, () -> epoch = 1));
+        candidates(terms),
+        plan(
+            "begin",
+            epoch > 0,
+            () -> {
+              bonds.keySet().removeAll(terms.excluded());
+              beginEpoch();
+            }));
   }
 
   @Override
@@ -261,12 +295,13 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
-  public Plan planOpening(ChainView remote, BigInteger weiPerGas) {
+  public Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException {
     ChainDescriptor file = remote.descriptor();
+    BridgeAddress named = remote.hasOpening() ? file.outbox() : BridgeAddress.ZERO;
     return plan(
         "open",
-        opening.isPresent(),
-        () -> opening = Optional.of(new ChainView.Opening(epoch(), file.outbox(), file.inbox())));
+        opening.isPresent() || !hasOpening,
+        () -> opening = Optional.of(new ChainView.Opening(epoch(), named, file.inbox())));
   }
 
   @Override
@@ -277,7 +312,16 @@ public final class FakeChain implements ChainView, ConnectionSide {
             BigInteger.valueOf(table.epoch().number()),
             BigInteger.valueOf(set.validators().endSeconds()),
             HeldSet.Members.of(table));
-    return plan("register", false, () -> held = Optional.of(next));
+    return plan(
+        "register",
+        false,
+        () -> {
+          held = Optional.of(next);
+          if (opening.isEmpty()) {
+            opening =
+                Optional.of(new ChainView.Opening(epoch(), BridgeAddress.ZERO, BridgeAddress.ZERO));
+          }
+        });
   }
 
   @Override

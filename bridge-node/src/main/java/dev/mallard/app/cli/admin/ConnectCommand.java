@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
@@ -11,6 +12,8 @@ import dev.mallard.family.connect.ConnectionSide;
 import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.Dialog;
 import dev.mallard.family.connect.LedgerConnection;
+import dev.mallard.family.connect.WaitProgress;
+import dev.mallard.family.connect.WaitingConnection;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.NodeFolder;
@@ -19,6 +22,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,17 +47,21 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Every step is irreversible, and is verified against both chains first.",
-      "Each chain's administrator performs that chain's steps. If they are different accounts, run"
-          + " this with each key in turn until it reports that the chains are connected. Always"
-          + " list the chains in the same order."
+      "Each chain's administrator performs that chain's steps. If they are different accounts, each"
+          + " runs this once with --wait, or they run it in turn until it reports that the chains are"
+          + " connected. Always list the chains in the same order."
     })
 public final class ConnectCommand extends BaseCommand {
+  private static final long TIMEOUT_SECONDS_MAX = Duration.ofDays(7).toSeconds();
+
   @Parameters(
       arity = "2",
       paramLabel = "CHAIN",
+      converter = ChainSource.class,
       description =
           "The two chain files written by `mallard deploy`. One may instead be a ledger file"
-              + " written by `mallard ledger describe`.")
+              + " written by `mallard ledger describe`."
+              + ChainSource.HELP)
   private List<Path> files = List.of();
 
   @Option(
@@ -103,6 +111,20 @@ public final class ConnectCommand extends BaseCommand {
       })
   private boolean isHandOverRequested;
 
+  @Option(
+      names = "--wait",
+      description = {
+        "Wait for the other chain's administrator, and finish in one run. The validators of both chains must have registered.",
+        "Shows both lists of validators at the start, and stops if either changes, also with --yes. --leave-out and --admit may then name keys of either chain."
+      })
+  private boolean wait;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "How long --wait waits in total, at most a week (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 7_200;
+
   @Mixin private LimitOptions limitOptions = new LimitOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
@@ -114,6 +136,12 @@ public final class ConnectCommand extends BaseCommand {
     require(
         weiPerGas == null || weiPerGas.signum() >= 0,
         "--wei-per-gas " + weiPerGas + " is negative");
+    require(
+        timeoutSeconds > 0 && timeoutSeconds <= TIMEOUT_SECONDS_MAX,
+        "--timeout " + timeoutSeconds + " is not between 1 and " + TIMEOUT_SECONDS_MAX);
+    if (!wait) {
+      warnOfUnused("without --wait", "--timeout");
+    }
     for (BridgeAddress key : admittedKeys) {
       require(!excludedKeys.contains(key), "--admit and --leave-out both name " + key.toHex());
     }
@@ -122,17 +150,34 @@ public final class ConnectCommand extends BaseCommand {
       if (ledger.isPresent()) {
         warnOfUnused("for a ledger, which has no native token", "--coin-value");
         warnOfUnused("for a ledger, which has no tokens", LimitOptions.NAMES);
+        warnOfUnused("for a ledger, whose owner acts afterwards", "--wait");
         return connect(Families.read(pair.getFirst()), ledger.get());
       }
     }
     ChainDescriptor firstFile = Families.read(files.getFirst());
     ChainDescriptor secondFile = Families.read(files.getLast());
     AccountKey key = options.openAccount();
-    try (ConnectionSide first = open(firstFile, key);
-        ConnectionSide second = open(secondFile, key)) {
-      return exitCode(new Connection(first, second, terms(), new CommandDialog(options)).run());
+    try {
+      return exitCode(connect(firstFile, secondFile, key));
     } catch (ConnectionTerms.Unsuitable unsuitable) {
       throw usageError(String.valueOf(unsuitable.getMessage()));
+    }
+  }
+
+  private Dialog.Result connect(
+      ChainDescriptor firstFile, ChainDescriptor secondFile, AccountKey key) throws IOException {
+    Dialog dialog = new CommandDialog(options);
+    if (wait) {
+      WaitingConnection connection =
+          new WaitingConnection(
+              () -> open(firstFile, key), () -> open(secondFile, key), terms(), dialog);
+      return options.isDryRun()
+          ? connection.preview()
+          : connection.run(new WaitProgress(Duration.ofSeconds(timeoutSeconds), dialog::println));
+    }
+    try (ConnectionSide first = open(firstFile, key);
+        ConnectionSide second = open(secondFile, key)) {
+      return new Connection(first, second, terms(), dialog).run();
     }
   }
 

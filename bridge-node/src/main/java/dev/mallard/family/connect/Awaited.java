@@ -1,0 +1,81 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.stake.StakeTable;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells what a connection waits for, as a phrase that follows "Waiting for". This is cheap to poll.
+ * It only decides when to try again: {@link Stages} decides which steps are safe.
+ */
+final class Awaited {
+  static final String LAST_STAGE = "register the tokens and their rate limits";
+
+  private Awaited() {}
+
+  /** Returns what is missing until both chains have a finalized epoch. */
+  static Optional<String> epochs(ChainView one, ChainView other) throws IOException {
+    for (ChainView chain : List.of(one, other)) {
+      if (chain.epoch().signum() == 0) {
+        return Optional.of(administrator(chain, "run `mallard connect` and begin its first epoch"));
+      }
+    }
+    for (ChainView chain : List.of(one, other)) {
+      try {
+        StakeTable _ = chain.finalSet();
+      } catch (IOException notYet) {
+        BigInteger _ = chain.now(); // This throws if the chain is unreachable.
+        return Optional.of("chain " + chain.id() + " to finalize its first epoch");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns what the local administrator waits for, or empty if it should try again. */
+  static Optional<String> next(ConnectionSide here, ConnectionSide there) throws IOException {
+    ChainView local = here.view();
+    ChainView remote = there.view();
+    // A reorg may have undone one of this administrator's own steps.
+    if (local.epoch().signum() == 0 || (there.isAdmin() && remote.epoch().signum() == 0)) {
+      return Optional.empty();
+    }
+    Optional<String> epochs = epochs(local, remote);
+    if (epochs.isPresent() || (local.hasOpening() && local.opening(remote.id()).isEmpty())) {
+      return epochs;
+    }
+    if (Stages.waitsForFinality(local, remote)) {
+      return Optional.of(finality(remote));
+    }
+    if (Stages.setToRegister(local, remote).isPresent()) {
+      return Optional.empty();
+    }
+    if (Stages.waitsForFinality(remote, local)) {
+      return Optional.of(finality(local));
+    }
+    return there.isAdmin()
+        ? Optional.empty()
+        : remoteStep(local, remote).map(step -> administrator(remote, step));
+  }
+
+  private static Optional<String> remoteStep(ChainView local, ChainView remote) throws IOException {
+    if (remote.hasOpening() && remote.opening(local.id()).isEmpty()) {
+      return Optional.of("open its stream with `mallard connect`");
+    }
+    if (TrustedSet.read(local, remote).needsRegistration()) {
+      return Optional.of("register the validators of chain " + local.id());
+    }
+    return Stages.isConnected(local, remote) && !Stages.isConnected(remote, local)
+        ? Optional.of(LAST_STAGE)
+        : Optional.empty();
+  }
+
+  static String administrator(ChainView chain, String step) {
+    return "the administrator of chain " + chain.id() + " to " + step;
+  }
+
+  private static String finality(ChainView chain) {
+    return "chain " + chain.id() + " to finalize the opening of its stream";
+  }
+}

@@ -1,0 +1,196 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.register.LimitSetup;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * The validators and the price that a {@link WaitingConnection} shows when it starts, and to which
+ * it holds all later steps. Registration is permissionless, so a run that waits must not accept a
+ * validator that it did not show at the start.
+ */
+final class Review {
+  /** How far the price may rise during the wait. Once set, it can be lowered only gradually. */
+  private static final BigInteger PRICE_RISE_MAX = BigInteger.TWO;
+
+  private static final int CHANGES_SHOWN_MAX = 5;
+
+  private final ConnectionTerms terms;
+  private final Consumer<String> output;
+  private final Map<RsmId, Shown> shown = new HashMap<>();
+  private final Set<LimitSetup.Target> plannedLimits = new HashSet<>();
+
+  /**
+   * One chain's values at the start.
+   *
+   * @param first the set that the other chain registers, which may be of an earlier epoch
+   */
+  private record Shown(Candidates current, Candidates first, BigInteger weiPerGas) {}
+
+  Review(ConnectionTerms terms, Consumer<String> output) {
+    this.terms = terms;
+    this.output = output;
+  }
+
+  boolean isShown() {
+    return !shown.isEmpty();
+  }
+
+  /** Shows and remembers both chains' validators and prices. Fails if a chain has no validators. */
+  void show(ConnectionSide one, ConnectionSide other, Pricing pricing) throws IOException {
+    Map<RsmId, Shown> read = new HashMap<>();
+    List<String> lines = new ArrayList<>();
+    MessagePrice price = pricing.now();
+    for (ConnectionSide side : List.of(one, other)) {
+      ChainView remote = (side.equals(one) ? other : one).view();
+      Candidates current = current(side);
+      Candidates first = unregisteredFirstSet(side, remote).orElse(current);
+      requireChosen(side, remote, first);
+      BigInteger weiPerGas = pricing.on(side, price);
+      read.put(side.id(), new Shown(current, first, weiPerGas));
+      lines.add("Registered validators on chain " + side.id() + ":");
+      current.lines().forEach(line -> lines.add("  " + line));
+      if (!first.stakes().equals(current.stakes())) {
+        lines.add("Its stream begins in an earlier epoch, with these validators:");
+        first.lines().forEach(line -> lines.add("  " + line));
+      }
+      if (side.isAdmin() && !side.view().hasPrice(remote.id()) && terms.weiPerGas().isEmpty()) {
+        lines.add(
+            ("At current gas prices, a message from chain " + side.id() + " will cost at least ")
+                + (fee(side, weiPerGas) + ". This command stops if that more than doubles."));
+      }
+    }
+    lines.add("Review both lists of validators. This command stops if either changes.");
+    lines.forEach(output);
+    shown.putAll(read);
+  }
+
+  /** Fails if the other administrator has not followed this run's choice of keys. */
+  private void requireChosen(ConnectionSide side, ChainView remote, Candidates first)
+      throws IOException {
+    if (remote.heldSet(side.id()).isPresent()) {
+      return;
+    }
+    boolean isRestricted = side.admitsKeys() && !terms.admitted().isEmpty();
+    for (BridgeAddress key : first.stakes().keySet()) {
+      if (terms.excluded().contains(key) || (isRestricted && !terms.admitted().contains(key))) {
+        throw new Refusal(
+            ("chain " + side.id() + " has begun an epoch with " + key.toHex())
+                + ", which --leave-out or --admit excludes: ask its administrator");
+      }
+    }
+  }
+
+  /** Reads a chain's validators again, and fails if they have changed. */
+  void verify(ConnectionSide side) throws IOException {
+    verify(current(side));
+  }
+
+  /** Fails unless the candidates are those that were shown. */
+  void verify(Candidates candidates) throws Refusal {
+    requireSame(of(candidates.chain()).current(), candidates);
+  }
+
+  /** Fails unless a set that is about to be registered was shown. */
+  void verifyRegistration(StakeTable table) throws Refusal {
+    Candidates first = of(table.rsm()).first();
+    requireSame(first, Candidates.of(table, first.currency()));
+  }
+
+  /** Fails if a price that is about to be set has risen too far. */
+  void verifyPrice(ConnectionSide side, BigInteger weiPerGas) throws Refusal {
+    BigInteger before = of(side.id()).weiPerGas();
+    if (weiPerGas.compareTo(before.multiply(PRICE_RISE_MAX)) > 0) {
+      throw new Refusal(
+          ("gas prices have risen: a message from chain " + side.id() + " would cost at least ")
+              + (fee(side, weiPerGas) + " instead of " + fee(side, before))
+              + ". Repeat this command to accept that, or choose a price with --wei-per-gas");
+    }
+  }
+
+  /**
+   * Fails if a rate limit that an earlier attempt planned on a chain is now skipped. An error
+   * between a token's registration and its limit must not leave the token unlimited.
+   */
+  void verifyLimits(RsmId chain, LimitSetup limits) throws IOException {
+    plannedLimits.addAll(limits.planned());
+    for (LimitSetup.Target limit : limits.skipped()) {
+      if (limit.chain().equals(chain) && plannedLimits.contains(limit)) {
+        throw new IOException(
+            "a planned rate limit is missing on chain "
+                + chain
+                + ": see the warning above, and set it with `mallard token limit`");
+      }
+    }
+  }
+
+  private static String fee(ConnectionSide side, BigInteger weiPerGas) {
+    return MessagePrice.exampleFee(weiPerGas, MessagePrice.MESSAGE_GAS_MIN)
+        + " "
+        + side.currency().label();
+  }
+
+  private Shown of(RsmId chain) {
+    return Objects.requireNonNull(shown.get(chain));
+  }
+
+  private Candidates current(ConnectionSide side) throws IOException {
+    Candidates candidates = side.candidates(terms);
+    // The epoch is read second, because it may begin while the candidates are read.
+    BigInteger epoch = side.view().epoch();
+    return epoch.signum() == 0 ? candidates : setOf(side, epoch);
+  }
+
+  private static Optional<Candidates> unregisteredFirstSet(ConnectionSide side, ChainView remote)
+      throws IOException {
+    TrustedSet set = TrustedSet.read(side.view(), remote);
+    return set.needsRegistration() && set.firstEpoch().signum() > 0
+        ? Optional.of(setOf(side, set.firstEpoch()))
+        : Optional.empty();
+  }
+
+  private static Candidates setOf(ConnectionSide side, BigInteger epoch) throws IOException {
+    String missing = "the registry of chain " + side.id() + " has no valid validator set";
+    NamedTable set = side.view().validatorSet(epoch).orElseThrow(() -> new IOException(missing));
+    return Candidates.of(set.table(), side.currency());
+  }
+
+  private static void requireSame(Candidates shown, Candidates found) throws Refusal {
+    Map<BridgeAddress, BigInteger> before = shown.stakes();
+    Map<BridgeAddress, BigInteger> after = found.stakes();
+    Set<BridgeAddress> keys = new TreeSet<>(before.keySet());
+    keys.addAll(after.keySet());
+    List<String> changes = new ArrayList<>();
+    for (BridgeAddress key : keys) {
+      BigInteger stake = after.get(key);
+      if (stake == null) {
+        changes.add(key.toHex() + " is no longer included");
+      } else if (!stake.equals(before.get(key))) {
+        String verb = before.containsKey(key) ? " now has " : " has joined with ";
+        changes.add(key.toHex() + verb + found.currency().exact(stake));
+      }
+    }
+    if (!changes.isEmpty()) {
+      int listed = Math.min(changes.size(), CHANGES_SHOWN_MAX);
+      throw new Refusal(
+          ("the validators of chain " + found.chain() + " changed after they were shown: ")
+              + String.join("; ", changes.subList(0, listed))
+              + (listed < changes.size() ? "; and " + (changes.size() - listed) + " more" : "")
+              + ". Review them with --wait --dry-run, then repeat this command");
+    }
+  }
+}

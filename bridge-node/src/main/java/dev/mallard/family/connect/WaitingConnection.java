@@ -1,0 +1,193 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.Connection.Outcome;
+import dev.mallard.family.connect.Dialog.Result;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Connects two chains in one run, by waiting for the other chain's administrator. Whenever it can
+ * continue, it opens both chains again and starts a new {@link Connection}, which makes all the
+ * checks of a separate run. Only the {@link Review} carries over, so the run can be interrupted at
+ * any time.
+ */
+public final class WaitingConnection {
+  /**
+   * How many attempts in a row may fail although both chains respond. An RPC error does not
+   * reliably say whether it is transient, so an error counts as permanent if it recurs.
+   */
+  private static final int FAILURES_MAX = 5;
+
+  /** Bounds the gas spent if an RPC node keeps reporting completed steps as missing. */
+  private static final int BATCHES_MAX = 50;
+
+  private static final int REMEMBERED_LINES_MAX = 10_000;
+
+  private final Opener firstChain;
+  private final Opener secondChain;
+  private final ConnectionTerms terms;
+  private final Dialog dialog;
+  private final Review review;
+  private final Set<String> printed = new HashSet<>();
+  private int failures;
+  private int batches;
+
+  /** Opens one side, with its account's current nonce. */
+  @FunctionalInterface
+  public interface Opener {
+    ConnectionSide open() throws IOException;
+  }
+
+  /** Prepares a run. The order of the chains matters for the price in the terms. */
+  public WaitingConnection(Opener first, Opener second, ConnectionTerms terms, Dialog dialog) {
+    this.firstChain = first;
+    this.secondChain = second;
+    this.terms = terms;
+    this.dialog = dialog;
+    this.review = new Review(terms, dialog::println);
+  }
+
+  /** Makes one attempt and does not wait, for a dry run. */
+  public Result preview() throws IOException {
+    try (ConnectionSide first = firstChain.open();
+        ConnectionSide second = secondChain.open()) {
+      Connection connection = new Connection(first, second, terms, dialog);
+      return switch (connection.attempt(review)) {
+        case Outcome.Ended(Result result) -> result;
+        case Outcome.Waiting(String awaited) -> {
+          dialog.println("Next: wait for " + connection.awaited().orElse(awaited) + ".");
+          yield Result.ONLY_SHOWN;
+        }
+      };
+    }
+  }
+
+  /** Takes steps until both chains are connected, or the administrator declines a plan. */
+  public Result run(WaitProgress wait) throws IOException {
+    int errors = 0;
+    while (true) {
+      try (ConnectionSide first = firstChain.open();
+          ConnectionSide second = secondChain.open()) {
+        Connection connection =
+            new Connection(first, second, terms, new VerifyingDialog(first, second));
+        switch (connection.attempt(review)) {
+          case Outcome.Ended(Result result) -> {
+            return result;
+          }
+          case Outcome.Waiting(String awaited) -> {
+            failures = 0;
+            errors = 0;
+            awaitTurn(connection, awaited, wait);
+          }
+        }
+      } catch (Refusal refusal) {
+        throw refusal;
+      } catch (IOException error) {
+        // An outage must not postpone the review: more candidates could register meanwhile.
+        if ((!review.isShown() || bothRespond()) && ++failures == FAILURES_MAX) {
+          throw error;
+        }
+        wait.pauseAfter(error, ++errors);
+      }
+    }
+  }
+
+  private void awaitTurn(Connection connection, String fallback, WaitProgress wait)
+      throws IOException {
+    Optional<String> awaited = Optional.of(connection.awaited().orElse(fallback));
+    while (awaited.isPresent()) {
+      wait.pause(awaited.get());
+      connection.verifyValidators(review);
+      awaited = connection.awaited();
+    }
+  }
+
+  private boolean bothRespond() {
+    for (Opener chain : List.of(firstChain, secondChain)) {
+      try (ConnectionSide side = chain.open()) {
+        BigInteger _ = side.view().epoch();
+      } catch (IOException unreachable) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Prints each line once, and verifies the chains between a plan's approval and its execution. */
+  private final class VerifyingDialog implements Dialog {
+    private final ConnectionSide first;
+    private final ConnectionSide second;
+
+    VerifyingDialog(ConnectionSide first, ConnectionSide second) {
+      this.first = first;
+      this.second = second;
+    }
+
+    @Override
+    public void println(String line) {
+      if (printed.size() == REMEMBERED_LINES_MAX || printed.add(line)) {
+        dialog.println(line);
+      }
+    }
+
+    @Override
+    public Result execute(List<? extends Plan> plans) throws IOException {
+      return dialog.execute(plans.stream().map(plan -> new VerifiedPlan(plan, this)).toList());
+    }
+
+    void run(Plan plan, Consumer<String> progress) throws IOException {
+      if (plan.descriptions().isEmpty()) {
+        return;
+      }
+      Comparison.requireNoError(Comparison.compare(first.view(), second.view()));
+      review.verify(first);
+      review.verify(second);
+      if (++batches > BATCHES_MAX) {
+        throw new Refusal(
+            "the connection is unfinished after "
+                + BATCHES_MAX
+                + " batches of transactions: check both RPC nodes, then repeat this command");
+      }
+      try {
+        plan.run(progress);
+      } catch (IOException failure) {
+        // The transaction may still be mined, so a retry could send it twice.
+        throw plan.blocksPayer(failure) ? new Refusal(failure) : failure;
+      }
+      failures = 0;
+    }
+  }
+
+  private record VerifiedPlan(Plan plan, VerifyingDialog verifier) implements Plan {
+    @Override
+    public Plan remaining() throws IOException {
+      return new VerifiedPlan(plan.remaining(), verifier);
+    }
+
+    @Override
+    public List<String> descriptions() {
+      return plan.descriptions();
+    }
+
+    @Override
+    public List<String> permanentEffects() {
+      return plan.permanentEffects();
+    }
+
+    @Override
+    public Estimate estimate() throws IOException {
+      return plan.estimate();
+    }
+
+    @Override
+    public void run(Consumer<String> progress) throws IOException {
+      verifier.run(plan, progress);
+    }
+  }
+}
