@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -20,13 +22,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that every clause of docs/PROTOCOL.md is cited by code that implements it and by a test
- * that exercises it.
+ * that exercises it, and that the docs link each clause tag to its clause.
  */
 final class SpecMapTest {
-  private static final Pattern CLAUSE = Pattern.compile("^- \\*\\*\\[([A-Z]+[0-9]*-[0-9]+)]");
+  private static final Pattern CLAUSE =
+      Pattern.compile("^- (?:<a [^>]*></a>)?\\*\\*\\[([A-Z]+[0-9]*-[0-9]+)]");
   private static final Pattern MENTION = Pattern.compile("\\[([A-Z]+[0-9]*-[0-9]+)]");
   private static final Pattern TEST_TAG = Pattern.compile("@Tag\\(\"([A-Z]+[0-9]*-[0-9]+)\"\\)");
   static final Path ROOT = findRoot();
+  private static final Path PROTOCOL = ROOT.resolve("docs/PROTOCOL.md");
 
   /**
    * The number of clauses in docs/PROTOCOL.md for each tag prefix. The clauses with one prefix are
@@ -82,6 +86,65 @@ final class SpecMapTest {
     assertEquals(Set.of(), unknown, "tags that PROTOCOL.md does not define");
   }
 
+  @Test
+  void everyClauseHasItsAnchor() {
+    String page = read(PROTOCOL);
+    assertEquals(
+        List.of(),
+        clauses().stream()
+            .filter(tag -> !page.contains("<a id=\"" + anchor(tag) + "\"></a>**[" + tag + "]"))
+            .toList());
+  }
+
+  @Test
+  void everyTagInTheDocsLinksToItsClause() throws IOException {
+    try (Stream<Path> top = Files.list(ROOT); Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+      assertEquals(
+          List.of(),
+          Stream.concat(top, docs)
+              .filter(file -> file.toString().endsWith(".md"))
+              .flatMap(page ->
+                  unlinkedTags(page, read(page)).stream()
+                      .map(tag -> ROOT.relativize(page) + ": " + tag))
+              .toList(),
+          "name an existing clause, in the form [OUT-3](PROTOCOL.md#out-3)");
+    }
+  }
+
+  @Test
+  void bareMisdirectedAndUnknownTagsAreFound() {
+    String text =
+        """
+        G-1, [G-2], [G-3](../PROTOCOL.md#g-4), [G-4](PROTOCOL.md#g-4), [G-99](../PROTOCOL.md#g-99)
+        [G-5](../PROTOCOL.md#g-5), `G-6`, ERC-20
+        """;
+    assertEquals(
+        List.of("G-1", "G-2", "G-3", "G-4", "G-99"),
+        unlinkedTags(ROOT.resolve("docs/adr/example.md"), text));
+  }
+
+  /** Returns the tags outside code that are not a link to an existing clause of that name. */
+  private static List<String> unlinkedTags(Path page, String text) {
+    Set<String> known = clauses();
+    String path =
+        page.equals(PROTOCOL)
+            ? ""
+            : page.getParent().relativize(PROTOCOL).toString().replace('\\', '/');
+    String prose = text.replaceAll("(?s)```.*?```|`[^`]*`", " ");
+    for (String tag : known) {
+      prose = prose.replace("[" + tag + "](" + path + "#" + anchor(tag) + ")", " ");
+    }
+    return Pattern.compile("\\b(?:" + String.join("|", CLAUSES_BY_GROUP.keySet()) + ")-[0-9]+\\b")
+        .matcher(prose)
+        .results()
+        .map(MatchResult::group)
+        .toList();
+  }
+
+  private static String anchor(String tag) {
+    return tag.toLowerCase(Locale.ROOT);
+  }
+
   private static Set<String> missing(Set<String> present) {
     Set<String> missing = clauses();
     missing.removeAll(present);
@@ -95,7 +158,7 @@ final class SpecMapTest {
   /** Returns the tags of the clauses that docs/PROTOCOL.md defines, including duplicates. */
   private static List<String> definitions() {
     List<String> tags = new ArrayList<>();
-    for (String line : read(ROOT.resolve("docs/PROTOCOL.md")).split("\n", -1)) {
+    for (String line : read(PROTOCOL).split("\n", -1)) {
       Matcher matcher = CLAUSE.matcher(line);
       if (matcher.find()) {
         tags.add(matcher.group(1));
