@@ -98,7 +98,8 @@ final class SpecMapTest {
 
   @Test
   void everyTagInTheDocsLinksToItsClause() throws IOException {
-    try (Stream<Path> top = Files.list(ROOT); Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+    try (Stream<Path> top = Files.list(ROOT);
+        Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       assertEquals(
           List.of(),
           Stream.concat(top, docs)
