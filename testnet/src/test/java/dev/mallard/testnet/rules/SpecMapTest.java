@@ -116,12 +116,12 @@ final class SpecMapTest {
   void bareMisdirectedAndUnknownTagsAreFound() {
     String text =
         """
-        G-1, [G-2], [G-3](../PROTOCOL.md#g-4), [G-4](PROTOCOL.md#g-4), [G-99](../PROTOCOL.md#g-99)
+        G-1, [G-2], [G-3](../PROTOCOL.md#g-4), [G-4](PROTOCOL.md#g-4), [UNKNOWN](../PROTOCOL.md#g-99)
         [G-5](../PROTOCOL.md#g-5), `G-6`, ERC-20
         """;
     assertEquals(
         List.of("G-1", "G-2", "G-3", "G-4", "G-99"),
-        unlinkedTags(ROOT.resolve("docs/adr/example.md"), text));
+        unlinkedTags(ROOT.resolve("docs/adr/example.md"), text.replace("UNKNOWN", "G-99")));
   }
 
   /** Returns the tags outside code that are not a link to an existing clause of that name. */
