@@ -13,6 +13,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.Candidates.Candidate;
 import dev.mallard.family.connect.ConnectionSide;
+import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -115,10 +116,11 @@ record Admission(AlgorandConnectionSide side) {
     int count = candidates.included().size();
     steps.add(
         side.step(
-            "begin the first epoch with " + Candidates.describe(count),
-            Deposits.table(count),
-            this::hasEpoch,
-            registry.activate(admin, count, candidates.totalStake().longValueExact())));
+                "begin the first epoch with " + Candidates.describe(count),
+                Deposits.table(count),
+                this::hasEpoch,
+                registry.activate(admin, count, candidates.totalStake().longValueExact()))
+            .permanent(PermanentEffects.FIRST_EPOCH));
     return steps;
   }
 

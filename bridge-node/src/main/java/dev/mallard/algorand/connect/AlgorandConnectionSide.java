@@ -15,6 +15,7 @@ import dev.mallard.family.connect.ConnectionTerms;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.SourceLimits;
 import dev.mallard.family.connect.Stages;
+import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
@@ -124,10 +125,11 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
     return plan(
         List.of(
             step(
-                description,
-                Deposits.STREAM,
-                isOpen,
-                view.chain().apps().outbox().open(wallet.signer(), route))));
+                    description,
+                    Deposits.STREAM,
+                    isOpen,
+                    view.chain().apps().outbox().open(wallet.signer(), route))
+                .permanent(PermanentEffects.STREAM)));
   }
 
   @Override
@@ -141,10 +143,14 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
     return plan(
         List.of(
             step(
-                set.describe() + ", and permanently pay for " + pages + " pages of pending entries",
-                Deposits.source(pages),
-                () -> view.heldSet(remote.id()).isPresent(),
-                calls)));
+                    set.describe()
+                        + ", and permanently pay for "
+                        + pages
+                        + " pages of pending entries",
+                    Deposits.source(pages),
+                    () -> view.heldSet(remote.id()).isPresent(),
+                    calls)
+                .permanent(PermanentEffects.REMOTE_SET)));
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.Rate;
 import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.family.register.Wrapping;
@@ -93,9 +94,11 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
     calls.addAll(client().addSlots(wallet.signer(), remote.id(), FIRST_SLOTS));
     return byAdmin(
             step(
-                description + ", and " + describeSlots(FIRST_SLOTS),
-                () -> view.peer(remote.id()).isPresent(),
-                calls))
+                    description + ", and " + describeSlots(FIRST_SLOTS),
+                    () -> view.peer(remote.id()).isPresent(),
+                    calls)
+                .permanent(PermanentEffects.PEER)
+                .permanent(PermanentEffects.SLOTS))
         .planAsAdmin();
   }
 
@@ -128,18 +131,20 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
             wrapping.droppedDecimals());
     return byAdmin(
         step(
-            description,
-            () -> view.reader().token(origin(token)).isPresent(),
-            client().registerWrapped(wallet.signer(), origin(token), asset)));
+                description,
+                () -> view.reader().token(origin(token)).isPresent(),
+                client().registerWrapped(wallet.signer(), origin(token), asset))
+            .permanent(PermanentEffects.WRAPPED_TOKEN));
   }
 
   @Override
   public Change allowDeposits(BridgeAddress token, RsmId remote, String description) {
     return byAdmin(
         step(
-            description + ", towards chain " + remote,
-            () -> view.isRegistered(token, remote),
-            client().registerHome(wallet.signer(), assetOf(token).orElseThrow(), remote)));
+                description + ", towards chain " + remote,
+                () -> view.isRegistered(token, remote),
+                client().registerHome(wallet.signer(), assetOf(token).orElseThrow(), remote))
+            .permanent(PermanentEffects.DEPOSITS));
   }
 
   /** The capacity and the refill during the longest wait must fit 64 bits together. */
@@ -204,14 +209,15 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
     long missing = Math.max(0, free - present.getAsLong());
     AlgorandPlan.Step payment =
         step(
-            describeSlots(missing)
-                + " from chain "
-                + from
-                + ", beside the "
-                + present.getAsLong()
-                + " that are free",
-            () -> view.freeSlots(from).orElse(0) >= free,
-            client().addSlots(wallet.signer(), from, missing));
+                describeSlots(missing)
+                    + " from chain "
+                    + from
+                    + ", beside the "
+                    + present.getAsLong()
+                    + " that are free",
+                () -> view.freeSlots(from).orElse(0) >= free,
+                client().addSlots(wallet.signer(), from, missing))
+            .permanent(PermanentEffects.SLOTS);
     return Optional.of(
         new AlgorandChange(view.chain(), view.bridge(), wallet, payment, /* needsAdmin= */ false));
   }

@@ -71,13 +71,13 @@ public final class AdminChange implements Change {
     this.prerequisite = Optional.empty();
   }
 
-  private AdminChange(AdminChange change, AdminChange prerequisite) {
+  private AdminChange(AdminChange change, Step step, Optional<AdminChange> prerequisite) {
     this.deployment = change.deployment;
     this.target = change.target;
     this.data = change.data;
     this.call = change.call;
-    this.step = change.step;
-    this.prerequisite = Optional.of(prerequisite);
+    this.step = step;
+    this.prerequisite = prerequisite;
   }
 
   /**
@@ -86,7 +86,12 @@ public final class AdminChange implements Change {
    * vote on both at once, and executes them in order.
    */
   AdminChange after(AdminChange earlier) {
-    return new AdminChange(this, earlier);
+    return new AdminChange(this, step, Optional.of(earlier));
+  }
+
+  /** Returns this change with an effect that its plans show as permanent. */
+  AdminChange permanent(String effect) {
+    return new AdminChange(this, step.permanent(effect), prerequisite);
   }
 
   @Override
@@ -194,7 +199,13 @@ public final class AdminChange implements Change {
   private TransactionPlan withDescription(TransactionPlan plan, String prefix) {
     List<Step> steps = new ArrayList<>(plan.steps());
     Step last = steps.removeLast();
-    steps.add(new Step(prefix + description(), last.gas(), last.isDone(), last.task()));
+    steps.add(
+        new Step(
+            prefix + description(),
+            last.gas(),
+            last.isDone(),
+            last.task(),
+            step.permanentEffects()));
     return deployment.plan(steps);
   }
 

@@ -6,7 +6,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.spi.Notation;
-import dev.mallard.evm.client.ChainText;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
@@ -17,12 +17,12 @@ import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.deploy.EvmChainView;
 import dev.mallard.evm.price.MessageGas;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.connect.Stages;
 import dev.mallard.family.price.Price;
+import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.TokenLink;
 import dev.mallard.keys.SigningDomain;
 import dev.mallard.stake.BridgeAddress;
@@ -141,15 +141,19 @@ public final class ChainConnection {
     }
     return List.of(
         new Step(
-            ("open the stream to chain " + remoteId + " with its Inbox " + notation.address(inbox))
-                + (outbox.equals(BridgeAddress.ZERO)
-                    ? ""
-                    : " and its Outbox " + notation.address(outbox))
-                + limitsNote,
-            220_000,
-            () -> local.firstEpoch(remoteId).signum() > 0,
-            local.transaction(
-                local.outbox(), local.outbox().open(remoteId, outbox.toHex(), inbox.toHex()))));
+                ("open the stream to chain "
+                        + remoteId
+                        + " with its Inbox "
+                        + notation.address(inbox))
+                    + (outbox.equals(BridgeAddress.ZERO)
+                        ? ""
+                        : " and its Outbox " + notation.address(outbox))
+                    + limitsNote,
+                220_000,
+                () -> local.firstEpoch(remoteId).signum() > 0,
+                local.transaction(
+                    local.outbox(), local.outbox().open(remoteId, outbox.toHex(), inbox.toHex())))
+            .permanent(PermanentEffects.STREAM));
   }
 
   /** Returns the step that registers the remote chain's first validator set. */
@@ -165,11 +169,13 @@ public final class ChainConnection {
   private Step planRegistration(Stages.FirstSet set, String note) {
     NamedTable validators = set.validators();
     return new Step(
-        set.describe() + note,
-        200_000 + 9_000L * validators.table().size(),
-        () -> !callView(local.inbox().stream(remoteId)).component3().equals(set.replacedEpoch()),
-        local.transaction(
-            local.inbox(), local.inbox().addSource(remoteId, validators.toUpdate().toArray())));
+            set.describe() + note,
+            200_000 + 9_000L * validators.table().size(),
+            () ->
+                !callView(local.inbox().stream(remoteId)).component3().equals(set.replacedEpoch()),
+            local.transaction(
+                local.inbox(), local.inbox().addSource(remoteId, validators.toUpdate().toArray())))
+        .permanent(PermanentEffects.REMOTE_SET);
   }
 
   /**
@@ -250,18 +256,18 @@ public final class ChainConnection {
     BigInteger messageGas = callView(local.outbox().messageGasFor(BigInteger.valueOf(signers)));
     String fee = MessagePrice.exampleFee(weiPerGas, messageGas.longValueExact());
     if (weiPerGas.compareTo(Price.WEI_PER_GAS_MAX) > 0) {
-      throw MessagePrice.tooHigh(remote.rsm(), weiPerGas, Currency.EVM);
+      throw MessagePrice.tooHigh(remote.rsm(), weiPerGas, local.currency());
     }
     return new Step(
         "set the price of messages to chain "
             + remoteId
             + ": "
-            + (fee + " " + ChainText.nativeUnit(local.file()))
+            + (fee + " " + local.currency().label())
             + (" per message with a gas limit of "
                 + MessagePrice.EXAMPLE_GAS
                 + " ("
-                + weiPerGas
-                + " wei per gas, and ")
+                + Amounts.gwei(weiPerGas)
+                + " per gas, and ")
             + (messageGas + " gas of overhead per message)"),
         80_000,
         () -> callView(local.outbox().priceBounds(remoteId)).component1().signum() > 0,

@@ -11,6 +11,7 @@ import dev.mallard.evm.token.EvmTokenView;
 import dev.mallard.family.chain.Change;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.register.LimitChoice;
+import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.Rate;
 import dev.mallard.family.register.TokenAdmin;
 import dev.mallard.family.register.Wrapping;
@@ -67,10 +68,11 @@ public record EvmTokenAdmin(WritableChain chain) implements TokenAdmin {
     return chain.plan(
         List.of(
             new Step(
-                description,
-                BIND_GAS,
-                () -> view().peer(remote.id()).isPresent(),
-                chain.transaction(chain.bridge(), call))));
+                    description,
+                    BIND_GAS,
+                    () -> view().peer(remote.id()).isPresent(),
+                    chain.transaction(chain.bridge(), call))
+                .permanent(PermanentEffects.PEER)));
   }
 
   @Override
@@ -95,24 +97,26 @@ public record EvmTokenAdmin(WritableChain chain) implements TokenAdmin {
     BigInteger origin = number(token.chain());
     BigInteger decimals = BigInteger.valueOf(metadata.decimals().orElseThrow());
     return new AdminChange(
-        chain,
-        chain
-            .bridge()
-            .registerWrapped(
-                origin, token.address().toHex(), metadata.name(), metadata.symbol(), decimals),
-        description,
-        WRAP_GAS,
-        () -> chain.wrapped(origin, token.address()).isPresent());
+            chain,
+            chain
+                .bridge()
+                .registerWrapped(
+                    origin, token.address().toHex(), metadata.name(), metadata.symbol(), decimals),
+            description,
+            WRAP_GAS,
+            () -> chain.wrapped(origin, token.address()).isPresent())
+        .permanent(PermanentEffects.WRAPPED_TOKEN);
   }
 
   @Override
   public Change allowDeposits(BridgeAddress token, RsmId remote, String description) {
     return new AdminChange(
-        chain,
-        chain.bridge().registerHome(token.toHex()),
-        description,
-        CALL_GAS,
-        () -> view().isRegistered(token, remote));
+            chain,
+            chain.bridge().registerHome(token.toHex()),
+            description,
+            CALL_GAS,
+            () -> view().isRegistered(token, remote))
+        .permanent(PermanentEffects.DEPOSITS);
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.Candidates.Candidate;
+import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -100,11 +101,13 @@ public final class FirstEpoch {
     int count = candidates.included().size();
     steps.add(
         new Step(
-            "begin the first epoch with " + Candidates.describe(count),
-            300_000 + 14_000L * count,
-            deployment::hasEpoch,
-            deployment.transaction(
-                registry, registry.activate(BigInteger.valueOf(count), candidates.totalStake()))));
+                "begin the first epoch with " + Candidates.describe(count),
+                300_000 + 14_000L * count,
+                deployment::hasEpoch,
+                deployment.transaction(
+                    registry,
+                    registry.activate(BigInteger.valueOf(count), candidates.totalStake())))
+            .permanent(PermanentEffects.FIRST_EPOCH));
     return deployment.plan(steps);
   }
 

@@ -3,7 +3,6 @@ package dev.mallard.evm.admin;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.callView;
-import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.RemoteSetStatus.time;
 
 import dev.mallard.contracts.TokenBridge;
@@ -17,6 +16,7 @@ import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.ForgedPayouts;
 import dev.mallard.evm.recovery.ProvokedRefunds;
 import dev.mallard.evm.recovery.Rewind;
+import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -179,11 +179,11 @@ public final class RecoveryStatus {
                     + ", in transaction "
                     + held.delivery().transaction())
             .toList());
-    list(lines, payouts.stream().map(RecoveryStatus::describe).toList());
+    list(lines, describe(destination, payouts));
     list(
         lines,
-        refunds.waiting().stream()
-            .map(refund -> "on chain " + source.id() + ", as a refund: " + describe(refund))
+        describe(source, refunds.waiting()).stream()
+            .map(refund -> "on chain " + source.id() + ", as a refund: " + refund)
             .toList());
     if (refunds.inFlight() > 0) {
       lines.add(
@@ -213,13 +213,22 @@ public final class RecoveryStatus {
     }
   }
 
-  private static String describe(Payout payout) {
+  private static List<String> describe(DeployedChain chain, List<Payout> payouts)
+      throws IOException {
+    DelayedPayouts delayed = new DelayedPayouts(chain);
+    List<String> lines = new ArrayList<>();
+    for (Payout payout : payouts) {
+      // The rest are only counted, so their tokens need not be read.
+      lines.add(lines.size() < LISTED_MAX ? describe(payout, delayed.describeAmount(payout)) : "");
+    }
+    return lines;
+  }
+
+  private static String describe(Payout payout, String amount) {
     return "forged payout "
         + payout.number()
         + ": "
-        + payout.amount()
-        + " units of "
-        + (isNonZero(payout.token()) ? payout.token() : "the native token")
+        + amount
         + " to "
         + payout.recipient()
         + (payout.readyAt().signum() == 0 ? "" : ", delayed until " + time(payout.readyAt()));

@@ -1,11 +1,11 @@
 package dev.mallard.family.connect;
 
-import dev.mallard.config.input.Amounts;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -83,8 +83,8 @@ public record Candidates(
     if (totalStake().compareTo(floor) < 0) {
       throw new Refusal(
           ("the validators of chain " + chain + " have a stake of ")
-              + Amounts.format(totalStake(), currency.decimals())
-              + (", below its stake floor of " + Amounts.format(floor, currency.decimals()))
+              + currency.exact(totalStake())
+              + (", below its stake floor of " + currency.exact(floor))
               + ": they must bond more, or repeat `mallard deploy` with a lower --stake-floor");
     }
   }
@@ -107,8 +107,8 @@ public record Candidates(
     return table.lines();
   }
 
-  /** Formats a stake's share of the total in whole percent. */
+  /** Formats a stake's share of the total as a percentage. */
   public static String share(BigInteger stake, BigInteger total) {
-    return stake.multiply(BigInteger.valueOf(100)).divide(total) + " %";
+    return Percent.of(stake, total);
   }
 }

@@ -74,7 +74,7 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
   private static void requireStorable(
       ConnectionSide source, ConnectionSide destination, BigInteger weiPerGas) throws IOException {
     if (weiPerGas.compareTo(source.weiPerGasMax()) > 0) {
-      throw MessagePrice.tooHigh(destination.id(), weiPerGas, source.view().currency());
+      throw MessagePrice.tooHigh(destination.id(), weiPerGas, source.currency());
     }
   }
 
@@ -84,6 +84,6 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
 
   private String rate(String value) {
     return ("one native token of chain " + first.id() + " is worth " + value + " ")
-        + (second.view().currency().label() + " of chain " + second.id());
+        + (second.currency().label() + " of chain " + second.id());
   }
 }

@@ -228,7 +228,7 @@ final class AlgorandConnectTest {
     evm.deploy(2);
     assertRefused(1, connect(RATE), "chain 4160 has no validators yet");
     BridgeAddress smallest = algorand.register(1).address();
-    assertRefused(1, connect(RATE), "have a stake of 1, below its stake floor of 2");
+    assertRefused(1, connect(RATE), "have a stake of 1 ALGO, below its stake floor of 2 ALGO");
     BridgeAddress unwanted = algorand.register(50).address();
     algorand.send(
         List.of(algorand.chain.apps().registry().admit(algorand.admin.signer(), unwanted)));

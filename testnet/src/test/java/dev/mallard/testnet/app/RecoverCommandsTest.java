@@ -115,7 +115,7 @@ final class RecoverCommandsTest {
         "last common delivery: count 1, sequence 1",
         "forged entry 3, in transaction " + first,
         "and 88 more",
-        "forged payout 2: " + coins(2) + " units of the native token to " + Forger.ACCOUNT,
+        "forged payout 2: 2 native tokens to " + Forger.ACCOUNT,
         "`mallard council call TokenBridge.setPaused 94 true --at 93`");
     assertFalse(status.contains("entry 2,") || status.contains("payout 1:"), status);
     assertHas(
@@ -292,7 +292,7 @@ final class RecoverCommandsTest {
     run("recover report" + holder);
     assertContains(
         runFailing("recover status --from 94"),
-        "on chain 94, as a refund: forged payout 1: " + coins(3),
+        "on chain 94, as a refund: forged payout 1: 3 native tokens",
         "`mallard council propose TokenBridge.cancel 1 --at 94`");
   }
 

@@ -173,7 +173,7 @@ final class TokenCommandTest {
         "permanently with name \"Duck Coin\", symbol \"DUCK\", 18 decimals",
         "bind the TokenBridge " + a.file().bridge().toHex(),
         " DUCK per message with a gas limit of 100000 (",
-        " wei per gas",
+        " gwei per gas",
         "Warning: the file of chain 62 has no native-symbol, so its native token will permanently"
             + " be called C62");
     assertFalse(connectOutput.contains("C61"), connectOutput);

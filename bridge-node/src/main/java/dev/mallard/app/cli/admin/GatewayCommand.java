@@ -1,6 +1,8 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
+import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
@@ -70,7 +72,8 @@ public final class GatewayCommand extends CommandGroup {
     @Option(
         names = "--at",
         paramLabel = "CHAIN",
-        description = "Chain id of that contract (default: the first chain).")
+        converter = ChainName.class,
+        description = "The name or ID of that contract's chain (default: the first chain).")
     private @Nullable Long at;
 
     @Mixin private BridgeOptions bridge = new BridgeOptions();
@@ -94,7 +97,10 @@ public final class GatewayCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int deploy(
-      @Parameters(paramLabel = "FILE", description = "The chain file written by `mallard deploy`.")
+      @Parameters(
+              paramLabel = "FILE",
+              converter = ChainSource.class,
+              description = "The chain file written by `mallard deploy`." + ChainSource.HELP)
           Path path,
       @Option(
               names = "--replace",
@@ -146,7 +152,9 @@ public final class GatewayCommand extends CommandGroup {
       @Parameters(
               arity = "2",
               paramLabel = "FILE",
-              description = "The two chain files, each of which names a gateway.")
+              converter = ChainSource.class,
+              description =
+                  "The two chain files, each of which names a gateway." + ChainSource.HELP)
           List<Path> paths,
       @Option(
               names = "--seal",
@@ -247,7 +255,7 @@ public final class GatewayCommand extends CommandGroup {
       TransactionOptions.Result result = options.execute(change.plan(gateway, end));
       if (result.isDone()) {
         BigInteger left = gateway.credit(BridgeAddress.fromHex(end.wallet().address()), credit.app);
-        println("The credit is now " + Amounts.rounded(left) + " native tokens.");
+        println("The credit is now " + end.currency().balance(left) + ".");
       }
       return result.exitCode();
     }

@@ -8,7 +8,6 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
@@ -16,6 +15,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.evm.gateway.GatewayMessages;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -127,7 +127,7 @@ final class GatewayStatusCommand extends BaseCommand {
     for (DeployedChain chain : chains) {
       Optional<GatewayContract> gateway = GatewayContract.find(chain);
       if (gateway.isPresent()) {
-        gateways.add(report(gateway.get()));
+        gateways.add(report(gateway.get(), chain.currency()));
       }
     }
     boolean isLinked = links.stream().allMatch(link -> link.state() == GatewayLink.State.LINKED);
@@ -135,7 +135,7 @@ final class GatewayStatusCommand extends BaseCommand {
     return isLinked ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private Gateway report(GatewayContract gateway) throws IOException {
+  private Gateway report(GatewayContract gateway, Currency currency) throws IOException {
     Optional<BridgeAddress> admin = gateway.admin();
     json.printText(
         "Chain "
@@ -149,7 +149,7 @@ final class GatewayStatusCommand extends BaseCommand {
         account == null || app == null
             ? Optional.empty()
             : Optional.of(gateway.credit(account, app));
-    credit.ifPresent(wei -> json.printText("  credit: " + Amounts.rounded(wei) + " native tokens"));
+    credit.ifPresent(wei -> json.printText("  credit: " + currency.balance(wei)));
     GatewayMessages messages = new GatewayMessages(gateway);
     List<GatewayMessages.Unpaid> unpaid = messages.unpaid(blocks, Optional.ofNullable(app));
     List<GatewayMessages.Failed> failed = messages.failed(blocks, Optional.ofNullable(app));

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.family.Families;
@@ -47,14 +48,16 @@ final class TokenAddCommand extends BaseCommand {
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "The ID of the origin chain (default: the only one that has TOKEN).")
+      converter = ChainName.class,
+      description = "The name or ID of the origin chain (default: the only one that has TOKEN).")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "CHAIN",
+      converter = ChainName.class,
       description =
-          "The ID of a chain to wrap it on; may be repeated (default: all connected ones).")
+          "The name or ID of a chain to wrap it on; may be repeated (default: all connected ones).")
   private List<Long> to = List.of();
 
   @Option(

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.config.input.Amounts;
@@ -66,13 +67,16 @@ final class TokenLimitCommand extends BaseCommand {
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "The ID of the source chain (default: the origin chain).")
+      converter = ChainName.class,
+      description = "The name or ID of the source chain (default: the origin chain).")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "CHAIN",
-      description = "The ID of the chain that enforces the limit (default: the only other one).")
+      converter = ChainName.class,
+      description =
+          "The name or ID of the chain that enforces the limit (default: the only other one).")
   private @Nullable Long to;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();

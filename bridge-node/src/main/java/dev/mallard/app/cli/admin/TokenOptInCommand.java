@@ -2,6 +2,7 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.family.Families;
@@ -40,7 +41,9 @@ final class TokenOptInCommand extends BaseCommand {
   @Option(
       names = "--at",
       paramLabel = "CHAIN",
-      description = "The account's chain (default: the only one that has opt-ins).")
+      converter = ChainName.class,
+      description =
+          "The name or ID of the account's chain (default: the only one that has opt-ins).")
   private @Nullable Long at;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Change;
@@ -37,13 +38,16 @@ final class TokenSlotsCommand extends BaseCommand {
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
-      description = "The ID of the transfers' source chain (default: the only one).")
+      converter = ChainName.class,
+      description = "The name or ID of the transfers' source chain (default: the only one).")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "CHAIN",
-      description = "The ID of the chain that delays them (default: the only one with slots).")
+      converter = ChainName.class,
+      description =
+          "The name or ID of the chain that delays them (default: the only one with slots).")
   private @Nullable Long to;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
