@@ -11,6 +11,7 @@ import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.family.token.TokenView;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ public final class FakeTokens implements TokenAdmin, TokenView {
   public final Map<BridgeAddress, Rate> limits = new HashMap<>();
   public Optional<BridgeAddress> peer = Optional.empty();
   public List<String> issuerWarnings = List.of();
+  public boolean hasLogs = true;
   public int droppedDecimals;
   public int limitBits = LimitChoice.BITS_MAX;
   private final RsmId id;
@@ -208,13 +210,19 @@ public final class FakeTokens implements TokenAdmin, TokenView {
       TokenId token, RsmId from, Wrapping form, Change registration) {
     return new TokenAdmin.FirstLimit() {
       @Override
-      public boolean wasEverSet() {
+      public boolean wasEverSet() throws IOException {
+        if (!hasLogs) {
+          throw new IOException("no logs");
+        }
         return limits.containsKey(addressOf(token));
       }
 
       @Override
       public Change set(Rate rate, String description) {
-        return call(description, this::wasEverSet, () -> limits.put(addressOf(token), rate));
+        return call(
+            description,
+            () -> limits.containsKey(addressOf(token)),
+            () -> limits.put(addressOf(token), rate));
       }
     };
   }
