@@ -19,10 +19,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Runs the examples in {@code docs/examples} as docs/DAPPS.md describes: in a separate folder, with
- * the packages that the build produces.
+ * the packages that the build produces. Then runs docs/tutorials/first-application.md.
  */
 final class DocExamples {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -39,6 +40,24 @@ final class DocExamples {
       ln -s "$1"/bridge-node/src/main/web/node_modules/viem node_modules
       ln -s "$1"/bridge-node/src/main/web/node_modules/@noble node_modules
       cp node_modules/mallard-contracts/example/* .
+      """;
+
+  /**
+   * Makes the working directory resemble a checkout with a local network, and replaces {@code npm
+   * install} with a function that takes the named packages from the build.
+   */
+  private static final String TUTORIAL_PREREQUISITES =
+      """
+      mkdir -p .mallard/testnet
+      cp "$FIRST" .mallard/testnet/chain-31337.toml
+      cp "$SECOND" .mallard/testnet/chain-31338.toml
+      ln -s "$CHECKOUT/contracts-abi" .
+      npm() {
+        [ "$1" = install ] || return 0
+        mkdir -p node_modules/mallard-contracts
+        tar -xzf "$2" --strip-components=1 -C node_modules/mallard-contracts
+        for name in "${@:3}"; do ln -s "$CHECKOUT/contracts-abi/node_modules/${name%@*}" node_modules; done
+      }
       """;
 
   private final Path folder;
@@ -83,6 +102,18 @@ final class DocExamples {
     assertTrue(output.contains("failed"), output);
     exerciseJavaClient(refused);
     runOpenZeppelinsContracts();
+    runTutorial(checkout);
+  }
+
+  private void runTutorial(Path checkout) throws IOException {
+    // Node also searches parent folders for packages, so stay outside the examples' folder.
+    Path home = Files.createDirectory(folder.resolveSibling("tutorial"));
+    Map<String, String> environment =
+        Map.of("CHECKOUT", checkout.toString(), "FIRST", chains.get(0), "SECOND", chains.get(1));
+    try (TutorialShell shell = new TutorialShell(home, environment)) {
+      shell.run(TUTORIAL_PREREQUISITES);
+      shell.run(new TutorialPage("first-application.md").takeRest());
+    }
   }
 
   /**

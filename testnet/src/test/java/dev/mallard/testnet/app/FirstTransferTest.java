@@ -4,7 +4,6 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.ChainClient;
@@ -22,21 +21,22 @@ import java.math.BigInteger;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the README's first transfer, between two chains with one node process each. */
+/** Runs docs/tutorials/first-transfer.md, on two chains with one node process each. */
 final class FirstTransferTest {
   @Test
   void transferArrivesExactlyOnce(@TempDir Path temp) throws IOException {
     String dir = temp.resolve("net").toString();
+    TutorialPage page = new TutorialPage("first-transfer.md");
     try {
-      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
-      String sent = TestCli.run("transfer", "--amount", "1", "--wait", "--dir", dir);
-      assertTrue(sent.contains("sent 31337-31338-1"), sent);
+      run(page.take("1."), dir);
+      run(page.take("2."), dir);
 
       NetworkState state = LocalNetwork.view(new NetworkFolder(Path.of(dir))).state();
       try (TokenBridgeClient client = TokenBridgeClient.open(state)) {
@@ -52,8 +52,23 @@ final class FirstTransferTest {
       TestCli.assertContains(TestCli.run("price", "--dir", dir), "recent deliveries: 1,");
       TestCli.run("gateway", "status", "--dir", dir);
       assertTheNodeReadsBothChainsGovernance(state.sides().getFirst().nodes().getFirst());
+      run(page.takeRest(), dir);
     } finally {
-      TestCli.run("testnet", "down", "--dir", dir);
+      TestCli.execute("testnet", "down", "--dir", dir);
+    }
+  }
+
+  /** Runs the page's commands in this JVM, which is faster than a shell. */
+  private static void run(List<TutorialPage.Step> steps, String dir) {
+    for (TutorialPage.Step step : steps) {
+      StringBuilder output = new StringBuilder();
+      for (String command : step.commands()) {
+        List<String> words = new ArrayList<>(List.of(command.split(" +")));
+        assertEquals("./mallard", words.removeFirst());
+        words.add("--dir=" + dir);
+        output.append(TestCli.run(words.toArray(String[]::new)));
+      }
+      step.assertPrinted(output.toString());
     }
   }
 

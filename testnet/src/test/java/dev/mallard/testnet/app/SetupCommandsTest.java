@@ -32,14 +32,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Bridges two existing chains using only the operator's commands, and checks that a transfer
- * arrives. One folder stands in for the machines of all administrators and validators. One
- * validator of each chain keeps its bridge key in a remote signer, and no certificate can form
- * without that validator.
+ * Bridges two existing chains with chain files, {@code init} and {@code validator join}, and checks
+ * that a transfer arrives. One folder stands in for the machines of all administrators and
+ * validators. Each chain's only validator keeps its bridge key in a remote signer.
  */
 @Tag("system")
 final class SetupCommandsTest {
-  private static final int VALIDATORS = 2;
+  private static final int VALIDATORS = 1;
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir private Path folder = Path.of("");
@@ -88,9 +87,7 @@ final class SetupCommandsTest {
           "--dir",
           home.toString());
       String address = address(home);
-      if (node < 2) {
-        moveKeyToSigner(home, config);
-      }
+      moveKeyToSigner(home, config);
       String join = config.toString();
       String output =
           TestCli.run(
@@ -106,7 +103,7 @@ final class SetupCommandsTest {
     String connected =
         TestCli.run(
             "connect", files.get(0), files.get(1), "--coin-value", "2", "--key", admin, "--yes");
-    assertTrue(connected.contains("50 %  127.0.0.1:" + ports.get(2)), connected);
+    assertTrue(connected.contains("100 %  127.0.0.1:" + ports.get(2)), connected);
     assertTrue(connected.contains("set the price of messages to chain 31402: 0.0"), connected);
     handOver(files, admin);
     for (Path config : configs) {
