@@ -267,7 +267,25 @@
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
-                <!-- If so, the two that follow have nothing to do. -->
+                <!--
+                  `verify` builds the packages only if it tests them, as with -Psystem; `package` and `install` always do.
+                  Without a match the property keeps the text of the value, which Maven reads as false.
+                -->
+                <id>are-packages-skipped</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <name>packages.skip</name>
+                  <value>goals=${session.goals} skipITs=${skipITs}</value>
+                  <regex>^goals=\[(clean, )?verify\] skipITs=true$</regex>
+                  <replacement>true</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- If so, the runtime is neither removed nor linked again. -->
                 <id>is-java-runtime-there</id>
                 <phase>prepare-package</phase>
                 <goals>
@@ -276,7 +294,7 @@
                 <configuration>
                   <name>runtime.isDone</name>
                   <value>true</value>
-                  <else>false</else>
+                  <else>${packages.skip}</else>
                   <fileSet>
                     <directory>${project.basedir}</directory>
                     <includes>
@@ -342,6 +360,7 @@
                   <goal>makeBom</goal>
                 </goals>
                 <configuration>
+                  <skip>${packages.skip}</skip>
                   <projectType>application</projectType>
                   <includeProvidedScope>false</includeProvidedScope>
                   <outputDirectory>${project.build.directory}/sbom</outputDirectory>
@@ -356,6 +375,20 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
+              <execution>
+                <id>package-docs</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${packages.skip}</skip>
+                  <executable>node</executable>
+                  <arguments>
+                    <argument>${project.basedir}/src/main/package/docs/stage.mjs</argument>
+                  </arguments>
+                </configuration>
+              </execution>
               <execution>
                 <id>java-runtime</id>
                 <phase>prepare-package</phase>
@@ -391,6 +424,7 @@
                   <goal>unpack-dependencies</goal>
                 </goals>
                 <configuration>
+                  <skip>${packages.skip}</skip>
                   <includeArtifactIds>rocksdbjni,secp256k1-kmp-jni-jvm-linux,netty-tcnative-boringssl-static,netty-transport-native-epoll</includeArtifactIds>
                   <markersDirectory>${project.build.directory}/native-is-there</markersDirectory>
                   <includes>**/librocksdbjni-linux64.so,**/linux-x86_64/*.so,**/*_x86_64.so</includes>
@@ -407,6 +441,7 @@
                   <goal>unpack-dependencies</goal>
                 </goals>
                 <configuration>
+                  <skip>${packages.skip}</skip>
                   <includeArtifactIds>rocksdbjni,secp256k1-kmp-jni-jvm-linux,netty-tcnative-boringssl-static,netty-transport-native-epoll</includeArtifactIds>
                   <markersDirectory>${project.build.directory}/native-arm64-is-there</markersDirectory>
                   <includes>**/librocksdbjni-linux-aarch64.so,**/linux-aarch64/*.so,**/*_aarch_64.so</includes>
@@ -424,6 +459,7 @@
                   <goal>unpack-dependencies</goal>
                 </goals>
                 <configuration>
+                  <skip>${packages.skip}</skip>
                   <includeArtifactIds>rocksdbjni</includeArtifactIds>
                   <markersDirectory>${project.build.directory}/rocksdbjni-is-there</markersDirectory>
                   <includes>org/rocksdb/**</includes>
@@ -444,6 +480,7 @@
                   <goal>single</goal>
                 </goals>
                 <configuration>
+                  <skipAssembly>${packages.skip}</skipAssembly>
                   <descriptors>
                     <descriptor>src/main/package/linux-x64.xml</descriptor>
                     <descriptor>src/main/package/linux-arm64.xml</descriptor>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What a validator unpacks on any processor. Libraries in machine code lie in native/, so that none is unpacked at run time. -->
+<!-- The files of both packages. Native libraries are in native/, so that none is unpacked at run time. -->
 <component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
   <files>
     <file>
@@ -8,28 +8,22 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/LICENSE</source>
+      <source>src/main/package/completion.bash</source>
+    </file>
+    <file>
+      <source>${project.build.directory}/mallard-client-${project.version}.tgz</source>
+      <outputDirectory>npm</outputDirectory>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/contracts-abi/target/mallard-contracts-${project.version}.tgz</source>
+      <outputDirectory>npm</outputDirectory>
     </file>
   </files>
   <fileSets>
     <fileSet>
-      <directory>src/main/package</directory>
+      <!-- The manual, the licence, the systemd unit and monitoring/: see docs/stage.mjs. -->
+      <directory>${project.build.directory}/package-docs</directory>
       <outputDirectory>/</outputDirectory>
-      <includes>
-        <include>README.md</include>
-        <include>completion.bash</include>
-        <include>mallard.service</include>
-        <include>monitoring/*</include>
-        <include>plugins/README.md</include>
-      </includes>
-    </fileSet>
-    <fileSet>
-      <directory>${maven.multiModuleProjectDirectory}/docs</directory>
-      <outputDirectory>docs</outputDirectory>
-      <includes>
-        <include>*.md</include>
-        <include>adr/*.md</include>
-      </includes>
     </fileSet>
     <fileSet>
       <directory>src/main/resources/dev/mallard/config</directory>

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.fixture.LinkChecker;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -101,8 +102,32 @@ final class TarballIT {
             .results()
             .map(MatchResult::group)
             .toList();
-    assertTrue(named.contains("docs/OPERATORS.md"), named::toString);
+    assertTrue(named.contains("docs/SETUP.md"), named::toString);
     named.forEach(page -> assertTrue(Files.isRegularFile(home.resolve(page)), page));
+  }
+
+  @Test
+  void itsPagesHaveNoDeadLink() throws Exception {
+    assertEquals("", String.join("\n", LinkChecker.deadLinks(folder.resolve("with a space"))));
+  }
+
+  @Test
+  void hasTheFilesForOperatorsAndDapps() {
+    String version = System.getProperty("mallard.version");
+    for (String file :
+        List.of(
+            "LICENSE",
+            "CHANGELOG.md",
+            "mallard.service",
+            "node.example.toml",
+            "monitoring/alerts.yml",
+            "monitoring/dashboard.json",
+            "docs/examples/Guestbook.sol",
+            "docs/tutorials/your-own-bridge.md",
+            "npm/mallard-client-" + version + ".tgz",
+            "npm/mallard-contracts-" + version + ".tgz")) {
+      assertTrue(Files.isRegularFile(folder.resolve("with a space").resolve(file)), file);
+    }
   }
 
   @Test

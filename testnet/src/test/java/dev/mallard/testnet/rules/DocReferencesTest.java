@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,27 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the files and constants which the docs refer to survive moves and renames. */
+/** Tests that the constants which the docs refer to survive moves and renames. */
 final class DocReferencesTest {
   private static final Path DOCS = SpecMapTest.ROOT.resolve("docs");
   private static final Pattern CONSTANT = Pattern.compile("\\b[A-Z]+(?:_[A-Z]+)+\\b");
-
-  /** Matches the path of an inline Markdown link or of a link definition, but not a URL. */
-  private static final Pattern LINKED_PATH =
-      Pattern.compile("(?m)(?:]\\(|^\\[[^]]+]: )([\\w./-]+)(?:[)#]|$)");
-
-  @Test
-  void everyLinkedFileExists() throws IOException {
-    List<Path> targets = new ArrayList<>();
-    for (Path page : filesBelow(DOCS, ".md")) {
-      LINKED_PATH
-          .matcher(Files.readString(page))
-          .results()
-          .forEach(link -> targets.add(page.resolveSibling(link.group(1))));
-    }
-    assertFalse(targets.isEmpty());
-    assertEquals(List.of(), targets.stream().filter(Files::notExists).toList());
-  }
 
   @Test
   void everyContractLimitIsASolidityConstant() throws IOException {
