@@ -11,6 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Renders docs/CLI.md from the help of every visible command. */
 final class CliReference {
   private static final int WIDTH = 110;
+  private static final int BUILD_FAILED = 70;
   private static final String INTRODUCTION =
       """
       # Command-line reference
@@ -33,7 +34,8 @@ final class CliReference {
             .append(
                 exitCode(
                     ExitCode.UNAVAILABLE,
-                    "`audit` could not read a chain or its file, and has no verdict."))
+                    "`audit` could not read a chain or its file, and has no verdict. From a checkout's `./mallard`, also a missing prerequisite."))
+            .append(exitCode(BUILD_FAILED, "A checkout's `./mallard` could not build the program."))
             .append(exitCode(ExitCode.CONFIG, "Invalid configuration; a restart will not help."))
             .append("\n| Command | Purpose |\n|---|---|\n");
     CommandLine root = MallardTestnet.commandLine();

@@ -56,12 +56,15 @@ final class ConfigReference {
       page.append(comment.isEmpty() ? "" : String.join("\n", comment) + "\n\n").append(COLUMNS);
       comment.clear();
     } else if (setting.matches()) {
+      if (comment.isEmpty()) {
+        throw new IllegalStateException("node.example.toml needs a comment above: " + line);
+      }
       boolean isDefault = line.startsWith("#") && !showsExamples;
       page.append(
           ReferencePages.row(
               "`" + prefix + setting.group(1) + "`",
               (isDefault ? "`" : "e.g. `") + setting.group(2) + "`",
-              comment.isEmpty() ? "See the row above." : String.join(" ", comment)));
+              String.join(" ", comment)));
       comment.clear();
     } else {
       comment.add(line.substring(1).strip());

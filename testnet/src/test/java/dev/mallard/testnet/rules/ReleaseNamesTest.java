@@ -17,7 +17,7 @@ final class ReleaseNamesTest {
   /** Matches a short or full commit id, but no number, address, checksum or shortened hash. */
   private static final Pattern COMMIT =
       Pattern.compile(
-          "(?<![\\w=…])(?=\\d*[a-f])(?=[a-f]*\\d)([0-9a-f]{7,12}|[0-9a-f]{40})(?![\\w…])");
+          "(?<![\\w=…])(?!ed25519)(?=\\d*[a-f])(?=[a-f]*\\d)([0-9a-f]{7,12}|[0-9a-f]{40})(?![\\w…])");
 
   private static final Pattern NAMED_BY_COMMAND =
       Pattern.compile(
