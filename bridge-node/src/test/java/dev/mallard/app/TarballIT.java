@@ -102,7 +102,7 @@ final class TarballIT {
             .results()
             .map(MatchResult::group)
             .toList();
-    assertTrue(named.contains("docs/SETUP.md"), named::toString);
+    assertTrue(named.contains("docs/OPERATORS.md"), named::toString);
     named.forEach(page -> assertTrue(Files.isRegularFile(home.resolve(page)), page));
   }
 
