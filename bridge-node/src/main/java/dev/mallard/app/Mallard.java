@@ -3,6 +3,7 @@ package dev.mallard.app;
 import dev.mallard.app.cli.ChainArguments;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.CompletionCommand;
+import dev.mallard.app.cli.EnumValues;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.HelpCommand;
@@ -12,6 +13,7 @@ import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.UserPath;
 import dev.mallard.app.cli.admin.ConnectCommand;
 import dev.mallard.app.cli.admin.DeployCommand;
+import dev.mallard.app.cli.admin.FingerprintCommand;
 import dev.mallard.app.cli.admin.GatewayCommand;
 import dev.mallard.app.cli.admin.ProbeCommand;
 import dev.mallard.app.cli.admin.TokenCommand;
@@ -75,10 +77,9 @@ import picocli.CommandLine.ParseResult;
       "From two chains to a bridge:",
       "  0. key new, key send     funded accounts for administrators and validators",
       "  1. probe, deploy         each chain's administrator deploys the contracts",
-      "  2. init, validator join  each validator generates its keys and bonds its stake",
-      "  3. connect               the administrators register each chain on the other",
-      "  4. check --live          each validator verifies its setup",
-      "  5. run                   and starts its node",
+      "  2. validator setup       each validator generates its keys and bonds its stake",
+      "  3. connect --wait        the administrators register each chain on the other",
+      "  4. run                   each validator starts its node",
       "",
       "For etcd clusters, start with mallard mirror or mallard reconcile.",
       "Each command prints the next step. For details, run mallard help COMMAND."
@@ -128,9 +129,9 @@ public final class Mallard extends CommandGroup {
           RpcCaOption.addTo(one);
         });
     setVersionProvider(mallard);
+    EnumValues.register(mallard);
     return mallard
         .registerConverter(Path.class, new UserPath())
-        .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(parsed -> execute(parsed, extraCommands))
         .setParameterExceptionHandler(Mallard::onUsageError)
         .setExecutionExceptionHandler(Mallard::onFailure);
@@ -223,6 +224,7 @@ public final class Mallard extends CommandGroup {
         new MigrateCommand(),
         new ProbeCommand(),
         new DeployCommand(),
+        new FingerprintCommand(),
         new ConnectCommand(),
         new PriceCommand(),
         new TokenCommand(),

@@ -3,22 +3,23 @@ package dev.mallard.algorand.deploy;
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
+import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.token.AlgorandTokenAdmin;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.config.input.Urls;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.deploy.Assessment;
 import dev.mallard.family.deploy.DeployRequest;
 import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
 import dev.mallard.family.deploy.RuleText;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,7 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     permanent.addAll(DeploySettings.describePermanent(settings));
     permanent.add(
         "the applications cannot be updated or deleted, and the ALGO that they lock is not returned");
+    permanent.add(describeWrappedToken(request.listing()));
     List<String> notes = describeEarlierRuns(created);
     notes.add(
         "Note: with this window, connecting a chain locks at least another "
@@ -75,8 +77,6 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
                     + Deposits.source(settings.pagesMin())
                     + AlgorandTokenAdmin.FIRST_SLOTS_DEPOSIT)
             + ".");
-    URI published = request.listing().publicRpc().orElse(Urls.withoutSecrets(request.rpc()));
-    request.describePrivateRpc(request.rpc(), published).ifPresent(notes::add);
     return new DeployTarget.Draft(
         settings.chain(),
         permanent,
@@ -84,6 +84,13 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
         notes,
         Optional.empty(),
         deployment.plan(created, request.rpc(), request.listing(), request.tokens()));
+  }
+
+  private static String describeWrappedToken(ChainListing listing) {
+    return RuleText.wrappedToken(
+        TokenMetadata.fit(listing.nativeName().or(listing::nativeSymbol).orElse("Algo")),
+        listing.nativeSymbol().orElse(AlgorandChain.ALGO.label()),
+        false);
   }
 
   private static List<String> describeEarlierRuns(CreatedApps created) {
@@ -114,7 +121,6 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     AlgorandChainFile file =
         withRpc.with(request.listing().over(withRpc.listing())).withTokens(request.tokens());
     List<String> notes = new ArrayList<>();
-    request.describePrivateRpc(file.rpc(), file.publicRpc()).ifPresent(notes::add);
     if (!file.tokens().equals(existing.tokens())) {
       notes.add(
           request.file()

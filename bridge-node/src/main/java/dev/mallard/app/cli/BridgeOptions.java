@@ -292,7 +292,8 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
     return usesWorkingDirectory ? WORKING_DIRECTORY : LOCAL_NETWORK;
   }
 
-  private static List<Path> filesIn(Path folder) throws IOException {
+  /** Returns the chain files in a folder, sorted by name. */
+  public static List<Path> filesIn(Path folder) throws IOException {
     List<Path> found = new ArrayList<>();
     if (Files.isDirectory(folder.toAbsolutePath())) {
       try (DirectoryStream<Path> candidates = Files.newDirectoryStream(folder, "*.toml")) {

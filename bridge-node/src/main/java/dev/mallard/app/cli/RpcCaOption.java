@@ -27,6 +27,7 @@ public final class RpcCaOption {
           "key new",
           "key import",
           "doctor",
+          "fingerprint",
           "ledger status",
           "ledger describe",
           "ledger members",

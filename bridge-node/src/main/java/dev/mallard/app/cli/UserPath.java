@@ -12,6 +12,9 @@ import picocli.CommandLine.TypeConversionException;
 public final class UserPath implements ITypeConverter<Path> {
   @Override
   public Path convert(String text) {
+    if (text.startsWith("http://") || text.startsWith("https://")) {
+      throw new TypeConversionException("expected a local path, not a URL");
+    }
     try {
       return UserPaths.resolve(Path.of(""), text);
     } catch (IllegalArgumentException invalid) {

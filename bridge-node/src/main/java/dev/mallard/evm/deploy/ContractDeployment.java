@@ -120,9 +120,10 @@ public record ContractDeployment(
           RuleText.roles(
               Keys.toChecksumAddress(deployment.wallet().address()),
               Keys.toChecksumAddress(guardian)));
+      lines.add("the contracts' code cannot be upgraded");
     }
     if (!deployment.isDeployed(deployment.registry())) {
-      lines.addAll(rules.describe());
+      lines.addAll(rules.describe(deployment.currency()));
     }
     return lines;
   }
@@ -136,7 +137,8 @@ public record ContractDeployment(
     return deployment.isDeployed(deployment.outbox())
         ? List.of()
         : List.of(
-            safeguards.describeNotice(), safeguards.describeStakeRules(rules.stakeLocation()));
+            safeguards.describeNotice(),
+            safeguards.describeStakeRules(rules.stakeLocation(), deployment.currency()));
   }
 
   /** Returns all steps of the deployment, including those that an earlier run has completed. */
@@ -225,7 +227,8 @@ public record ContractDeployment(
       BigInteger growth = BigInteger.valueOf(safeguards.growth().toSeconds());
       steps.add(
           setting(
-              "set the stake rules: " + safeguards.describeStakeRules(rules.stakeLocation()),
+              "set the stake rules: "
+                  + safeguards.describeStakeRules(rules.stakeLocation(), deployment.currency()),
               registry,
               registry.setRules(safeguards.stakeFloor(), growth, safeguards.needsAdmission()),
               () ->

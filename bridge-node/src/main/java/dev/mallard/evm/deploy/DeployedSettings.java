@@ -4,7 +4,6 @@ import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.stake.CustomSource;
 import dev.mallard.evm.stake.Source;
@@ -40,7 +39,7 @@ public record DeployedSettings(DeployedChain deployment) {
       if (!present.equals(bondMin)) {
         throw new IOException(
             "the StakeRegistry was deployed with a minimum bond of "
-                + Amounts.ofWei(present)
+                + deployment.currency().exact(present)
                 + REMEDY);
       }
     }

@@ -1,6 +1,7 @@
 package dev.mallard.evm.deploy;
 
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.RuleText;
 import java.math.BigInteger;
@@ -129,10 +130,11 @@ public record RegistryRules(
   }
 
   /** Returns the rules as lines of text for the operator. */
-  List<String> describe() {
+  List<String> describe(Currency currency) {
     boolean usesBonds = stakeLocation == StakeLocation.REGISTRY;
     return List.of(
-        RuleText.validators(usesBonds, Amounts.ofWei(bondMin), validatorsMax),
+        RuleText.validators(
+            usesBonds, usesBonds ? currency.exact(bondMin) : Amounts.ofWei(bondMin), validatorsMax),
         RuleText.epochs(epochMin, epochMax),
         RuleText.trust(usesBonds, trustingPeriod, evidencePeriod));
   }

@@ -1,6 +1,7 @@
 package dev.mallard.evm.deploy;
 
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.RuleText;
 import java.math.BigInteger;
@@ -45,11 +46,11 @@ public record Safeguards(
     return RuleText.notice(notice);
   }
 
-  String describeStakeRules(RegistryRules.StakeLocation location) {
+  String describeStakeRules(RegistryRules.StakeLocation location, Currency currency) {
     boolean usesBonds = location == RegistryRules.StakeLocation.REGISTRY;
     String floor =
         usesBonds
-            ? "a stake of " + Amounts.ofWei(stakeFloor) + " native tokens"
+            ? "a stake of " + currency.exact(stakeFloor)
             : "a total weight of " + Amounts.ofWei(stakeFloor);
     return (usesBonds ? RuleText.growth(growth) + "; " : "")
         + RuleText.membership(

@@ -9,6 +9,7 @@ import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
@@ -24,6 +25,8 @@ import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.DeployRequest;
 import dev.mallard.family.deploy.DeployTarget;
 import dev.mallard.family.deploy.Feedback;
+import dev.mallard.family.deploy.RuleText;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -56,6 +59,7 @@ record EvmTarget(
     Safeguards safeguards = safeguards();
     Wallet admin = Wallet.open(chain, administrator);
     ChainFile plan = plan(admin);
+    chain.setCurrency(NativeToken.currency(plan));
     WritableChain here = new WritableChain(plan, chain, admin);
     Optional<Source> source = stake.source(admin);
     boolean hasRegistry = here.isDeployed(here.registry());
@@ -81,16 +85,21 @@ record EvmTarget(
     List<String> notes = new ArrayList<>();
     List<Step> steps = new ArrayList<>(deployment.transactionPlan().steps());
     steps.addAll(gateway(here, notes));
-    request.describePrivateRpc(plan.rpc(), plan.publicRpc()).ifPresent(notes::add);
     if (existing.isPresent() && !existing.get().tokens().equals(plan.tokens())) {
       notes.add(
           request.file()
               + " lists more tokens now: `mallard connect` registers them, or `mallard token add`"
               + " after the hand-over.");
     }
+    List<String> permanent = new ArrayList<>(deployment.describePermanent());
+    if (!hasRegistry || !here.hasEpoch()) {
+      TokenMetadata token = NativeToken.orPlaceholder(plan);
+      boolean isPlaceholder = NativeToken.declared(plan).symbol().isEmpty();
+      permanent.add(RuleText.wrappedToken(token.name(), token.symbol(), isPlaceholder));
+    }
     return new DeployTarget.Draft(
         plan.id(),
-        deployment.describePermanent(),
+        permanent,
         deployment.describeSafeguards(),
         notes,
         Optional.of(plan),

@@ -6,7 +6,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -81,15 +80,10 @@ public interface ChainDescriptor {
 
   /**
    * Replaces a chain file atomically. If {@link #rpc} differs from the public URL, it is written to
-   * the {@link PrivateRpcFile} beside the chain file; otherwise that private file is deleted.
+   * its {@link PrivateRpcFile}; otherwise that private file is deleted.
    */
   default void write(Path file) throws IOException {
-    PrivateRpcFile secret = PrivateRpcFile.beside(file);
-    if (rpc().equals(publicRpc())) {
-      Files.deleteIfExists(secret.path());
-    } else {
-      secret.write(rpc());
-    }
+    PrivateRpcFile.update(file, this);
     AtomicFile.write(file, toToml());
   }
 

@@ -30,7 +30,7 @@ public final class ChainFileReader {
   }
 
   /**
-   * Reads a chain file, and the {@link PrivateRpcFile} beside it if there is one.
+   * Reads a chain file, and its {@link PrivateRpcFile} if there is one.
    *
    * @throws IOException if the file is unreadable or invalid; the message lists all errors
    */
@@ -59,7 +59,7 @@ public final class ChainFileReader {
           file + ": " + errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
     ChainDescriptor chain = read.get();
-    return PrivateRpcFile.beside(file).read().map(chain::withPrivateRpc).orElse(chain);
+    return PrivateRpcFile.of(file, chain.id()).read().map(chain::withPrivateRpc).orElse(chain);
   }
 
   /** Reads the required key {@code rpc}. */

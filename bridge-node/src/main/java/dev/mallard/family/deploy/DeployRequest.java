@@ -3,7 +3,6 @@ package dev.mallard.family.deploy;
 import dev.mallard.config.input.Urls;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
-import dev.mallard.family.chain.PrivateRpcFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;
@@ -52,16 +51,6 @@ public record DeployRequest(
   /** Returns whether the RPC URL must be kept out of the chain file. */
   public boolean isRpcPrivate() {
     return listing.publicRpc().isPresent() || !rpc.equals(Urls.withoutSecrets(rpc));
-  }
-
-  /** Returns the note that tells where the private URL is kept, unless it is the public one. */
-  public Optional<String> describePrivateRpc(URI used, URI published) {
-    return used.equals(published)
-        ? Optional.empty()
-        : Optional.of(
-            (file + " names the RPC " + published)
-                + "; --public-rpc sets another. Commands here use the private URL in "
-                + (PrivateRpcFile.beside(file).path() + "."));
   }
 
   /** Omits the URL, which may hold secrets. */

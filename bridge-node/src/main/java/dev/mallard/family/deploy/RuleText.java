@@ -25,6 +25,14 @@ public final class RuleText {
         + (", with at most " + validatorsMax + " validators in a set");
   }
 
+  /** Describes the name and symbol that other chains give to the wrapped native token. */
+  public static String wrappedToken(String name, String symbol, boolean isPlaceholder) {
+    return "once connected, other chains name their wrapped token after "
+        + (isPlaceholder ? "the placeholder symbol " : "the symbol ")
+        + (symbol + " and the name \"" + name + "\"")
+        + "; to change them, repeat this command with --native-symbol and --native-name before you share the file";
+  }
+
   public static String epochs(Duration min, Duration max) {
     return "an epoch lasts " + duration(min) + " to " + duration(max);
   }

@@ -1,14 +1,20 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.BridgeOptions;
+import dev.mallard.app.cli.ChainName;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code --dir} option of commands that operate on a running network. */
-final class FolderOption {
+final class FolderOption implements ChainName.Directory {
   @Option(
       names = "--dir",
       paramLabel = "FOLDER",
@@ -17,6 +23,15 @@ final class FolderOption {
 
   NetworkFolder folder() {
     return new NetworkFolder(dir == null ? Path.of(NetworkFolder.DEFAULT) : dir);
+  }
+
+  @Override
+  public List<ChainDescriptor> findDescriptors() throws IOException {
+    List<ChainDescriptor> chains = new ArrayList<>();
+    for (Path file : BridgeOptions.filesIn(folder().root())) {
+      chains.add(Families.read(file));
+    }
+    return chains;
   }
 
   /** Opens the network in the selected folder. */

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -152,7 +153,11 @@ final class TestnetCommand extends DevCommand {
       mixinStandardHelpOptions = true)
   int halt(
       @Mixin FolderOption folder,
-      @Parameters(paramLabel = "CHAIN", description = "Chain id, such as 31337.") long chain)
+      @Parameters(
+              paramLabel = "CHAIN",
+              converter = ChainName.class,
+              description = "Chain name or id, such as 31337.")
+          long chain)
       throws IOException {
     LocalNetwork network = folder.network();
     network.haltChain(side(network, chain));
@@ -162,7 +167,11 @@ final class TestnetCommand extends DevCommand {
   @Command(name = "resume", description = "Resume a halted chain.", mixinStandardHelpOptions = true)
   int resume(
       @Mixin FolderOption folder,
-      @Parameters(paramLabel = "CHAIN", description = "Chain id, such as 31337.") long chain)
+      @Parameters(
+              paramLabel = "CHAIN",
+              converter = ChainName.class,
+              description = "Chain name or id, such as 31337.")
+          long chain)
       throws IOException {
     LocalNetwork network = folder.network();
     network.resumeChain(side(network, chain));

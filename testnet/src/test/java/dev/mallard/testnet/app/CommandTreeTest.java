@@ -4,18 +4,25 @@ import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.app.cli.ChainName;
+import dev.mallard.app.cli.ChainSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import tools.jackson.databind.JsonNode;
 
 /** Tests conventions that every command must follow, including commands added later. */
@@ -31,7 +38,7 @@ final class CommandTreeTest {
           help, completion, warm-up, token opt-in,
           gateway deploy, gateway link, gateway deposit, gateway withdraw, gateway pay, gateway retry,
           validator authorize, validator join, validator leave, validator rotate-key,
-          validator withdraw,
+          validator withdraw, validator setup,
           council propose, council call, council approve, recover report, recover unwind,
           ledger init, ledger members, ledger describe, ledger connect, ledger publish,
           ledger unshare, ledger send, mirror start, mirror promote, reconcile start,
@@ -67,6 +74,92 @@ final class CommandTreeTest {
             .filter(name -> !WITHOUT_REPORT.contains(name) && !RENDERING.contains(name))
             .toList();
     assertEquals(List.of(), lacking, "mix in JsonOption, or add the command to WITHOUT_REPORT");
+  }
+
+  /** An option or positional parameter of a command. */
+  private record Argument(CommandLine command, ArgSpec spec) {
+    static Stream<Argument> all() {
+      return descendants(MallardTestnet.commandLine())
+          .flatMap(command ->
+              command.getCommandSpec().args().stream().map(spec -> new Argument(command, spec)));
+    }
+
+    boolean hasType(Class<?>... types) {
+      return List.of(types).contains(spec.auxiliaryTypes()[0]);
+    }
+
+    /** Returns whether its converter is the given class or one nested in it. */
+    boolean uses(Class<?> converter) {
+      return Stream.of(spec.converters())
+          .anyMatch(used -> used.getClass().getNestHost() == converter);
+    }
+
+    boolean mentions(String regex) {
+      String help = label() + " " + spec.paramLabel() + " " + String.join(" ", spec.description());
+      return Pattern.compile(regex).matcher(help).find();
+    }
+
+    String label() {
+      return spec instanceof OptionSpec option ? option.longestName() : spec.paramLabel();
+    }
+
+    @Override
+    public String toString() {
+      return name(command) + " " + label();
+    }
+  }
+
+  @Test
+  void everyChainFileMayBeAUrl() {
+    List<String> lacking =
+        Argument.all()
+            .filter(one ->
+                one.hasType(Path.class)
+                    ? one.mentions(
+                        "CHAIN|^--(chain|remote) |(chain|ledger)('s)? file|file of .*chain")
+                    : one.label().equals("--remote"))
+            .filter(one -> !one.uses(ChainSource.class) && !one.mentions("^--(out|dir) "))
+            .map(Argument::toString)
+            .toList();
+    assertEquals(List.of(), lacking, "add converter = ChainSource.class");
+    Argument.all()
+        .filter(one -> one.uses(ChainSource.class))
+        .forEach(one ->
+            assertNotNull(
+                one.command().getCommandSpec().findOption("--rpc-ca-file"), one.toString()));
+  }
+
+  @Test
+  void everyChainIdMayBeAName() {
+    // Ledgers have no names, deploy assigns an id, and the simulators' --from is a seed.
+    String exempt = "(ledger|mirror|reconcile) .*|deploy --chain-id|(sim|campaign) --from";
+    List<String> lacking =
+        Argument.all()
+            .filter(one -> one.hasType(Long.class, long.class, Integer.class, int.class))
+            .filter(one -> one.mentions("CHAIN|^--(from|to|at|with) |(?i:chain('s)? id)"))
+            .filter(one -> !one.uses(ChainName.class))
+            .map(Argument::toString)
+            .filter(name -> !name.matches(exempt))
+            .toList();
+    assertEquals(List.of(), lacking, "add converter = ChainName.class");
+    Argument.all()
+        .filter(one -> one.uses(ChainName.class))
+        .forEach(one -> assertTrue(knowsChains(one.command().getCommandSpec()), one.toString()));
+  }
+
+  private static boolean knowsChains(CommandSpec spec) {
+    return spec.userObject() instanceof ChainName.Directory
+        || spec.mixins().values().stream().anyMatch(CommandTreeTest::knowsChains);
+  }
+
+  @Test
+  void everyEnumErrorListsEachValueOnce() {
+    assertContains(TestCli.output("deploy", "--admission=x"), "is not one of: open, council\n");
+    Argument.all()
+        .filter(one -> one.spec().isOption() && one.spec().converters().length == 0)
+        .filter(one -> one.spec().auxiliaryTypes()[0].isEnum())
+        .forEach(one ->
+            assertContains(TestCli.output((one + "=x").split(" ", -1)), "'x' is not one of: "));
   }
 
   @Test

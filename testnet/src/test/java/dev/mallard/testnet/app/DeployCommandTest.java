@@ -18,6 +18,8 @@ import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
 import dev.mallard.stake.registry.Endpoint;
@@ -29,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +74,59 @@ final class DeployCommandTest {
     TestCli.run(chain.deployCommand());
     assertEquals(chain.file().bridge().toHex(), chain.outbox().bridge().send());
     assertEquals(List.of(), warnings());
+  }
+
+  @Test
+  void thePlanNamesTheSymbolAndAnUnreachableRpc() {
+    TestCli.assertContains(
+        TestCli.run(chain.deployCommand("--dry-run")),
+        "the placeholder symbol C31421",
+        "which other machines cannot reach");
+    String plan =
+        TestCli.run(chain.deployCommand("--dry-run", "--native-symbol=ALP", "--stake-floor=3"));
+    TestCli.assertContains(plan, "the symbol ALP", "at least 1 ALP each", "a stake of 3 ALP");
+    assertFalse(plan.contains("placeholder") || plan.contains("native tokens"), plan);
+  }
+
+  @Test
+  void aWebRootGetsNoSecretAndEveryRewritePrintsTheFingerprint(
+      @TempDir Path web, @TempDir Path home) throws IOException {
+    Path file = web.resolve("a.toml");
+    String rpc = "http://" + chain.endpoint() + "/?key=hunter2";
+    String key = "--key=" + chain.key;
+    String realHome = System.setProperty("user.home", home.toString());
+    try {
+      String deployed = TestCli.run("deploy", "--rpc=" + rpc, "--out=" + file, key, "--yes");
+      TestCli.assertContains(deployed, "/a.toml#" + Fingerprint.of(file));
+      String renamed = TestCli.run("deploy", "--rpc=" + rpc, "--out=" + file, key, "--name=Alpha");
+      TestCli.assertContains(renamed, "has changed", "Fingerprint: " + Fingerprint.of(file));
+      String replaced =
+          TestCli.run("gateway", "deploy", file.toString(), "--replace", key, "--yes");
+      TestCli.assertContains(replaced, "new fingerprint: " + Fingerprint.of(file));
+
+      try (Stream<Path> published = Files.list(web)) {
+        assertEquals(List.of(file), published.toList());
+      }
+      String text = Files.readString(file);
+      assertFalse((deployed + renamed + replaced + text).contains("hunter2"));
+      Path copy = Files.copy(file, home.resolve("copy.toml"));
+      assertEquals(rpc, Families.read(copy).rpc().toString(), "an exact copy");
+      Files.writeString(copy, text + "# edited");
+      assertFalse(Families.read(copy).rpc().toString().contains("hunter2"), "any other file");
+      Files.writeString(file, text + "# edited");
+      assertEquals(rpc, Families.read(file).rpc().toString(), "the original, after an edit");
+    } finally {
+      System.setProperty("user.home", realHome);
+    }
+  }
+
+  @Test
+  void thePrivateRpcStaysBesideAFileInTheKeystoresFolder() {
+    TestCli.assertContains(
+        TestCli.run(
+            chain.deployCommand(
+                "--dry-run", "--public-rpc=http://" + chain.endpoint() + "/public")),
+        "private URL in " + chain.path.resolveSibling("31421.rpc"));
   }
 
   @Test

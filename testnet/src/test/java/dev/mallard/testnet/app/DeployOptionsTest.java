@@ -45,7 +45,10 @@ final class DeployOptionsTest {
       first[1] = first[1].replace("//", "//user:hunter2@");
       String output = TestCli.run(first);
       TestCli.assertContains(
-          output, "guardian is " + GUARDIAN, "at least 2.5 each", "trusting period is 30");
+          output,
+          "guardian is " + GUARDIAN,
+          "at least 2.5 native tokens each",
+          "trusting period is 30");
       assertFalse((output + Files.readString(chain.path)).contains("hunter2"));
       assertEquals(publicUrl, chain.file().publicRpc().toString());
       assertEquals("user:hunter2", chain.file().rpc().getUserInfo());

@@ -11,6 +11,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.FamilyDetection;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.DeployRequest;
 import dev.mallard.family.deploy.DeployTarget;
@@ -63,8 +64,8 @@ public final class DeployCommand extends BaseCommand {
       required = true,
       description =
           "The URL of a node of the chain: EVM JSON-RPC, or algod's REST API. A password, path or"
-              + " query in it is kept out of the chain file and stored in a private .rpc file"
-              + " beside it.")
+              + " query in it is kept out of the chain file and stored in a private .rpc file:"
+              + " beside it if that folder also holds --key, or else in ~/.config/mallard/rpc.")
   private URI rpc = URI.create("");
 
   @Mixin private RpcTokenOption token = new RpcTokenOption();
@@ -73,7 +74,7 @@ public final class DeployCommand extends BaseCommand {
       names = "--out",
       paramLabel = "FILE",
       required = true,
-      description = "The public chain file to write, for example a.toml.")
+      description = "The public chain file to write, for example a.toml in a web root.")
   private Path file = Path.of("");
 
   @Option(
@@ -177,24 +178,39 @@ public final class DeployCommand extends BaseCommand {
       detection.requireSupportedOptions(found.family(), this::usageError);
       requireSameFamily(found.family(), request.existing());
       target.requireBridgeable();
-      return deploy(target.draft(options.openAccount()), request.existing());
+      return deploy(target.draft(options.openAccount()), request);
     }
   }
 
-  private int deploy(DeployTarget.Draft draft, Optional<ChainDescriptor> existing)
-      throws IOException {
+  private int deploy(DeployTarget.Draft draft, DeployRequest request) throws IOException {
+    Path keystore = command().getParseResult().matchedOption("--key").getValue();
+    Publication publication = new Publication(request, draft, keystore);
     draft.permanent().forEach(line -> println("Permanent: " + line + "."));
     draft.safeguards().forEach(line -> println("Safeguard: " + line + "."));
     draft.notes().forEach(this::println);
+    publication.describeRpc().forEach(this::println);
+    if (!options.isDryRun()) {
+      publication.storePrivateRpc();
+    }
     // The file is written before the first transaction, so that an interrupted run can resume.
-    if (!options.isDryRun() && draft.file().isPresent() && !draft.file().equals(existing)) {
+    if (!options.isDryRun()
+        && draft.file().isPresent()
+        && !draft.file().equals(request.existing())) {
+      Optional<Fingerprint> before =
+          request.existing().isPresent() ? Optional.of(Fingerprint.of(file)) : Optional.empty();
       draft.file().get().write(file);
+      if (before.isPresent() && !before.get().equals(Fingerprint.of(file))) {
+        println(
+            "Note: "
+                + file
+                + " has changed, so URLs with its earlier fingerprint no longer match it.");
+      }
     }
     TransactionOptions.Result end = options.execute(draft.plan());
     if (end.isDone()) {
       println(
           "The contracts are on chain " + draft.chain() + "; " + file + " lists their addresses.");
-      println("Next: give " + file + " to the chain's validators, for `mallard init`.");
+      publication.describeSharing().forEach(this::println);
     }
     return end.exitCode();
   }

@@ -1,0 +1,32 @@
+package dev.mallard.app.cli.admin;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.JsonOption;
+import dev.mallard.family.chain.Fingerprint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The {@code mallard fingerprint} command. */
+@Command(
+    name = "fingerprint",
+    description = "Print the fingerprint of a chain or ledger file, for the end of its URL.",
+    footer = {"", "It takes no URL: a fingerprint computed from a download proves nothing."})
+public final class FingerprintCommand extends BaseCommand {
+  @Parameters(paramLabel = "FILE", description = "Your own copy of the file.")
+  private Path file = Path.of("");
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  @Override
+  public Integer call() throws IOException {
+    Fingerprint fingerprint = Fingerprint.of(file);
+    json.printText(fingerprint.toString());
+    json.print(Map.of("sha256", fingerprint.hex()));
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,267 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.mallard.app.cli.ChainArguments;
+import dev.mallard.app.cli.Terminal;
+import dev.mallard.chain.TextFile;
+import dev.mallard.family.chain.Fingerprint;
+import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.testnet.mirror.CertificateAuthority;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * Tests chain files by URL and chains by name. One stub is the web server and every chain's RPC.
+ */
+final class ChainArgumentsTest {
+  private final Map<String, byte[]> pages = new ConcurrentHashMap<>();
+  private final Map<String, String> redirects = new ConcurrentHashMap<>();
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private StubHttpServer server;
+  private Path folder;
+
+  @BeforeEach
+  void start(@TempDir Path temporary) throws IOException {
+    folder = temporary;
+    server =
+        StubHttpServer.start(
+            "/",
+            exchange -> {
+              try (exchange) {
+                String path = exchange.getRequestURI().getPath();
+                requests.add(path);
+                byte[] page = pages.get(path);
+                if (page != null) {
+                  exchange.sendResponseHeaders(200, page.length);
+                  exchange.getResponseBody().write(page);
+                } else if (redirects.containsKey(path)) {
+                  exchange.getResponseHeaders().add("location", redirects.get(path));
+                  exchange.sendResponseHeaders(302, -1);
+                } else {
+                  exchange.sendResponseHeaders(404, -1);
+                }
+              }
+            });
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void aDownloadIsStoredExactlyAndLaterCommandsNeedNoServer() throws IOException {
+    String url = publish("/node.toml", chain(1, "Alpha"));
+    Path stored = folder.resolve("chain-1.toml");
+    for (int run = 0; run < 2; run++) {
+      assertEquals(
+          List.of(stored), resolve("pause --chain " + url).findOption("--chain").getValue());
+    }
+    assertEquals(List.of("/node.toml"), requests);
+    assertEquals(List.of(stored), stored());
+    assertEquals(fragment(url) + "\n", TestCli.run("fingerprint", stored.toString()));
+    assertEquals(1L, resolve("pause --at ALPHA").findOption("--at").<Long>getValue());
+    assertContains(TestCli.output("fingerprint", url), "not a URL");
+  }
+
+  @Test
+  void aSubstitutedFileIsRefusedBeforeAnyRpc() throws IOException {
+    String url = publish("/a", chain(1, "Alpha"));
+    String substitute = publish("/a", chain(1, "Other"));
+    String output = refused(url);
+    assertContains(output, "does not match the fingerprint");
+    assertFalse(output.contains(fragment(substitute)), output);
+    assertEquals(List.of("/a"), requests);
+    assertEquals(List.of(), stored());
+  }
+
+  @Test
+  void aMissingFingerprintIsAskedForOrRefused() throws IOException {
+    Optional<String> pasted = Optional.of(" " + fragment(publish("/a", chain(1, "Alpha"))));
+    String line = "pause --chain " + server.url() + "/a";
+    assertContains(usageError(line), "append #sha256=HEX");
+    assertThrows(ParameterException.class, () -> resolve(line + " --yes", pasted));
+    assertThrows(ParameterException.class, () -> resolve(line, Optional.of("y")));
+    assertEquals(List.of(), requests);
+    assertThrows(IOException.class, () -> resolve(line, Optional.of("0".repeat(64))));
+    resolve(line, pasted);
+    assertEquals(List.of(folder.resolve("chain-1.toml")), stored());
+  }
+
+  @Test
+  void anotherFileForTheSameChainChangesNothing() throws IOException {
+    String url = publish("/a", chain(1, "Other"));
+    for (String name : List.of("chain-1.toml", "mine.toml", "chain-1.rpc")) {
+      Path present = Files.writeString(folder.resolve(name), chain(1, "Alpha"));
+      assertContains(refused(url), present.toString(), "repeat the command");
+      assertEquals(List.of(present), stored());
+      assertEquals(chain(1, "Alpha"), Files.readString(present));
+      Files.delete(present);
+    }
+  }
+
+  @Test
+  void aSuccessorIsStoredApart() throws IOException {
+    String old = publish("/a", chain(1, "Alpha"));
+    String next = publish("/b", chain(1, "Next"));
+    assertEquals(
+        List.of(folder.resolve("successor/chain-1.toml")),
+        resolve("migrate --chain " + old + " --successor " + next)
+            .findOption("--successor")
+            .getValue());
+  }
+
+  @Test
+  void unusableResponsesLeaveNoFile() throws IOException {
+    String url = publish("/a", chain(1, "Alpha") + "rpc-token-file = \"token\"\n");
+    assertContains(refused(url), server.url() + "/a: ", "rpc-token-file");
+    assertContains(refused(url.replace("/a#", "/absent#")), "HTTP status 404");
+    assertContains(refused(publish("/a", "#".repeat(TextFile.BYTES_MAX + 1))), "longer than");
+    redirects.put("/loop", "/loop");
+    assertContains(refused(url.replace("/a#", "/loop#")), "more than 3 redirects");
+    assertEquals(List.of(), stored());
+  }
+
+  @Test
+  void httpsUsesThePrivateCaAndCannotBeDowngraded(@TempDir Path keys) throws Exception {
+    CertificateAuthority ca = new CertificateAuthority(keys);
+    String pin = "#" + fragment(publish("/a", chain(1, "Alpha")));
+    redirects.putAll(Map.of("/plain", server.url() + "/a", "/moved", "/a"));
+    try (TlsProxy proxy = new TlsProxy(ca, "localhost", URI.create(server.url()))) {
+      String base = "https://" + proxy.authority("127.0.0.1");
+      assertContains(refused(base + "/a" + pin), "--rpc-ca-file");
+      String trust = pin + " --rpc-ca-file=" + ca.file();
+      assertContains(refused(base + "/plain" + trust), "from HTTPS to plain HTTP");
+      assertContains(
+          TestCli.output(words("pause --chain " + base + "/moved" + trust)), "is stored as");
+    }
+  }
+
+  @Test
+  void aLedgerFileMayBeAUrl(@TempDir Path other) throws IOException {
+    String ledger = other.resolve("ledger").toUri().toString();
+    String endpoint = "127.0.0.1:" + server.port();
+    TestCli.run(
+        "ledger", "members", ledger, "--id=9", "--member=0x" + "11".repeat(20) + "@" + endpoint);
+    String url = publish("/l", TestCli.run("ledger", "describe", ledger));
+    String init = "ledger init " + ledger + " --id 1 --endpoint " + endpoint;
+    assertEquals(
+        List.of(folder.resolve("chain-9.toml").toString(), "2@" + endpoint),
+        resolve(init + " --remote " + url + " --remote 2@" + endpoint)
+            .findOption("--remote")
+            .getValue());
+  }
+
+  @Test
+  void namesSelectChains() throws IOException {
+    String both = publish("/a", chain(1, "Alpha")) + " " + publish("/b", chain(2, "Beta"));
+    assertEquals(2L, resolve("price --from beta " + both).findOption("--from").<Long>getValue());
+    assertEquals(
+        List.of(2L, 7L),
+        resolve("token add native --to Beta --to 7").findOption("--to").getValue());
+    assertEquals(2L, resolve("council show --at Beta").findOption("--at").<Long>getValue());
+    assertEquals(
+        2L, resolve("testnet halt Beta").positionalParameters().getFirst().<Long>getValue());
+    assertContains(
+        usageError("pause --at Gamma"), "--at 'Gamma'", "Alpha (chain 1), Beta (chain 2)");
+
+    Files.writeString(folder.resolve("c.toml"), chain(3, "ALPHA"));
+    assertContains(usageError("pause --at Alpha"), "several chains", "ALPHA (chain 3)");
+    Files.writeString(folder.resolve("c.toml"), chain(3, "1"));
+    assertEquals(1L, resolve("pause --at 1").findOption("--at").<Long>getValue());
+  }
+
+  private String chain(long id, String name) {
+    return String.format(
+        Locale.ROOT,
+        """
+        id = %d
+        name = "%s"
+        rpc = "%s"
+        outbox = "%4$s"
+        inbox = "%4$s"
+        registry = "%4$s"
+        bridge = "%4$s"
+        deployment-block = 1
+        """,
+        id,
+        name,
+        server.url(),
+        "0x" + "11".repeat(20));
+  }
+
+  private String publish(String path, String text) {
+    byte[] content = text.getBytes(StandardCharsets.UTF_8);
+    pages.put(path, content);
+    return server.url() + path + "#" + Fingerprint.of(content);
+  }
+
+  private static String fragment(String url) {
+    return URI.create(url).getFragment();
+  }
+
+  private List<Path> stored() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    }
+  }
+
+  private String[] words(String line) {
+    return Stream.concat(Stream.of(line.split(" ", -1)), Stream.of("--dir=" + folder))
+        .toArray(String[]::new);
+  }
+
+  private String refused(String source) {
+    return TestCli.runFailing(words("pause --chain " + source));
+  }
+
+  private String usageError(String line) {
+    return String.valueOf(assertThrows(ParameterException.class, () -> resolve(line)).getMessage());
+  }
+
+  private CommandSpec resolve(String line) throws IOException {
+    return resolve(line, Optional.empty());
+  }
+
+  /** Parses a command and resolves its arguments, without running it. */
+  private CommandSpec resolve(String line, Optional<String> answer) throws IOException {
+    String[] words = words(line);
+    CommandLine command =
+        MallardTestnet.commandLineFor(words).parseArgs(words).asCommandLineList().getLast();
+    new ChainArguments(command, new Answering(answer)).resolve();
+    return command.getCommandSpec();
+  }
+
+  private record Answering(Optional<String> answer) implements Terminal {
+    @Override
+    public Optional<String> ask(String prompt) {
+      return answer;
+    }
+
+    @Override
+    public Optional<String> askSecret(String prompt) {
+      return Optional.empty();
+    }
+  }
+}
