@@ -37,6 +37,23 @@ public final class ConfigFile {
    */
   public static ConfigResult read(
       Path file, Map<String, String> environment, Map<String, String> flags) {
+    return read(file, Optional.empty(), environment, flags);
+  }
+
+  /**
+   * Reads a text that is about to be written to {@code file}. Ignores {@code api.chain-files},
+   * because those files are written with it.
+   */
+  public static ConfigResult readDraft(
+      Path file, String text, Map<String, String> environment, Map<String, String> flags) {
+    return read(file, Optional.of(text), environment, flags);
+  }
+
+  private static ConfigResult read(
+      Path file,
+      Optional<String> draft,
+      Map<String, String> environment,
+      Map<String, String> flags) {
     List<Mistake> errors = new ArrayList<>();
     Map<String, ConnectorProvider> families;
     try {
@@ -48,11 +65,14 @@ public final class ConfigFile {
     Map<String, ConfigKey.Echo> keys = ConfigKey.all(families.values());
     Function<String, ConfigKey.Echo> echo = key -> keys.getOrDefault(key, ConfigKey.Echo.NEVER);
     ConfigLayers layers = new ConfigLayers(keys.keySet(), errors);
-    if (!text(file, errors).map(layers::addFile).orElse(false)) {
+    if (!draft.or(() -> text(file, errors)).map(layers::addFile).orElse(false)) {
       return new ConfigResult.Invalid(errors);
     }
     layers.addEnvironment(environment);
     layers.addFlags(flags);
+    if (draft.isPresent()) {
+      layers.settings().remove(ConfigKey.API_CHAIN_FILES);
+    }
     Path base = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
     layers.addContactsOfValidatorsFiles(base);
     List<String> warnings = new ArrayList<>(layers.warnings());
@@ -72,6 +92,15 @@ public final class ConfigFile {
   /** Returns all configuration keys, including those that the installed chain connectors define. */
   public static Set<String> keys() throws IOException {
     return ConfigKey.all(families().values()).keySet();
+  }
+
+  /** Returns the names of the environment variables that override a key. */
+  public static List<String> variables(Map<String, String> environment) throws IOException {
+    return keys().stream()
+        .map(ConfigKey::variableOf)
+        .filter(ServiceLinks.removedFrom(environment)::containsKey)
+        .sorted()
+        .toList();
   }
 
   private static Map<String, ConnectorProvider> families() throws IOException {

@@ -3,9 +3,13 @@ package dev.mallard.config;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -17,18 +21,68 @@ public final class SecretFile {
 
   private SecretFile() {}
 
-  /** Creates a file with the given text and syncs it to disk. Fails if the file already exists. */
+  /**
+   * Creates a file with the given text and syncs it to disk. Fails if the file already exists. A
+   * crash leaves either no file or the complete one.
+   */
   public static void write(Path file, String text) throws IOException {
+    publish(
+        file,
+        text,
+        draft -> {
+          try {
+            // Unlike a rename, a link cannot replace a file that another process has just created.
+            Files.createLink(file, draft);
+          } catch (FileSystemException | UnsupportedOperationException notLinked) {
+            // Some file systems have no hard links. This too fails if the file exists.
+            Files.move(draft, file);
+          }
+        });
+  }
+
+  /** Replaces a file's text atomically. The file keeps its owner, group and permissions. */
+  public static void replace(Path file, String text) throws IOException {
+    Path target = file.toRealPath();
+    publish(
+        target,
+        text,
+        draft -> {
+          PosixFileAttributeView view =
+              Files.getFileAttributeView(draft, PosixFileAttributeView.class);
+          if (view != null) {
+            PosixFileAttributes before = Files.readAttributes(target, PosixFileAttributes.class);
+            view.setOwner(before.owner());
+            view.setGroup(before.group());
+            view.setPermissions(before.permissions());
+          }
+          Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        });
+  }
+
+  /** Gives a complete temporary file its final name. */
+  @FunctionalInterface
+  private interface Naming {
+    void apply(Path draft) throws IOException;
+  }
+
+  private static void publish(Path file, String text, Naming naming) throws IOException {
     Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
     boolean isPosix = Files.getFileStore(folder).supportsFileAttributeView("posix");
-    if (isPosix) {
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    } else {
-      Files.createFile(file);
+    Path draft =
+        isPosix
+            ? Files.createTempFile(
+                folder,
+                ".mallard",
+                null,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+            : Files.createTempFile(folder, ".mallard", null);
+    try {
+      Files.writeString(
+          draft, text, StandardCharsets.UTF_8, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      naming.apply(draft);
+    } finally {
+      Files.deleteIfExists(draft);
     }
-    Files.writeString(
-        file, text, StandardCharsets.UTF_8, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
     if (isPosix) {
       try (FileChannel entries = FileChannel.open(folder)) {
         entries.force(true);

@@ -4,6 +4,7 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,6 +52,22 @@ public final class ConfiguredChains {
           files.errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
     return List.copyOf(files.chains);
+  }
+
+  /** Returns the configured chain files that have no error. */
+  public static List<ChainDescriptor> valid(NodeConfig config) {
+    return List.copyOf(new ConfiguredChains(config).chains);
+  }
+
+  /**
+   * Returns the native token of a node's own chain, with the symbol from its file if that is among
+   * the files.
+   */
+  public static Currency currency(NodeConfig.Chain chain, List<ChainDescriptor> files) {
+    return ChainDescriptor.find(files, chain.id())
+        .map(file -> Families.of(file).currency(file))
+        .or(() -> Families.of(chain).map(Family::currency))
+        .orElse(Currency.EVM);
   }
 
   /** Returns all errors in the configured chain files. */

@@ -12,6 +12,7 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
 import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.StakeText;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
@@ -149,8 +150,7 @@ final class NodeHealth {
     }
     Stake needed = isLocal ? quorum.certificate() : quorum.quack();
     String component = "peers " + table.rsm();
-    String detail =
-        "connected stake " + tally.stake() + " of " + table.total() + ", needed " + needed;
+    String detail = "connected stake " + StakeText.against(tally.stake(), needed, table.total());
     return tally.reaches(needed)
         ? Health.passing(component, detail)
         : Health.failing(

@@ -6,6 +6,7 @@ import dev.mallard.config.SecretFile;
 import dev.mallard.config.TomlText;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.PrivateRpcFile;
 import dev.mallard.family.setup.NodeSetup;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
@@ -56,6 +57,12 @@ public final class NodeFolder {
    *     nothing of value
    */
   public BridgeKey makeKey(SignatureScheme scheme, int work) throws IOException {
+    createKey(scheme, work);
+    return BridgeKeystore.load(folder.resolve(BRIDGE_KEY), folder.resolve(BRIDGE_PASSWORD), scheme);
+  }
+
+  /** Like {@link #makeKey}, without decrypting the key. */
+  public void createKey(SignatureScheme scheme, int work) throws IOException {
     Files.createDirectories(folder);
     Path password = folder.resolve(BRIDGE_PASSWORD);
     Path keystore = folder.resolve(BRIDGE_KEY);
@@ -66,7 +73,6 @@ public final class NodeFolder {
       BridgeKey key = BridgeKey.generate(scheme, random);
       SecretFile.write(keystore, BridgeKeystore.encrypt(key, password, work, random));
     }
-    return BridgeKeystore.load(keystore, password, scheme);
   }
 
   /**
@@ -223,6 +229,30 @@ public final class NodeFolder {
     Path copy = folder.resolve(nameOf(chain));
     if (Files.notExists(copy)) {
       chain.write(copy);
+    }
+  }
+
+  /** Returns the folder's copy of a chain file, if it exists and its public content differs. */
+  public Optional<Path> differingCopy(ChainDescriptor chain) throws IOException {
+    Path copy = folder.resolve(nameOf(chain));
+    return Files.notExists(copy) || publicText(Families.read(copy)).equals(publicText(chain))
+        ? Optional.empty()
+        : Optional.of(copy);
+  }
+
+  /** Returns a text that is the same with or without a private RPC URL. */
+  private static String publicText(ChainDescriptor chain) {
+    return chain.withPrivateRpc(URI.create("http://private.invalid")).toToml();
+  }
+
+  /**
+   * Saves a new private RPC URL beside an existing copy of a chain file with the same public
+   * content.
+   */
+  public void updatePrivateRpc(ChainDescriptor chain) throws IOException {
+    Path copy = folder.resolve(nameOf(chain));
+    if (!chain.rpc().equals(chain.publicRpc()) && differingCopy(chain).isEmpty()) {
+      PrivateRpcFile.beside(copy).write(chain.rpc());
     }
   }
 

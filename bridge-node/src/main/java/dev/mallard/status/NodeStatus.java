@@ -52,7 +52,12 @@ public record NodeStatus(
     public String toString() {
       return index < 0
           ? name() + ", not a validator in epoch " + epoch
-          : "validator " + name() + " with stake " + stake + " of " + total + " in epoch " + epoch;
+          : "validator "
+              + name()
+              + " with "
+              + StakeText.share(stake, total)
+              + " of the stake in epoch "
+              + epoch;
     }
   }
 

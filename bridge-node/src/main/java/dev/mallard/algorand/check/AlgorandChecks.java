@@ -11,7 +11,6 @@ import dev.mallard.family.check.Checks;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Stake;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -30,11 +29,6 @@ public final class AlgorandChecks implements Checks {
   @Override
   public Optional<String> lostStake(NodeConfig.Chain chain, BridgeAddress key) {
     return Optional.empty();
-  }
-
-  @Override
-  public String format(Stake stake) {
-    return AlgorandChain.ALGO.exact(stake.units());
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.mallard.family.setup.NodeSetup;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The Algorand operations for writing a new node's configuration. */
 public final class AlgorandNodeSetup implements NodeSetup {
@@ -67,8 +68,12 @@ public final class AlgorandNodeSetup implements NodeSetup {
 
   @Override
   public List<String> nextSteps() {
-    return List.of(
-        "Use this key on no other Algorand network: a signature made there could get it slashed.",
-        "Next: mallard validator join --bond ALGO --fund ALGO --key OWNER.json");
+    return List.of("Next: mallard validator join --bond ALGO --fund ALGO --key OWNER.json");
+  }
+
+  @Override
+  public Optional<String> keyWarning() {
+    return Optional.of(
+        "Use this key on no other Algorand network: a signature made there could get it slashed.");
   }
 }

@@ -7,6 +7,7 @@ import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandPlan.Step;
 import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.algorand.internal.app.Bond;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
@@ -27,10 +28,13 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
@@ -39,6 +43,15 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
     implements Membership {
   /** An estimate of a group's fee in microALGO, with the calls that add budget to it. */
   private static final long FEE = 10_000;
+
+  /**
+   * Matches algod's refusals of a group that has passed its simulation, but conflicts with another.
+   */
+  private static final Pattern POOL_CONFLICT =
+      Pattern.compile("TransactionPool[.]Remember|overlapping lease|already in ledger");
+
+  /** The time to wait for a competing group, which is about ten rounds. */
+  private static final Duration POOL_TIMEOUT = Duration.ofSeconds(30);
 
   @Override
   public Membership withKey(BridgeAddress other) {
@@ -158,11 +171,11 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
               Bytes.ofUnsignedLong(before.stake()));
       calls.set(0, calls.getFirst().withLease(lease));
     }
-    return new Step(
+    return resumable(
         (before.isListed() ? "update the stake of " : "rejoin with ")
             + key.toHex()
             + (missing == 0 ? "" : ", and bond " + algo(missing)),
-        missing + FEE,
+        missing,
         () -> bond().filter(held -> held.isListed() && held.stake() >= target).isPresent(),
         () -> {
           if (requireBond().stake() != before.stake()) {
@@ -189,9 +202,9 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
           "--fund: --key is the bridge key itself; fund " + address + " from another account");
     }
     return plan(
-        new Step(
+        resumable(
             "send " + algo(missing) + " to " + address + ", which pays for deliveries",
-            missing + FEE,
+            missing,
             () -> chain.algod().account(address).amount() >= target,
             () -> fund(address, target, missing)));
   }
@@ -283,7 +296,33 @@ record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddre
 
   private Step step(
       String description, long payment, AlgorandPlan.Check isDone, List<Transaction> calls) {
-    return new Step(description, payment + FEE, isDone, () -> send(calls));
+    return resumable(description, payment, isDone, () -> send(calls));
+  }
+
+  /**
+   * Returns a step that also succeeds if an interrupted command's group completes it. The pool
+   * refuses this step's own group while it holds that one.
+   */
+  private static Step resumable(
+      String description, long payment, AlgorandPlan.Check isDone, AlgorandPlan.Task task) {
+    AlgorandPlan.Task once =
+        () -> {
+          try {
+            task.execute();
+          } catch (IOException failure) {
+            boolean hasCompetitor =
+                POOL_CONFLICT.matcher(String.valueOf(failure.getMessage())).find();
+            TimedWait wait =
+                new TimedWait(
+                    hasCompetitor ? POOL_TIMEOUT : Duration.ZERO, _ -> {}, InstantSource.system());
+            while (!isDone.holds()) {
+              if (!wait.pause(description)) {
+                throw failure;
+              }
+            }
+          }
+        };
+    return new Step(description, FEE, isDone, once).sending(payment);
   }
 
   /**

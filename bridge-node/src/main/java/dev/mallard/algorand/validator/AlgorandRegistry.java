@@ -3,6 +3,7 @@ package dev.mallard.algorand.validator;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.validator.AuthorizationFile;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
@@ -23,12 +24,20 @@ record AlgorandRegistry(AlgorandChain chain) implements ValidatorRegistry {
 
   @Override
   public Membership membership(
-      AccountKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
+      AccountKey owner,
+      BridgeAddress key,
+      Optional<AuthorizationFile> authorization,
+      Consumer<String> progress)
       throws IOException {
     if (authorization.isPresent()) {
       throw new IOException(AlgorandValidators.NO_AUTHORIZATIONS);
     }
     return new AlgorandMembership(chain, chain.wallet(owner), key);
+  }
+
+  @Override
+  public Currency currency() {
+    return AlgorandChain.ALGO;
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.ConfiguredChains;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,11 @@ public final class ConfigOptions extends CommandSupport {
 
   /** Reads and validates the configuration, including the chain files that it names. */
   public ConfigResult read() {
+    return read(file, flags);
+  }
+
+  /** Like {@link #read()}, for a command that locates the file itself. */
+  public static ConfigResult read(Path file, Map<String, String> flags) {
     ConfigResult reading = ConfigFile.read(file, System.getenv(), flags);
     List<Mistake> errors =
         reading instanceof ConfigResult.Valid valid
@@ -55,25 +61,31 @@ public final class ConfigOptions extends CommandSupport {
    * ones, and returns it. For an invalid configuration, prints the errors and returns empty.
    */
   public Optional<NodeConfig> report(ConfigResult reading) {
+    return report(this, file, reading);
+  }
+
+  /** Like {@link #report(ConfigResult)}, for a command that locates the file itself. */
+  public static Optional<NodeConfig> report(
+      CommandSupport command, Path file, ConfigResult reading) {
     return switch (reading) {
       case ConfigResult.Valid valid -> {
-        valid.warnings().forEach(this::warn);
+        valid.warnings().forEach(command::warn);
         valid.config().chain().rpcCa().ifPresent(ServerTrust::addRpcCas);
         yield Optional.of(valid.config());
       }
       case ConfigResult.Invalid invalid -> {
-        print(invalid.errors());
+        print(command.err(), file, invalid.errors());
         yield Optional.empty();
       }
     };
   }
 
-  private void print(List<Mistake> errors) {
+  private static void print(PrintWriter err, Path file, List<Mistake> errors) {
     String count = errors.size() == 1 ? "1 error" : errors.size() + " errors";
-    err().println(file + ": " + count);
+    err.println(file + ": " + count);
     for (Mistake error : errors) {
-      err().println("  " + error.key() + " = " + error.value());
-      err().println("    -> " + error.remedy());
+      err.println("  " + error.key() + " = " + error.value());
+      err.println("    -> " + error.remedy());
     }
   }
 }

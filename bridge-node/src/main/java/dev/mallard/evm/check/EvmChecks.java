@@ -15,7 +15,6 @@ import dev.mallard.family.connect.Finding;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.Stake;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -39,11 +38,6 @@ public final class EvmChecks implements Checks {
     } catch (IOException unreadable) {
       return Optional.empty(); // The rpc checks report a failing endpoint.
     }
-  }
-
-  @Override
-  public String format(Stake stake) {
-    return stake.toString();
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.mallard.evm.validator;
 
+import dev.mallard.chain.TimedWait;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ChainPreflight;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.validator.AuthorizationFile;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
@@ -11,11 +13,16 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.web3j.protocol.core.DefaultBlockParameterName;
 
 /** The StakeRegistry contract at an address. Closing it closes the client. */
 record EvmRegistry(ChainClient chain, BridgeAddress address) implements ValidatorRegistry {
+  private static final Duration PENDING_TIMEOUT = Duration.ofMinutes(3);
+
   @Override
   public EpochOutlook outlook(Optional<BridgeAddress> own) throws IOException {
     return OutlookReader.read(address, chain, own);
@@ -23,17 +30,60 @@ record EvmRegistry(ChainClient chain, BridgeAddress address) implements Validato
 
   @Override
   public Membership membership(
-      AccountKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
+      AccountKey owner,
+      BridgeAddress key,
+      Optional<AuthorizationFile> authorization,
+      Consumer<String> progress)
       throws IOException {
     Optional<Authorization> read =
         authorization.isPresent() ? Optional.of(read(authorization.get())) : Optional.empty();
-    return new Registration(
-        address, AuthorizedOperator.resolve(address, Wallet.open(chain, owner), key, read), key);
+    Wallet wallet = Wallet.open(chain, owner);
+    awaitPending(wallet, progress);
+    return new Registration(address, AuthorizedOperator.resolve(address, wallet, key, read), key);
+  }
+
+  /**
+   * Waits until all transactions before the wallet's next nonce are mined. Plans are made from the
+   * mined state, so they would repeat a payment that an interrupted command has left pending.
+   */
+  private void awaitPending(Wallet wallet, Consumer<String> progress) throws IOException {
+    if (!hasPending(wallet)) {
+      return;
+    }
+    String status = "waiting for a pending transaction of account " + wallet.address();
+    progress.accept(status);
+    TimedWait wait = new TimedWait(PENDING_TIMEOUT, progress, InstantSource.system());
+    while (hasPending(wallet)) {
+      if (!wait.pause(status)) {
+        throw new IOException(
+            "account "
+                + wallet.address()
+                + " still has a pending transaction, so nothing was sent: repeat the command once it is mined or replaced");
+      }
+    }
+  }
+
+  private boolean hasPending(Wallet wallet) throws IOException {
+    var mined =
+        chain
+            .web3j()
+            .ethGetTransactionCount(wallet.address(), DefaultBlockParameterName.LATEST)
+            .send();
+    if (mined.hasError()) {
+      throw new IOException(
+          "chain " + chain.chainId() + " refused: " + mined.getError().getMessage());
+    }
+    return mined.getTransactionCount().compareTo(wallet.nonce()) < 0;
   }
 
   private static Authorization read(AuthorizationFile file) throws IOException {
     Authorization read = Authorization.read(file.path());
     return file.signature().isPresent() ? read.withSignature(file.signature().get()) : read;
+  }
+
+  @Override
+  public Currency currency() {
+    return chain.currency();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.NativeToken;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.validator.Earnings;
 import dev.mallard.family.validator.FeeLedger;
@@ -28,16 +29,27 @@ public final class EvmValidators implements Validators {
 
   @Override
   public ValidatorRegistry open(NodeConfig.Chain chain) throws IOException {
+    return open(chain, List.of());
+  }
+
+  @Override
+  public ValidatorRegistry open(NodeConfig.Chain chain, List<ChainDescriptor> files)
+      throws IOException {
     EvmChain contracts = EvmChain.require(chain);
-    return new EvmRegistry(
+    ChainClient client =
         ChainClient.connect(
-            contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox()),
-        contracts.registry());
+            contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox());
+    ChainFile.find(ChainFile.among(files), chain.id())
+        .map(NativeToken::currency)
+        .ifPresent(client::setCurrency);
+    return new EvmRegistry(client, contracts.registry());
   }
 
   @Override
   public ValidatorRegistry open(ChainDescriptor chain) throws IOException {
-    return new EvmRegistry(ChainClient.connect(chain.rpc(), profile(chain)), chain.registry());
+    ChainClient client = ChainClient.connect(chain.rpc(), profile(chain));
+    client.setCurrency(NativeToken.currency((ChainFile) chain));
+    return new EvmRegistry(client, chain.registry());
   }
 
   @Override
@@ -67,6 +79,7 @@ public final class EvmValidators implements Validators {
       client.close();
       throw new IOException("its RPC serves chain " + client.chainId() + ": check the address");
     }
+    file.ifPresent(known -> client.setCurrency(NativeToken.currency((ChainFile) known)));
     return new OutboxFees(client, inbox);
   }
 

@@ -86,7 +86,11 @@ public final class Registration implements Membership {
               "register " + key.toHex() + " at " + endpoint + describeBond(paid),
               400_000,
               this::isRegistered,
-              transaction(paid, registry.register(key.toHex(), endpoint.toString(), proof, paid)));
+              bonding(
+                      paid,
+                      registry.register(key.toHex(), endpoint.toString(), proof, paid),
+                      this::isRegistered)
+                  .unlessPreempted(this::isRegistered));
       return plan(paid, after(planRefresh(), register));
     }
     if (isReplaced()) {
@@ -109,8 +113,9 @@ public final class Registration implements Membership {
       }
       return plan(BigInteger.ZERO, List.of(updateEndpoint));
     }
+    BigInteger before = bonded();
     BigInteger missing =
-        hasStakingModule() ? BigInteger.ZERO : bond.subtract(bonded()).max(BigInteger.ZERO);
+        hasStakingModule() ? BigInteger.ZERO : bond.subtract(before).max(BigInteger.ZERO);
     Step.Check hasStake =
         () ->
             isListed()
@@ -124,7 +129,10 @@ public final class Registration implements Membership {
             200_000,
             // The refresh may change the stake, so until it has run the update counts as needed.
             () -> refresh.isEmpty() && hasStake.holds(),
-            transaction(missing, registry.addStake(key.toHex(), missing))
+            bonding(
+                    missing,
+                    registry.addStake(key.toHex(), missing),
+                    () -> bonded().compareTo(before) > 0)
                 .unlessPreempted(hasStake));
     return plan(missing, after(refresh, add, updateEndpoint));
   }
@@ -372,22 +380,41 @@ public final class Registration implements Membership {
   @Override
   public TransactionPlan planFunding(BigInteger wei) throws IOException {
     String account = key.toHex();
-    BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
+    BigInteger before = chain.balance(account);
+    BigInteger missing = wei.subtract(before).max(BigInteger.ZERO);
     Step fund =
         new Step(
             "send "
-                + Amounts.ofWei(missing)
-                + " native tokens to "
+                + chain.currency().exact(missing)
+                + " to "
                 + account
                 + ", which pays for deliveries",
             21_000,
             () -> chain.balance(account).compareTo(wei) >= 0,
-            () -> chain.transact(owner, account, missing, "0x"));
+            payment(account, missing, "0x", () -> chain.balance(account).compareTo(before) > 0));
     return new TransactionPlan(owner, missing, List.of(fund));
   }
 
-  private static String describeBond(BigInteger wei) {
-    return wei.signum() == 0 ? "" : ", and bond " + Amounts.ofWei(wei) + " native tokens";
+  private String describeBond(BigInteger wei) {
+    return wei.signum() == 0 ? "" : ", and bond " + chain.currency().exact(wei);
+  }
+
+  /**
+   * Returns a call of the registry that may post a bond. An owner that posts one always calls the
+   * registry directly.
+   */
+  private Step.Task bonding(BigInteger wei, RemoteFunctionCall<?> call, Step.Check isPaid) {
+    return wei.signum() == 0
+        ? transaction(wei, call)
+        : payment(registry.getContractAddress(), wei, call.encodeFunctionCall(), isPaid);
+  }
+
+  /**
+   * Returns a payment that is not repeated if an interrupted command's payment, which the RPC did
+   * not report as pending, takes its nonce.
+   */
+  private Step.Task payment(String to, BigInteger wei, String data, Step.Check isPaid) {
+    return () -> chain.transactUnless(isPaid, owner, to, wei, data);
   }
 
   private Step.Task transaction(BigInteger value, RemoteFunctionCall<?> call) {

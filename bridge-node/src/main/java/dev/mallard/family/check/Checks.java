@@ -5,7 +5,6 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Stake;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +18,6 @@ public interface Checks {
 
   /** Returns why the chain's own staking gives a registered key no stake, if that is so. */
   Optional<String> lostStake(NodeConfig.Chain chain, BridgeAddress key);
-
-  /** Formats a validator's stake. */
-  String format(Stake stake);
 
   /** Returns the advice for a failed read of a registry, given the advice for a wrong setting. */
   String registryRemedy(IOException failure, String correction);

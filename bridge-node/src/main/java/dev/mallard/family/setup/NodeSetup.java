@@ -3,6 +3,7 @@ package dev.mallard.family.setup;
 import dev.mallard.family.chain.ChainDescriptor;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 
 /** A family's operations for writing a new node's configuration. */
 public interface NodeSetup {
@@ -20,4 +21,9 @@ public interface NodeSetup {
 
   /** Returns the lines that tell the operator of a new node how to join. */
   List<String> nextSteps();
+
+  /** Returns a restriction on the use of a new bridge key, if the family has one. */
+  default Optional<String> keyWarning() {
+    return Optional.empty();
+  }
 }

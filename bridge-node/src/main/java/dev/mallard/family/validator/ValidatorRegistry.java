@@ -1,5 +1,6 @@
 package dev.mallard.family.validator;
 
+import dev.mallard.family.chain.Currency;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -25,13 +26,22 @@ public interface ValidatorRegistry extends AutoCloseable {
 
   /** Returns a bridge key's membership, as the account of {@code owner} can change it. */
   default Membership membership(AccountKey owner, BridgeAddress key) throws IOException {
-    return membership(owner, key, Optional.empty());
+    return membership(owner, key, Optional.empty(), _ -> {});
   }
 
-  /** Returns a membership whose owner may act for one of the chain's own validators. */
+  /**
+   * Returns a membership whose owner may act for one of the chain's own validators. It may first
+   * wait for the owner's pending transactions, and reports that to {@code progress}.
+   */
   Membership membership(
-      AccountKey owner, BridgeAddress key, Optional<AuthorizationFile> authorization)
+      AccountKey owner,
+      BridgeAddress key,
+      Optional<AuthorizationFile> authorization,
+      Consumer<String> progress)
       throws IOException;
+
+  /** Returns the chain's native token. */
+  Currency currency();
 
   /** Reads the balance from which a key's node pays for its transactions. */
   KeyBalance balance(BridgeAddress key) throws IOException;

@@ -7,6 +7,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 
 /** A family's operations for joining, leaving and listing the validator set. */
@@ -24,6 +25,15 @@ public interface Validators {
 
   /** Connects to the StakeRegistry of a node's own chain. */
   ValidatorRegistry open(NodeConfig.Chain chain) throws IOException;
+
+  /**
+   * Like {@link #open(NodeConfig.Chain)}, with the chain files from which the native token's symbol
+   * is read.
+   */
+  default ValidatorRegistry open(NodeConfig.Chain chain, List<ChainDescriptor> files)
+      throws IOException {
+    return open(chain);
+  }
 
   /** Connects to the StakeRegistry of a chain file. */
   ValidatorRegistry open(ChainDescriptor chain) throws IOException;

@@ -79,7 +79,8 @@ public final class CheckCommand extends BaseCommand {
     return code;
   }
 
-  private static ConfigResult withFolderWarning(ConfigResult reading) {
+  /** Adds a warning if other users can read the node's data folder. */
+  public static ConfigResult withFolderWarning(ConfigResult reading) {
     if (!(reading instanceof ConfigResult.Valid(var config, var warnings))) {
       return reading;
     }
@@ -89,18 +90,7 @@ public final class CheckCommand extends BaseCommand {
   }
 
   private int show(List<CheckRow> rows) {
-    for (CheckRow row : rows) {
-      String mark =
-          switch (row.result()) {
-            case OK -> "ok    ";
-            case WARNING -> "WARN  ";
-            case FAILURE -> "FAIL  ";
-          };
-      json.printText(mark + row.name() + ": " + row.detail());
-      if (row.result() != CheckRow.Result.OK) {
-        json.printText("      -> " + row.remedy());
-      }
-    }
+    rows.forEach(row -> row.lines().forEach(json::printText));
     long failed = rows.stream().filter(row -> row.result() == CheckRow.Result.FAILURE).count();
     long warned = rows.stream().filter(row -> row.result() == CheckRow.Result.WARNING).count();
     if (failed > 0) {

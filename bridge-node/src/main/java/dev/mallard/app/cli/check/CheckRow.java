@@ -3,6 +3,7 @@ package dev.mallard.app.cli.check;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.family.connect.Finding;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The result of one check, which is also an element of the {@code check --json} output.
@@ -11,15 +12,20 @@ import java.io.IOException;
  * @param detail what the check observed
  * @param remedy the advice on how to fix the problem, or an empty string if the result is OK
  */
-record CheckRow(
+public record CheckRow(
     String name,
     Result result,
     String detail,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy) {
 
   /** The verdict of a check. A warning does not make the command fail. */
-  enum Result {
+  public enum Result {
     OK,
+    /**
+     * The check cannot pass until a later step of the set-up. Only {@code validator setup} reports
+     * it.
+     */
+    PENDING,
     WARNING,
     FAILURE
   }
@@ -47,5 +53,25 @@ record CheckRow(
 
   static CheckRow fail(String name, IOException cause, String remedy) {
     return fail(name, String.valueOf(cause.getMessage()), remedy);
+  }
+
+  static CheckRow pending(String name, String detail) {
+    return new CheckRow(name, Result.PENDING, detail, "");
+  }
+
+  /** Returns whether the check makes its command fail. */
+  public boolean fails() {
+    return result == Result.FAILURE;
+  }
+
+  /** Returns the result as text, followed by the remedy of a warning or failure. */
+  public List<String> lines() {
+    String line = name + ": " + detail;
+    return switch (result) {
+      case OK -> List.of("ok    " + line);
+      case PENDING -> List.of("pending " + line);
+      case WARNING -> List.of("WARN  " + line, "      -> " + remedy);
+      case FAILURE -> List.of("FAIL  " + line, "      -> " + remedy);
+    };
   }
 }

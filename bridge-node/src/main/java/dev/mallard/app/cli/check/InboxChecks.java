@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.check;
 
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Mistake;
@@ -13,6 +14,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +24,15 @@ import java.util.Optional;
  * The part of {@code mallard check --live} that examines the local contracts. It checks that they
  * match the configuration, that the Inbox has each remote chain's validator set, and that the
  * account that pays for deliveries has enough funds.
+ *
+ * @param fundWei the balance to which that account is about to be topped up, or zero
  */
-record InboxChecks(NodeConfig config, NodeDependencies dependencies) {
+record InboxChecks(
+    NodeConfig config,
+    NodeDependencies dependencies,
+    SetupStage stage,
+    Currency currency,
+    BigInteger fundWei) {
 
   List<CheckRow> run(Optional<BridgeAddress> key) {
     List<CheckRow> rows = new ArrayList<>();
@@ -62,6 +71,11 @@ record InboxChecks(NodeConfig config, NodeDependencies dependencies) {
                   state.epoch().number(),
                   state.count())));
     } catch (IOException unknown) {
+      if (stage.unconnected().contains(source)
+          || (stage.isSetup() && awaitsFinality(chain, incoming))) {
+        rows.add(CheckRow.pending(part, SetupStage.AWAITS_CONNECT));
+        return rows;
+      }
       rows.add(
           CheckRow.fail(
               part,
@@ -78,11 +92,29 @@ record InboxChecks(NodeConfig config, NodeDependencies dependencies) {
     return rows;
   }
 
+  /** Returns whether the Inbox has a new stream at a block that is not final yet. */
+  private static boolean awaitsFinality(ChainConnector chain, StreamId incoming) {
+    try {
+      ChainHeads heads = chain.heads();
+      return heads.finalized().ref().number() < heads.latest().ref().number()
+          && chain.inbox(incoming, heads.latest().ref()).count() == 0;
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
   private CheckRow checkBalance(Funds funds, String payee) {
-    String unit = Families.of(config.chain()).map(Family::currency).orElse(Currency.EVM).label();
-    return funds.isEnoughFor(Funds.DELIVERIES_MIN)
-        ? CheckRow.ok("coins", funds.describe(payee, unit))
-        : CheckRow.fail("coins", funds.describe(payee, unit), funds.remedy(payee, unit));
+    String unit = currency.label();
+    Funds toppedUp =
+        new Funds(funds.account(), funds.chains(), funds.balance().max(fundWei), funds.delivery());
+    if (toppedUp.isEnoughFor(Funds.DELIVERIES_MIN)) {
+      return CheckRow.ok("coins", funds.describe(payee, unit));
+    }
+    String remedy = funds.remedy(payee, unit);
+    return CheckRow.fail(
+        "coins",
+        funds.describe(payee, unit),
+        stage.isSetup() ? "give a higher --fund, or " + remedy : remedy);
   }
 
   private String seeEndpoints() {

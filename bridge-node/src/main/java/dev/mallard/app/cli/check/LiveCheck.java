@@ -3,15 +3,18 @@ package dev.mallard.app.cli.check;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.check.Checks;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Stake;
 import dev.mallard.stake.registry.Registry;
+import dev.mallard.text.Percent;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 final class LiveCheck {
   private final NodeConfig config;
   private final NodeDependencies dependencies;
+  private final SetupStage stage;
 
   private final List<CheckRow> rows = new ArrayList<>();
 
@@ -34,27 +38,73 @@ final class LiveCheck {
   private final Optional<Checks> checks;
 
   LiveCheck(NodeConfig config, NodeDependencies dependencies) {
+    this(config, dependencies, SetupStage.COMPLETE);
+  }
+
+  LiveCheck(NodeConfig config, NodeDependencies dependencies, SetupStage stage) {
+    this.stage = stage;
     this.config = config;
     this.checks = Families.of(config.chain()).map(Family::checks);
     this.dependencies = dependencies;
   }
 
-  List<CheckRow> run() throws InterruptedException {
+  /** Checks the local chain's RPC endpoints. */
+  List<CheckRow> endpoints() {
+    List<CheckRow> results = new ArrayList<>();
     checks.ifPresent(family ->
-        family.checkEndpoints(config.chain()).forEach(found -> rows.add(CheckRow.of(found))));
+        family.checkEndpoints(config.chain()).forEach(found -> results.add(CheckRow.of(found))));
     for (HealthCheck check : config.chain().familyConfig().liveChecks()) {
-      rows.add(
+      results.add(
           check.ok()
               ? CheckRow.warning(check.component(), check.detail(), check.remedy())
               : CheckRow.fail(check.component(), check.detail(), check.remedy()));
     }
+    return results;
+  }
+
+  /**
+   * Checks the contracts of all chains, and the key's balance after a top-up to {@code fundWei}.
+   */
+  List<CheckRow> beforeJoining(BridgeAddress key, List<ChainDescriptor> files, BigInteger fundWei) {
+    Optional<Registry> _ = localRegistry();
+    rows.addAll(
+        new InboxChecks(
+                config,
+                dependencies,
+                stage,
+                ConfiguredChains.currency(config.chain(), files),
+                fundWei)
+            .run(Optional.of(key)));
+    rows.addAll(new RemoteChecks(config, files, stage).run());
+    for (NodeConfig.Remote remote : config.remotes()) {
+      Optional<Registry> _ =
+          remote.registry().flatMap(registry -> remoteRegistry(remote, registry));
+    }
+    return rows;
+  }
+
+  List<CheckRow> run() throws InterruptedException {
+    return run(Optional.empty());
+  }
+
+  /** Runs all checks, with the bridge key if the caller has opened it already. */
+  List<CheckRow> run(Optional<BridgeSigner> opened) throws InterruptedException {
+    rows.addAll(endpoints());
+    List<ChainDescriptor> files = ConfiguredChains.valid(config);
     Optional<Registry> local = localRegistry();
-    Optional<BridgeSigner> key = bridgeKey();
+    Optional<BridgeSigner> key = opened.or(this::bridgeKey);
     if (local.isPresent() && key.isPresent()) {
       rows.add(membership(local.get(), key.get().address()));
     }
-    rows.addAll(new InboxChecks(config, dependencies).run(key.map(BridgeSigner::address)));
-    rows.addAll(new RemoteChecks(config).run());
+    rows.addAll(
+        new InboxChecks(
+                config,
+                dependencies,
+                stage,
+                ConfiguredChains.currency(config.chain(), files),
+                BigInteger.ZERO)
+            .run(key.map(BridgeSigner::address)));
+    rows.addAll(new RemoteChecks(config, files, stage).run());
     if (local.isPresent() && key.isPresent() && config.net().protection().isEncrypted()) {
       // Peers are checked only if connections are encrypted, because PeerProbe supports only TLS.
 
@@ -92,14 +142,20 @@ final class LiveCheck {
           own + " is not in the StakeRegistry's validator set: " + lostStake.get(),
           "become an active validator of the chain again, then see `mallard validator status`");
     }
+    if (index.isEmpty() && stage.isSetup()) {
+      return CheckRow.pending(
+          "registry", own + " is registered, and enters the validator set in a later epoch");
+    }
     return index.isPresent()
         ? CheckRow.ok(
             "registry",
             String.format(
                 Locale.ROOT,
-                "this node is validator %d with stake %s, endpoint %s",
+                "this node is validator %d with %s of the stake, endpoint %s",
                 index.getAsInt(),
-                format(registry.table().stakeOf(index.getAsInt())),
+                Percent.of(
+                    registry.table().stakeOf(index.getAsInt()).units(),
+                    registry.table().total().units()),
                 registry.entry(index.getAsInt()).endpoint()))
         : CheckRow.fail(
             "registry",
@@ -109,8 +165,12 @@ final class LiveCheck {
                 + ". A key that has left or was replaced may still run its node");
   }
 
-  private String format(Stake stake) {
-    return checks.map(family -> family.format(stake)).orElseGet(stake::toString);
+  private CheckRow failingHealth(JsonNode health) {
+    String component = health.path("component").asString("");
+    String detail = health.path("detail").asString("");
+    return stage.explains(config.chain().id(), component, detail)
+        ? CheckRow.pending("node, " + component, detail)
+        : CheckRow.fail("node, " + component, detail, health.path("remedy").asString(""));
   }
 
   /**
@@ -139,11 +199,7 @@ final class LiveCheck {
             .path("health")
             .valueStream()
             .filter(row -> !row.path("ok").asBoolean(true))
-            .map(row ->
-                CheckRow.fail(
-                    "node, " + row.path("component").asString(""),
-                    row.path("detail").asString(""),
-                    row.path("remedy").asString("")))
+            .map(this::failingHealth)
             .toList();
     return failed.isEmpty() ? List.of(CheckRow.ok("node", "is running and healthy")) : failed;
   }
@@ -167,7 +223,8 @@ final class LiveCheck {
           .ifPresent(
               remoteValidators -> targets.addAll(PeerChecks.Target.of(remoteValidators, self)));
     }
-    return new PeerChecks(new PeerProbe(key, config.chain().id(), config.signsFor())).run(targets);
+    return new PeerChecks(new PeerProbe(key, config.chain().id(), config.signsFor()), stage)
+        .run(targets);
   }
 
   private Optional<Registry> localRegistry() {
@@ -178,18 +235,20 @@ final class LiveCheck {
               "registry",
               String.format(
                   Locale.ROOT,
-                  "%d validators, total stake %s",
+                  "%d validators in epoch %d",
                   registry.entries().size(),
-                  format(registry.table().total()))));
+                  registry.table().epoch().number())));
       return Optional.of(registry);
     } catch (IOException unreadable) {
       rows.add(
-          CheckRow.fail(
-              "registry",
-              unreadable,
-              checks
-                  .map(family -> localRemedy(family, unreadable))
-                  .orElse("fix the reported error, or the settings in [chain]")));
+          stage.withoutEpoch().contains(config.chain().id())
+              ? CheckRow.pending("registry", SetupStage.AWAITS_EPOCH)
+              : CheckRow.fail(
+                  "registry",
+                  unreadable,
+                  checks
+                      .map(family -> localRemedy(family, unreadable))
+                      .orElse("fix the reported error, or the settings in [chain]")));
       return Optional.empty();
     }
   }
@@ -221,8 +280,12 @@ final class LiveCheck {
       return Optional.of(dependencies.remoteRegistry(remote.id(), registry));
     } catch (IOException unreadable) {
       rows.add(
-          CheckRow.fail(
-              "registry of chain " + remote.id(), unreadable, remoteRemedy(remote, unreadable)));
+          stage.withoutEpoch().contains(remote.id())
+              ? CheckRow.pending("registry of chain " + remote.id(), SetupStage.AWAITS_EPOCH)
+              : CheckRow.fail(
+                  "registry of chain " + remote.id(),
+                  unreadable,
+                  remoteRemedy(remote, unreadable)));
       return Optional.empty();
     }
   }

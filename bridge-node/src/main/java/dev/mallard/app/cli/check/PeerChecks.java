@@ -5,7 +5,10 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.stake.registry.Registry;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Connects to peers to check that each is at its registered endpoint and accepts this node. */
-record PeerChecks(PeerProbe probe) {
+record PeerChecks(PeerProbe probe, SetupStage stage) {
   private static final int CONCURRENT_PROBES_MAX = 8;
 
   /**
@@ -82,11 +85,24 @@ record PeerChecks(PeerProbe probe) {
               endpoint + " signs for " + response.signsFor(),
               "correct chain.inbox or the inbox of its [[remote]], or ask its operator to");
     } catch (IOException unreachable) {
+      if (stage.isSetup() && isSilence(unreachable)) {
+        return CheckRow.pending(target.name(), endpoint + ": " + unreachable.getMessage());
+      }
       return CheckRow.fail(
           target.name(),
           endpoint + ": " + unreachable.getMessage(),
           "ask its operator whether it is running, and check the firewalls in between; the bridge"
               + " works without it as long as enough stake is connected");
     }
+  }
+
+  /**
+   * Returns whether the failure is that of a peer that is not running, or does not know this key
+   * yet.
+   */
+  private static boolean isSilence(IOException failure) {
+    return failure instanceof SocketException
+        || failure instanceof SocketTimeoutException
+        || failure.getCause() instanceof EOFException;
   }
 }

@@ -1,7 +1,6 @@
 package dev.mallard.app.cli.check;
 
 import dev.mallard.config.NodeConfig;
-import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -21,6 +20,8 @@ final class RemoteChecks {
       "name both chain files in api.chain-files, each with a reachable rpc";
 
   private final NodeConfig config;
+  private final List<ChainDescriptor> files;
+  private final SetupStage stage;
 
   /**
    * The check results. A set removes duplicates, because the local contracts are checked once for
@@ -28,7 +29,9 @@ final class RemoteChecks {
    */
   private final Set<CheckRow> rows = new LinkedHashSet<>();
 
-  RemoteChecks(NodeConfig config) {
+  RemoteChecks(NodeConfig config, List<ChainDescriptor> files, SetupStage stage) {
+    this.files = files;
+    this.stage = stage;
     this.config = config;
   }
 
@@ -56,7 +59,7 @@ final class RemoteChecks {
       notCompared(remote, "this chain has no contracts", manualRemedy);
       return;
     }
-    List<ChainDescriptor> files = ConfiguredChains.read(config);
+
     try (ChainView local = own.get().checks().viewLocal(config.chain(), files)) {
       add(local.checkDeployment());
       Optional<Family> family = Families.named(remote.family());
@@ -71,7 +74,13 @@ final class RemoteChecks {
   }
 
   private void add(List<Finding> findings) {
-    findings.forEach(finding -> rows.add(CheckRow.of(finding)));
+    for (Finding finding : findings) {
+      boolean isPending = stage.isSetup() && finding.remedy().equals(Comparison.CONNECT);
+      rows.add(
+          isPending
+              ? CheckRow.pending(finding.part(), SetupStage.AWAITS_CONNECT)
+              : CheckRow.of(finding));
+    }
   }
 
   private void notCompared(NodeConfig.Remote remote, String reason, String remedy) {

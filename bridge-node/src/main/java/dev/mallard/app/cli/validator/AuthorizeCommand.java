@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.validator;
 
 import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
     name = "authorize",
     description = {
       "Let an owner account manage a chain validator's bridge membership, on Sonic or QBFT chains.",
-      "Run it where the validator's key is. It uses no network, and the file it writes holds no"
+      "Run it where the validator's key is. With a local chain file it uses no network, and the file it writes holds no"
           + " secret."
     },
     footer = {
@@ -39,7 +40,10 @@ import picocli.CommandLine.Parameters;
       "authorization replaces an earlier one, so a lost owner key can be replaced."
     })
 final class AuthorizeCommand extends BaseCommand {
-  @Parameters(paramLabel = "CHAIN", description = "The chain file written by `mallard deploy`.")
+  @Parameters(
+      paramLabel = "CHAIN",
+      converter = ChainSource.class,
+      description = "The chain file written by `mallard deploy`." + ChainSource.HELP)
   private Path chainFile = Path.of("");
 
   @Option(

@@ -8,25 +8,19 @@ import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.config.input.Amounts;
+import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
-import dev.mallard.family.Family;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.validator.AuthorizationFile;
-import dev.mallard.family.validator.BondPlan;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.Membership;
 import dev.mallard.family.validator.ValidatorRegistry;
-import dev.mallard.family.validator.Validators.Feature;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -47,23 +41,16 @@ import picocli.CommandLine.Option;
       "To change a membership, give the account that owns the bond as --key; it pays the gas."
     })
 public final class ValidatorCommand extends CommandGroup {
-  private static final String UNUSED_KEY =
-      "Confirm that the key was never used in another deployment on this chain, and skip searching"
-          + " the chain's logs for it.";
-
-  final Optional<NodeDependencies> dependencies;
-
-  public ValidatorCommand() {
-    this.dependencies = Optional.empty();
-  }
+  private final NodeDependencies dependencies;
 
   public ValidatorCommand(NodeDependencies dependencies) {
-    this.dependencies = Optional.of(dependencies);
+    this.dependencies = dependencies;
   }
 
   @Override
   public CommandLine withSubcommands() {
     return new CommandLine(this)
+        .addSubcommand(new ValidatorSetupCommand(dependencies))
         .addSubcommand(new AuthorizeCommand())
         .addSubcommand(new ValidatorStatusCommand())
         .addSubcommand(new ValidatorFeesCommand());
@@ -91,23 +78,7 @@ public final class ValidatorCommand extends CommandGroup {
       })
   int join(
       @Mixin ConfigOptions config,
-      @Option(
-              names = "--bond",
-              paramLabel = "AMOUNT",
-              converter = Converters.NativeAmount.class,
-              description =
-                  "The total bond (default: the current bond, or else the registry's minimum).")
-          Optional<BigDecimal> bond,
-      @Option(
-              names = "--fund",
-              paramLabel = "AMOUNT",
-              converter = Converters.NativeAmount.class,
-              defaultValue = "0",
-              description =
-                  "Top up the bridge key's account to this many native tokens. That account pays"
-                      + " for deliveries (default: ${DEFAULT-VALUE}).")
-          BigDecimal fund,
-      @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
+      @Mixin JoinOptions join,
       @Mixin AuthorizationOptions authorization,
       @Mixin TransactionOptions options)
       throws IOException {
@@ -116,73 +87,7 @@ public final class ValidatorCommand extends CommandGroup {
         options,
         authorization.file(),
         Optional.empty(),
-        context -> {
-          context.registry().requireUsable(this::println);
-          Endpoint endpoint =
-              context
-                  .node()
-                  .net()
-                  .endpoint()
-                  .orElseThrow(() ->
-                      new IOException(
-                          config.file()
-                              + ": set net.endpoint, the address at which peers reach this node"));
-          BigInteger allowed = allowedBond(context, bond(bond, context));
-          requireUnused(context, context.key().address(), isUnused);
-          return List.of(
-              context.membership().planJoin(context.key(), endpoint, allowed),
-              context.membership().planFunding(toUnits(context, "--fund", fund)));
-        });
-  }
-
-  /**
-   * Returns the total bond to request: {@code wanted}, or less if the StakeRegistry's cap on newly
-   * bonded stake does not allow it all. In that case it prints an explanation. Throws if the cap
-   * keeps the key from joining at all.
-   */
-  private BigInteger allowedBond(ValidatorContext context, BigInteger wanted) throws IOException {
-    EpochOutlook outlook = context.outlook();
-    BondPlan plan = context.membership().bondPlan(outlook, wanted);
-    new StakeLimitsText(outlook)
-        .explain(plan, outlook.member(context.key().address()).orElseThrow(), wanted)
-        .forEach(this::println);
-    return plan instanceof BondPlan.Part part ? part.bond() : wanted;
-  }
-
-  /**
-   * Throws if the key was used in another bridge deployment on this chain, and either deployment
-   * uses version 1 attestations. An honest attestation for one could then get the key slashed in
-   * the other. If this deployment uses them, it also throws when the search for earlier use is
-   * incomplete. Skips the check if the key is already registered, or the user has declared it
-   * unused.
-   */
-  private void requireUnused(ValidatorContext context, BridgeAddress key, boolean isDeclaredUnused)
-      throws IOException {
-    if (!isDeclaredUnused && !context.membership().withKey(key).isRegistered()) {
-      context.registry().requireUnused(key, err()::println);
-    }
-  }
-
-  private BigInteger bond(Optional<BigDecimal> chosen, ValidatorContext context)
-      throws IOException {
-    if (context.membership().hasStakingModule()) {
-      if (chosen.isPresent()) {
-        throw new IOException(
-            "--bond: validators of this chain have their weight in its consensus, and post no bond:"
-                + " omit --bond");
-      }
-      return BigInteger.ZERO;
-    }
-    BigInteger minimum = context.membership().bondMin();
-    BigInteger given = chosen.map(amount -> toUnits(context, "--bond", amount)).orElse(minimum);
-    if (given.compareTo(minimum) < 0) {
-      throw new IOException(
-          "--bond "
-              + context.family().currency().brief(given)
-              + " is below the registry's minimum bond, "
-              + context.family().currency().brief(minimum));
-    }
-    return given;
+        context -> List.of(join.plan(context, config.file(), this::println)));
   }
 
   @Command(
@@ -255,7 +160,7 @@ public final class ValidatorCommand extends CommandGroup {
                   "Top up the new key's account to this many native tokens. That account pays for"
                       + " deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
-      @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
+      @Option(names = "--unused-key", description = JoinOptions.UNUSED_KEY) boolean isUnused,
       @Mixin AuthorizationOptions authorization,
       @Mixin TransactionOptions options)
       throws IOException {
@@ -272,12 +177,12 @@ public final class ValidatorCommand extends CommandGroup {
             throw new IOException(
                 "account " + account + " of the new key has no funds for gas: add --fund 1");
           }
-          requireUnused(context, next.address(), isUnused);
+          context.requireUnused(next.address(), isUnused);
           return List.of(
               context
                   .membership()
                   .withKey(next.address())
-                  .planFunding(toUnits(context, "--fund", fund)),
+                  .planFunding(context.toUnits("--fund", fund)),
               replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
@@ -320,24 +225,6 @@ public final class ValidatorCommand extends CommandGroup {
         });
   }
 
-  /**
-   * A node's configuration and bridge key, a connection to its chain's registry, and the membership
-   * to change.
-   *
-   * @param subject the bridge key whose membership changes; usually the node's own
-   */
-  private record ValidatorContext(
-      NodeConfig node,
-      Family family,
-      ValidatorRegistry registry,
-      Membership membership,
-      BridgeSigner key,
-      BridgeAddress subject) {
-    EpochOutlook outlook() throws IOException {
-      return registry.outlook(Optional.of(subject));
-    }
-  }
-
   /** Plans the transactions of a subcommand. */
   @FunctionalInterface
   private interface Change {
@@ -364,64 +251,29 @@ public final class ValidatorCommand extends CommandGroup {
       return ExitCode.CONFIG;
     }
     NodeConfig node = read.get();
-    Family family = Families.require(node.chain());
-    requireFeature(family, "--new-key", Feature.KEY_ROTATION);
-    requireFeature(family, "--authorization", Feature.AUTHORIZATIONS);
-    requireFeature(family, "--unused-key", Feature.KEY_REUSE_SEARCH);
+    ValidatorContext.requireFeatures(command(), Families.require(node.chain()));
     BridgeSigner key = node.identity().key().open(SignatureSchemes.fastest());
-    try (ValidatorRegistry registry = family.validators().open(node.chain())) {
+    try (ValidatorRegistry registry =
+        Families.require(node.chain())
+            .validators()
+            .open(node.chain(), ConfiguredChains.read(node))) {
       BridgeAddress subject = otherKey.orElse(key.address());
-      Membership membership = registry.membership(options.openAccount(), subject, authorization);
+      Membership membership =
+          registry.membership(options.openAccount(), subject, authorization, this::println);
       ValidatorContext context =
-          new ValidatorContext(node, family, registry, membership, key, subject);
+          new ValidatorContext(command(), node, registry, membership, key, subject);
       TransactionOptions.Result result = options.execute(change.plans(context));
       if (result.isDone()) {
         EpochOutlook outlook = context.outlook();
-        if (context.membership().hasUnrecordedLoss()) {
-          println(
-              "The node of "
-                  + subject.toHex()
-                  + " will be left out: "
-                  + Membership.LOST_STAKE
-                  + ".");
-          println("Keep it running until `mallard validator status` says that it may be stopped.");
-        } else {
-          new ValidatorText(outlook).advice(subject, 0).forEach(this::println);
-        }
+        context.advice(outlook).forEach(this::println);
         if (outlook.member(subject).orElseThrow().isListed()) {
-          printBalance(context);
+          println(
+              context.describeBalance(),
+              "Next: mallard check --live, until only peer checks fail; then mallard run");
         }
-        List.of(extraLines).forEach(this::println);
+        println(extraLines);
       }
       return result.exitCode();
     }
-  }
-
-  /** Makes it a usage error to give an option that needs a feature which the family lacks. */
-  private void requireFeature(Family family, String option, Feature feature) {
-    Optional<String> unsupported = family.validators().whyUnsupported(feature);
-    if (isGiven(option) && unsupported.isPresent()) {
-      throw usageError(option + ": " + unsupported.get());
-    }
-  }
-
-  private BigInteger toUnits(ValidatorContext context, String option, BigDecimal amount) {
-    try {
-      return Amounts.units(amount, context.family().currency().decimals());
-    } catch (IllegalArgumentException invalid) {
-      throw usageError(option + " " + amount.toPlainString() + ": " + invalid.getMessage());
-    }
-  }
-
-  private void printBalance(ValidatorContext context) throws IOException {
-    ValidatorRegistry.KeyBalance balance = context.registry().balance(context.subject());
-    Currency currency = context.family().currency();
-    String account = context.family().notation().account(context.subject());
-    println(
-        "Its deliveries are paid by its account"
-            + (account.equals(context.subject().toHex()) ? "" : " " + account)
-            + (", which has " + currency.brief(balance.amount()) + " " + currency.label())
-            + (balance.lacksFunds() ? ": send it some, or run this again with --fund 1." : "."));
-    println("Next: mallard check --live, until only peer checks fail; then mallard run");
   }
 }

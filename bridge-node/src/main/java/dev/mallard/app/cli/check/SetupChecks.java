@@ -1,0 +1,101 @@
+package dev.mallard.app.cli.check;
+
+import dev.mallard.config.NodeConfig;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.connect.Comparison;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Runs the checks of {@code mallard check --live} for a node that is being set up.
+ *
+ * @param files the chain files, which need not be in the node's folder yet
+ */
+public record SetupChecks(
+    NodeConfig config,
+    List<ChainDescriptor> files,
+    BridgeSigner key,
+    NodeDependencies dependencies) {
+  /**
+   * Runs the checks that depend neither on the key's registration nor on other nodes.
+   *
+   * @param fund the balance, in tokens, to which the key's account will be topped up
+   */
+  public List<CheckRow> beforeJoining(BigDecimal fund) throws IOException {
+    List<CheckRow> endpoints = new LiveCheck(config, dependencies).endpoints();
+    if (endpoints.stream().anyMatch(CheckRow::fails)) {
+      return endpoints;
+    }
+    return new LiveCheck(config, dependencies, readStage())
+        .beforeJoining(key.address(), files, Amounts.toWei(fund));
+  }
+
+  /** Runs all checks. The key must be registered. */
+  public List<CheckRow> afterJoining() throws IOException, InterruptedException {
+    return new LiveCheck(config, dependencies, readStage()).run(Optional.of(key));
+  }
+
+  /** Fails if a chain is unreachable, or does not have the deployment that its file describes. */
+  private SetupStage readStage() throws IOException {
+    Set<RsmId> withoutEpoch = new HashSet<>();
+    Set<RsmId> unconnected = new HashSet<>();
+    try (ChainView local =
+        Families.require(config.chain()).checks().viewLocal(config.chain(), files)) {
+      Comparison.requireNoError(local.checkDeployment());
+      boolean hasEpoch = false;
+      for (NodeConfig.Remote remote : config.remotes()) {
+        hasEpoch |= hasFinalEpoch(local, remote.id());
+        if (local.heldSet(remote.id()).isEmpty() || !local.isOpenInFinalBlock(remote.id())) {
+          unconnected.add(remote.id());
+        }
+        if (remote.registry().isPresent() && !hasFinalEpoch(remote)) {
+          withoutEpoch.add(remote.id());
+        }
+      }
+      if (!hasEpoch) {
+        withoutEpoch.add(local.id());
+      }
+    }
+    return new SetupStage(true, withoutEpoch, unconnected);
+  }
+
+  private boolean hasFinalEpoch(NodeConfig.Remote remote) throws IOException {
+    Optional<Family> family = Families.named(remote.family());
+    if (family.isEmpty()) {
+      return true;
+    }
+    try (ChainView view = family.get().checks().viewRemote(remote, files)) {
+      Comparison.requireNoError(view.checkDeployment());
+      return hasFinalEpoch(view, config.chain().id());
+    } catch (IOException unusable) {
+      throw new IOException(
+          "remote chain "
+              + remote.id()
+              + ": "
+              + unusable.getMessage()
+              + ". To use another RPC endpoint, add --remote-rpc "
+              + remote.id()
+              + "=URL",
+          unusable);
+    }
+  }
+
+  /**
+   * A stream opens only after the first epoch has begun, so a final stream implies a final epoch.
+   */
+  private static boolean hasFinalEpoch(ChainView chain, RsmId other) throws IOException {
+    BigInteger epoch = chain.epoch();
+    return epoch.equals(BigInteger.ONE) ? chain.isOpenInFinalBlock(other) : epoch.signum() > 0;
+  }
+}

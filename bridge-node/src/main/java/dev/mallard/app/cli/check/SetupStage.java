@@ -1,0 +1,25 @@
+package dev.mallard.app.cli.check;
+
+import dev.mallard.stake.RsmId;
+import java.util.Set;
+
+/**
+ * The steps of a bridge's set-up that the chains show to be outstanding. A check that needs such a
+ * step is pending instead of failed.
+ *
+ * @param isSetup false if the bridge is expected to be complete, so that no check is pending
+ * @param withoutEpoch the chains whose first epoch has not begun, or may not be final yet
+ * @param unconnected the remote chains that the local contracts do not serve yet
+ */
+record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnected) {
+  static final SetupStage COMPLETE = new SetupStage(false, Set.of(), Set.of());
+  static final String AWAITS_EPOCH = "the first epoch begins with `mallard connect`";
+  static final String AWAITS_CONNECT = "`mallard connect` has not finished";
+
+  /** Returns whether a failing health check of the running node only waits for a later step. */
+  boolean explains(RsmId local, String component, String detail) {
+    return (component.equals("start") && withoutEpoch.contains(local))
+        || unconnected.stream().anyMatch(remote -> component.equals("chain " + remote))
+        || (isSetup && component.startsWith("peers ") && detail.startsWith("connected stake"));
+  }
+}

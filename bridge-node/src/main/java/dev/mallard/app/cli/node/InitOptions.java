@@ -1,0 +1,237 @@
+package dev.mallard.app.cli.node;
+
+import dev.mallard.app.cli.ChainSource;
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.app.cli.ListenOptions;
+import dev.mallard.app.cli.RpcCaOption;
+import dev.mallard.app.cli.RpcTokenOption;
+import dev.mallard.app.cli.Terminal;
+import dev.mallard.chain.http.TokenUrl;
+import dev.mallard.config.input.Urls;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.setup.NodeSetup;
+import dev.mallard.setup.ConfigUpdate;
+import dev.mallard.setup.LedgerFile;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options from which {@code init} and {@code validator setup} generate a node's files. */
+public final class InitOptions extends CommandSupport {
+  @Option(
+      names = "--chain",
+      paramLabel = "FILE",
+      required = true,
+      converter = ChainSource.class,
+      description =
+          "The chain file of the node's own chain, written by `mallard deploy`." + ChainSource.HELP)
+  private Path chain = Path.of("");
+
+  @Option(
+      names = "--remote",
+      paramLabel = "FILE",
+      required = true,
+      converter = ChainSource.class,
+      description = "The file of a remote chain. Repeat for each remote chain." + ChainSource.HELP)
+  private List<Path> remotes = List.of();
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "HOST:PORT",
+      description =
+          "The address at which the other validators of all these chains reach this node (default:"
+              + " prompt).")
+  private @Nullable String endpoint;
+
+  @Option(
+      names = "--rpc",
+      paramLabel = "URL",
+      converter = Converters.Url.class,
+      description =
+          "The RPC URL of your own node of the chain (default: the one in the chain's file,"
+              + " which a third party runs).")
+  private @Nullable URI rpc;
+
+  @Option(
+      names = "--remote-rpc",
+      paramLabel = "CHAIN=URL",
+      description =
+          "The RPC URL of a remote chain, given by id or name (default: the one in that chain's file). Repeatable.")
+  private List<String> remoteRpcs = List.of();
+
+  @Mixin private RpcTokenOption token = new RpcTokenOption();
+  @Mixin private ListenOptions listen = new ListenOptions();
+
+  @Option(
+      names = "--data",
+      paramLabel = "FOLDER",
+      description = "The node's data folder (default: data, beside node.toml).")
+  private @Nullable Path data;
+
+  /**
+   * The files of a node, before they are written.
+   *
+   * @param remotes the remote chains that have contracts
+   * @param config the text of a new {@code node.toml}
+   */
+  public record NodeFiles(
+      NodeFolder folder, ChainDescriptor local, List<ChainDescriptor> remotes, String config) {
+    /** Returns the local chain, followed by the remote chains. */
+    public List<ChainDescriptor> chains() {
+      return Stream.concat(Stream.of(local), remotes.stream()).toList();
+    }
+
+    /** Describes each copy of a chain file in the folder that differs from the given file. */
+    public List<String> conflicts() {
+      List<String> conflicts = new ArrayList<>();
+      for (ChainDescriptor chain : chains()) {
+        try {
+          folder
+              .differingCopy(chain)
+              .ifPresent(copy ->
+                  conflicts.add(
+                      copy
+                          + " differs from the given file of chain "
+                          + chain.id()
+                          + ", and was not changed: if the given file is right, delete the copy and repeat the command"));
+        } catch (IOException unreadable) {
+          conflicts.add(String.valueOf(unreadable.getMessage()));
+        }
+      }
+      return conflicts;
+    }
+  }
+
+  /** Validates the options, reads the chain files and generates the configuration. */
+  public NodeFiles read() throws IOException {
+    ChainDescriptor local = Families.read(chain);
+    Family family = Families.of(local);
+    NodeSetup setup = family.nodeSetup();
+    // Without --rpc, the token would go to the third party whose URL is in the chain's file.
+    require(!token.isGiven() || rpc != null, "--rpc-token-file requires --rpc");
+    require(
+        !token.isGiven() || setup.takesRpcToken(),
+        "--rpc-token-file: the nodes of chain "
+            + local.id()
+            + " take no API token; write any credentials into --rpc");
+    URI ownRpc = rpc == null ? local.rpc() : token.applyTo(rpc);
+    List<Path> withContracts = new ArrayList<>();
+    StringBuilder ledgers = new StringBuilder();
+    for (Path file : remotes) {
+      LedgerFile.read(file)
+          .ifPresentOrElse(
+              ledger -> ledgers.append(NodeFolder.remoteOf(ledger.id(), ledger.contacts())),
+              () -> withContracts.add(file));
+    }
+    List<ChainDescriptor> remoteChains = readRemoteChains(local, withContracts);
+    Map<RsmId, URI> urls = remoteUrls(remoteChains);
+    remoteChains.replaceAll(other ->
+        Optional.ofNullable(urls.get(other.id())).map(other::withPrivateRpc).orElse(other));
+    String config =
+        NodeFolder.configOf(
+            local.withRpc(ownRpc),
+            remoteChains,
+            data == null ? Path.of("data") : data.toAbsolutePath(),
+            endpoint(),
+            listen.host(),
+            listen.apiPort(),
+            RpcCaOption.file(command(), System.getenv()));
+    // Commands that read the copy need the token too.
+    ChainDescriptor copy =
+        TokenUrl.token(ownRpc).isPresent() ? local.withPrivateRpc(ownRpc) : local;
+    return new NodeFiles(listen.folder(), copy, remoteChains, config + ledgers);
+  }
+
+  /**
+   * Applies the given options to the existing {@code node.toml}, in memory. Omitted options change
+   * nothing.
+   */
+  public ConfigUpdate update(NodeFiles files) throws IOException {
+    ConfigUpdate update = new ConfigUpdate(files.folder().config(), files.config());
+    update.adoptEndpoint();
+    if (data != null) {
+      update.adoptDataFolder();
+    }
+    adopt(update, "--rpc", "chain", Families.of(files.local()).nodeSetup().urlsKey());
+    adopt(update, "--rpc-ca-file", "chain", "rpc-ca-file");
+    adopt(update, "--listen-host", "net", "listen-host");
+    adopt(update, "--api-port", "api", "port");
+    for (RsmId remote : remoteUrls(files.remotes()).keySet()) {
+      update.adoptRemoteRpc(remote);
+    }
+    return update;
+  }
+
+  private void adopt(ConfigUpdate update, String option, String section, String key)
+      throws IOException {
+    if (isGiven(option)) {
+      update.adopt(option, section, key);
+    }
+  }
+
+  private Map<RsmId, URI> remoteUrls(List<ChainDescriptor> chains) {
+    Map<RsmId, URI> urls = new LinkedHashMap<>();
+    for (String given : remoteRpcs) {
+      String[] parts = given.split("=", 2);
+      List<ChainDescriptor> named =
+          chains.stream()
+              .filter(other ->
+                  other.id().toString().equals(parts[0]) || other.name().equalsIgnoreCase(parts[0]))
+              .toList();
+      require(
+          parts.length == 2 && named.size() == 1,
+          "--remote-rpc: write CHAIN=URL, with the id or name of one --remote chain");
+      RsmId id = named.getFirst().id();
+      require(!urls.containsKey(id), "--remote-rpc names chain " + id + " twice");
+      try {
+        urls.put(id, Urls.parse(parts[1], Urls.HTTP));
+      } catch (IllegalArgumentException invalid) {
+        throw usageError("--remote-rpc of chain " + id + ": " + invalid.getMessage());
+      }
+    }
+    return urls;
+  }
+
+  private static List<ChainDescriptor> readRemoteChains(ChainDescriptor local, List<Path> remotes)
+      throws IOException {
+    Set<RsmId> ids = new HashSet<>(Set.of(local.id()));
+    List<ChainDescriptor> remoteChains = new ArrayList<>();
+    for (Path file : remotes) {
+      ChainDescriptor other = Families.read(file);
+      if (!ids.add(other.id())) {
+        throw new IOException(
+            file + " also describes chain " + other.id() + ": name each chain once");
+      }
+      remoteChains.add(other);
+    }
+    return remoteChains;
+  }
+
+  private Endpoint endpoint() {
+    String text = endpoint;
+    if (text == null) {
+      text =
+          Terminal.ofProcess()
+              .ask("Address at which peers reach this node (host:port): ")
+              .orElse("");
+    }
+    return listen.endpoint(text);
+  }
+}

@@ -1,0 +1,113 @@
+package dev.mallard.app.cli.validator;
+
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.app.cli.Converters;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.family.validator.BondPlan;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import picocli.CommandLine.Option;
+
+/**
+ * The options and safety checks with which {@code validator join} and {@code validator setup}
+ * register a node.
+ */
+final class JoinOptions extends CommandSupport {
+  static final String UNUSED_KEY =
+      "Confirm that the key was never used in another deployment on this chain, and skip searching"
+          + " the chain's logs for it.";
+
+  @Option(
+      names = "--bond",
+      paramLabel = "AMOUNT",
+      converter = Converters.NativeAmount.class,
+      description = "The total bond (default: the current bond, or else the registry's minimum).")
+  private Optional<BigDecimal> bond = Optional.empty();
+
+  @Option(
+      names = "--fund",
+      paramLabel = "AMOUNT",
+      converter = Converters.NativeAmount.class,
+      defaultValue = "0",
+      description =
+          "Top up the bridge key's account to this many native tokens. That account pays"
+              + " for deliveries (default: ${DEFAULT-VALUE}).")
+  private BigDecimal fund = BigDecimal.ZERO;
+
+  @Option(names = "--unused-key", description = UNUSED_KEY)
+  private boolean isUnused;
+
+  BigDecimal fund() {
+    return fund;
+  }
+
+  /**
+   * Plans to register and fund the node's key, and fails if that is unsafe or the registry would
+   * refuse it.
+   */
+  JoinPlan plan(ValidatorContext context, Path config, Consumer<String> notes) throws IOException {
+    context.registry().requireUsable(notes);
+    Endpoint endpoint =
+        context
+            .node()
+            .net()
+            .endpoint()
+            .orElseThrow(() ->
+                new IOException(
+                    config + ": set net.endpoint, the address at which peers reach this node"));
+    BigInteger allowed = allowedBond(context, wantedBond(context), notes);
+    context.requireUnused(context.key().address(), isUnused);
+    return new JoinPlan(
+        context.membership().planJoin(context.key(), endpoint, allowed),
+        context.membership().planFunding(context.toUnits("--fund", fund)),
+        () -> {});
+  }
+
+  /**
+   * Returns the total bond to request: {@code wanted}, or less if the StakeRegistry's cap on newly
+   * bonded stake does not allow it all. In that case it prints an explanation. Throws if the cap
+   * keeps the key from joining at all.
+   */
+  private BigInteger allowedBond(
+      ValidatorContext context, BigInteger wanted, Consumer<String> notes) throws IOException {
+    EpochOutlook outlook = context.outlook();
+    BondPlan plan = context.membership().bondPlan(outlook, wanted);
+    EpochOutlook.Member own = outlook.member(context.key().address()).orElseThrow();
+    if (wanted.compareTo(own.bonded()) < 0) {
+      warnOfUnused(
+          "below the current bond of "
+              + context.registry().currency().exact(own.bonded())
+              + ", which cannot be lowered",
+          "--bond");
+    }
+    new StakeLimitsText(outlook).explain(plan, own, wanted).forEach(notes);
+    return plan instanceof BondPlan.Part part ? part.bond() : wanted;
+  }
+
+  private BigInteger wantedBond(ValidatorContext context) throws IOException {
+    if (context.membership().hasStakingModule()) {
+      if (bond.isPresent()) {
+        throw new IOException(
+            "--bond: validators of this chain have their weight in its consensus, and post no bond:"
+                + " omit --bond");
+      }
+      return BigInteger.ZERO;
+    }
+    BigInteger minimum = context.membership().bondMin();
+    BigInteger given = bond.map(amount -> context.toUnits("--bond", amount)).orElse(minimum);
+    if (given.compareTo(minimum) < 0) {
+      throw new IOException(
+          "--bond "
+              + Amounts.format(given, context.registry().currency().decimals())
+              + " is below the registry's minimum bond, "
+              + context.registry().currency().exact(minimum));
+    }
+    return given;
+  }
+}

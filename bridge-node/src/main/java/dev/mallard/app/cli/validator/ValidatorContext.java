@@ -1,0 +1,92 @@
+package dev.mallard.app.cli.validator;
+
+import dev.mallard.config.NodeConfig;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.family.Families;
+import dev.mallard.family.Family;
+import dev.mallard.family.validator.EpochOutlook;
+import dev.mallard.family.validator.Membership;
+import dev.mallard.family.validator.ValidatorRegistry;
+import dev.mallard.family.validator.Validators;
+import dev.mallard.keys.BridgeSigner;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * A node's configuration and bridge key, a connection to its chain's registry, and the membership
+ * that a command changes.
+ *
+ * @param subject the bridge key whose membership changes; usually the node's own
+ */
+record ValidatorContext(
+    CommandLine command,
+    NodeConfig node,
+    ValidatorRegistry registry,
+    Membership membership,
+    BridgeSigner key,
+    BridgeAddress subject) {
+  /** Makes it a usage error to give an option that needs a feature which the family lacks. */
+  static void requireFeatures(CommandLine command, Family family) {
+    for (var option :
+        List.of(
+            Map.entry("--new-key", Validators.Feature.KEY_ROTATION),
+            Map.entry("--authorization", Validators.Feature.AUTHORIZATIONS),
+            Map.entry("--unused-key", Validators.Feature.KEY_REUSE_SEARCH))) {
+      Optional<String> unsupported = family.validators().whyUnsupported(option.getValue());
+      if (command.getParseResult().hasMatchedOption(option.getKey()) && unsupported.isPresent()) {
+        throw new ParameterException(command, option.getKey() + ": " + unsupported.get());
+      }
+    }
+  }
+
+  EpochOutlook outlook() throws IOException {
+    return registry.outlook(Optional.of(subject));
+  }
+
+  /**
+   * Throws if the key was used in another bridge deployment on this chain, and either deployment
+   * uses version 1 attestations. An honest attestation for one could then get the key slashed in
+   * the other. If this deployment uses them, it also throws when the search for earlier use is
+   * incomplete. Skips the check if the key is already registered, or the user has declared it
+   * unused.
+   */
+  void requireUnused(BridgeAddress candidate, boolean isDeclaredUnused) throws IOException {
+    if (!isDeclaredUnused && !membership.withKey(candidate).isRegistered()) {
+      registry.requireUnused(candidate, command.getErr()::println);
+    }
+  }
+
+  BigInteger toUnits(String option, BigDecimal amount) {
+    try {
+      return Amounts.units(amount, registry.currency().decimals());
+    } catch (IllegalArgumentException invalid) {
+      throw new ParameterException(
+          command, option + " " + amount.toPlainString() + ": " + invalid.getMessage(), invalid);
+    }
+  }
+
+  /** Returns the membership's state, and what the node's operator should do. */
+  List<String> advice(EpochOutlook outlook) throws IOException {
+    return membership.hasUnrecordedLoss()
+        ? List.of(
+            "The node of " + subject.toHex() + " will be left out: " + Membership.LOST_STAKE + ".",
+            "Keep it running until `mallard validator status` says that it may be stopped.")
+        : new ValidatorText(outlook).advice(subject, 0);
+  }
+
+  String describeBalance() throws IOException {
+    ValidatorRegistry.KeyBalance balance = registry.balance(subject);
+    String account = Families.require(node.chain()).notation().account(subject);
+    return "Its deliveries are paid by its account"
+        + (account.equals(subject.toHex()) ? "" : " " + account)
+        + (", which has " + registry.currency().balance(balance.amount()))
+        + (balance.lacksFunds() ? ": send it some, or run this again with --fund 1." : ".");
+  }
+}

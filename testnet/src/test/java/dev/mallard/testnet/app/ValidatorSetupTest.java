@@ -1,0 +1,270 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigResult;
+import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.SignatureSchemes;
+import dev.mallard.node.MallardNode;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Tests {@code mallard validator setup} on two anvil chains. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ValidatorSetupTest {
+  private static final BigInteger TOKEN = BigInteger.TEN.pow(18);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  @TempDir private static Path folder = Path.of("");
+  @AutoClose private SetupChain alpha;
+  @AutoClose private SetupChain beta;
+
+  @BeforeAll
+  void deploy() throws IOException {
+    alpha = new SetupChain(folder, 31451, 0);
+    beta = new SetupChain(folder, 31452, 0);
+    TestCli.run(alpha.deployCommand("--native-symbol=ALP"));
+    TestCli.run(beta.deployCommand());
+  }
+
+  @Test
+  void badInputSendsNothingAndACorrectedRunSucceeds() throws IOException {
+    Home home = new Home(alpha, beta);
+    BigInteger nonce = alpha.admin().nonce();
+    String closed = "http://127.0.0.1:" + FreePorts.pick(1).getFirst();
+    Map<String, String> errors =
+        Map.of(
+            "--password-file=" + Files.writeString(folder.resolve("wrong"), "wrong"),
+            "password",
+            "--rpc=" + closed,
+            "does not respond",
+            "--rpc=" + beta.file().rpc(),
+            "serves chain 31452, not 31451",
+            "--remote-rpc=31452=" + closed,
+            "remote chain 31452: could not reach",
+            "--chain=" + withWrongBridge(alpha),
+            "is not the TokenBridge",
+            "--remote=" + withWrongBridge(beta),
+            "is not the TokenBridge",
+            "--fund=0",
+            "give a higher --fund");
+    errors.forEach(
+        (option, error) -> assertContains(TestCli.runFailing(home.setup(option)), error));
+    // The balance covers either payment, but not both.
+    BigInteger most =
+        alpha.client.balance(alpha.admin().address()).divide(TOKEN).subtract(BigInteger.TEN);
+    assertContains(TestCli.runFailing(home.setup("--bond=" + most, "--fund=" + most)), "needs");
+    assertContains(
+        TestCli.run(home.setup("--dry-run", "--bond=1200")), "bond 1200 ALP", "pays 1201 ALP");
+    assertEquals(nonce, alpha.admin().nonce());
+    assertFalse(Files.exists(home.node.config()));
+
+    assertContains(
+        TestCli.run(home.setup()),
+        "pending registry",
+        "pending chain 31452",
+        "your bridge key: " + home.key.address().toHex(),
+        "Next: mallard run --config");
+    assertContains(TestCli.run(home.setup("--json")), "\"joined\"");
+    assertEquals(nonce.add(BigInteger.TWO), alpha.admin().nonce());
+  }
+
+  @Test
+  void aRepeatedRunAppliesOrRefusesEachChangedOption() throws IOException {
+    Home home = new Home(alpha, beta);
+    Path data = Files.createTempDirectory(folder, "data");
+    TestCli.run(home.setup("--data=" + data));
+    Path config = home.node.config();
+    String before = "# My note.\n" + Files.readString(config);
+    Files.writeString(config, before);
+    Path renamed =
+        Files.writeString(
+            folder.resolve("renamed.toml"), "name = \"Other\"\n" + Files.readString(beta.path));
+    int port = FreePorts.pick(1).getFirst();
+    String moved = "--endpoint=127.0.0.1:" + port;
+
+    assertContains(TestCli.runFailing(home.setup("--data=" + data + "2")), "has signed");
+    assertContains(
+        TestCli.runFailing(home.setup("--remote=" + renamed)), "chain-31452.toml differs");
+    assertContains(
+        TestCli.runFailing(home.setup("--chain=" + withWrongBridge(alpha))), "another deployment");
+    assertContains(
+        TestCli.runFailing(home.setup("--rpc=" + beta.file().rpc())), "serves chain 31452");
+    TestCli.run(home.setup(moved, "--dry-run"));
+    assertEquals(before, Files.readString(config));
+
+    String rpc = beta.file().rpc() + "/?key=1";
+    assertContains(
+        TestCli.run(home.setup(moved, "--bond=39", "--remote-rpc=31452=" + rpc)),
+        "done: set the node's endpoint",
+        "--bond has no effect");
+    assertContains(Files.readString(config), "# My note.", data.toString(), "port = " + port, rpc);
+  }
+
+  @Test
+  void aPendingPaymentIsNotRepeated() throws Exception {
+    Home home = new Home(alpha, beta);
+    String account = home.key.address().toHex();
+    StringWriter out = new StringWriter();
+    String[] arguments = home.setup();
+    CommandLine command = MallardTestnet.commandLineFor(arguments).setOut(new PrintWriter(out));
+    alpha.rpc.order("evm_setAutomine", false);
+    alpha.rpc.order("evm_setIntervalMining", 0);
+    try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
+      alpha.client.send(alpha.admin(), account, TOKEN, "0x", 21_000);
+      Future<Integer> exit = executor.submit(() -> command.execute(arguments));
+      try {
+        waitForProcess(
+            "the command waits or sends",
+            TIMEOUT,
+            () -> exit.isDone() || out.toString().contains("ending transaction"));
+      } finally {
+        alpha.rpc.order("evm_setIntervalMining", 1);
+      }
+      assertEquals(0, exit.get(), out::toString);
+    }
+    assertContains(out.toString(), "waiting for a pending transaction");
+    assertEquals(TOKEN, alpha.client.balance(account));
+  }
+
+  @Test
+  void aPaymentThatArrivesAfterPlanningIsNotRepeated() throws IOException {
+    BridgeKey key = new Home(alpha, beta).key;
+    for (BigInteger bond : List.of(TOKEN, TOKEN.shiftLeft(1))) {
+      Plan stale = registration(key).planJoin(key, alpha.endpoint(), bond).remaining();
+      registration(key).planJoin(key, alpha.endpoint(), bond).remaining().run(_ -> {});
+      stale.run(_ -> {});
+      assertEquals(bond, registration(key).bonded());
+    }
+    Plan stale = registration(key).planFunding(TOKEN).remaining();
+    registration(key).planFunding(TOKEN).run(_ -> {});
+    stale.run(_ -> {});
+    assertEquals(TOKEN, alpha.client.balance(key.address().toHex()));
+  }
+
+  @Test
+  void nodesStartedBeforeConnectServeWithoutARestart(@TempDir Path own) throws Exception {
+    try (SetupChain one = new SetupChain(own, 31453, 0);
+        SetupChain other = new SetupChain(own, 31454, 0)) {
+      TestCli.run(one.deployCommand());
+      TestCli.run(other.deployCommand());
+      Home first = new Home(one, other);
+      Home second = new Home(other, one);
+      TestCli.run(first.setup());
+      TestCli.run(second.setup());
+      try (MallardNode node = first.start();
+          MallardNode _ = second.start()) {
+        waitForProcess(
+            "the node waits",
+            TIMEOUT,
+            () -> node.view().status().health().toString().contains("mallard connect"));
+        assertContains(TestCli.run(first.setup()), "pending node, start");
+        TestCli.run(
+            "connect",
+            one.path.toString(),
+            other.path.toString(),
+            "--coin-value=1",
+            "--key",
+            one.key,
+            "--yes");
+        assertContains(
+            TestCli.run(
+                "transfer",
+                "--chain=" + one.path,
+                "--chain=" + other.path,
+                "--amount=1",
+                "--key",
+                one.key,
+                "--yes",
+                "--wait"),
+            "executed");
+        assertContains(node.view().status().health().toString(), "connected stake 100 %");
+      }
+      assertContains(
+          TestCli.run(new Home(one, other).setup("--bond=1")), "in a later epoch", "pending peer");
+    }
+  }
+
+  private Registration registration(BridgeKey key) throws IOException {
+    return new Registration(alpha.file().registry(), alpha.admin(), key.address());
+  }
+
+  private static Path withWrongBridge(SetupChain chain) throws IOException {
+    ChainFile file = chain.file();
+    return Files.writeString(
+        folder.resolve("wrong" + chain.id + ".toml"),
+        file.toToml().replace(file.bridge().toHex(), file.registry().toHex()));
+  }
+
+  /** A validator's folder, with a keystore that opens quickly. */
+  private static final class Home {
+    private final NodeFolder node;
+    private final BridgeKey key;
+    private final List<String> defaults;
+
+    Home(SetupChain local, SetupChain remote) throws IOException {
+      Path path = Files.createTempDirectory(folder, "node");
+      List<Integer> ports = FreePorts.pick(2);
+      node = new NodeFolder(path, new SecureRandom());
+      key = node.makeKey(SignatureSchemes.fastest(), 2);
+      defaults =
+          List.of(
+              "validator",
+              "setup",
+              "--dir=" + path,
+              "--chain=" + local.path,
+              "--remote=" + remote.path,
+              "--rpc=" + local.file().rpc(),
+              "--endpoint=127.0.0.1:" + ports.getFirst(),
+              "--listen-host=127.0.0.1",
+              "--api-port=" + ports.getLast(),
+              "--bond=40",
+              "--fund=1",
+              "--key=" + local.key,
+              "--yes");
+    }
+
+    /** Returns the command, in which the given options replace the defaults. */
+    String[] setup(String... options) {
+      Map<String, String> byName = new LinkedHashMap<>();
+      Stream.concat(defaults.stream(), Stream.of(options))
+          .forEach(option -> byName.put(option.split("=", 2)[0], option));
+      return byName.values().toArray(String[]::new);
+    }
+
+    MallardNode start() throws IOException {
+      return MallardNode.start(
+          ((ConfigResult.Valid) ConfigFile.read(node.config(), Map.of(), Map.of())).config());
+    }
+  }
+}
