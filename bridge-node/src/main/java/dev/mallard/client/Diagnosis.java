@@ -8,6 +8,8 @@ import dev.mallard.api.json.StatusJson;
 import dev.mallard.api.json.StreamJson;
 import dev.mallard.chain.Printable;
 import dev.mallard.status.NodeStatus;
+import dev.mallard.text.Percent;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -102,6 +105,14 @@ public final class Diagnosis {
     lines.add(Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining()));
   }
 
+  private static String share(StatusJson.Node node) {
+    boolean isNumeric =
+        Stream.of(node.stake(), node.totalStake()).allMatch(text -> text.matches("[0-9]{1,80}"));
+    return isNumeric
+        ? Percent.of(new BigInteger(node.stake()), new BigInteger(node.totalStake()))
+        : "an unknown share";
+  }
+
   private void describeStatus(StatusJson status) {
     StatusJson.Node node = status.node();
     String role =
@@ -110,11 +121,10 @@ public final class Diagnosis {
                 + " stopped."
             : String.format(
                 Locale.ROOT,
-                "It validates chain %d in epoch %d, with %s of %s stake.",
+                "It validates chain %d in epoch %d, with %s of the stake.",
                 node.rsm(),
                 node.epoch(),
-                node.stake(),
-                node.totalStake());
+                share(node));
     addLine(
         "Node ", node.id(), " has run for ", formatDuration(status.uptimeSeconds()), ". ", role);
     int number = 0;

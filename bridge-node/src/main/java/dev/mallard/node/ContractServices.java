@@ -1,6 +1,7 @@
 package dev.mallard.node;
 
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.node.CombinedGuide;
@@ -81,11 +82,22 @@ public final class ContractServices {
       chains.put(config.chain().id(), new LedgerTraits());
     }
     Families.of(config.chain())
-        .ifPresent(own -> chains.put(config.chain().id(), own.nodeFeeds().traits()));
+        .ifPresent(
+            own -> chains.put(config.chain().id(), withSymbol(own.nodeFeeds().traits(), config)));
     feeds.forEach((name, family) ->
         config.remotesOf(name).forEach(remote -> chains.put(remote.id(), family.traits())));
     return new BridgeTraits(chains);
   }
+
+  /** The default traits know no symbol, so it comes from the local chain's file. */
+  private static ChainTraits withSymbol(ChainTraits traits, NodeConfig config) {
+    return traits.equals(ChainTraits.DEFAULT)
+        ? new SymbolTraits(
+            ConfiguredChains.currency(config.chain(), ConfiguredChains.valid(config)).label())
+        : traits;
+  }
+
+  private record SymbolTraits(String currency) implements ChainTraits {}
 
   /**
    * Reads a remote chain's validator registry. Only the endpoints are used, because the remote RPC

@@ -38,7 +38,7 @@ final class DiagnosisTest {
             """;
     assertEquals(
         List.of(
-            "Node 1/2 has run for 1 d 1 h. It validates chain 1 in epoch 3, with 25 of 100 stake.",
+            "Node 1/2 has run for 1 d 1 h. It validates chain 1 in epoch 3, with 25 % of the stake.",
             "All checks passed.",
             "Chain 1 is at block 100, 2 s old; the finalized block is 98.",
             "To chain 2 no message is pending.",

@@ -9,6 +9,7 @@ import dev.mallard.evm.client.RefusedException;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.EpochOutlook.Member;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -25,8 +26,10 @@ import java.util.Optional;
  *     heartbeat for too long
  * @param latestEnd when the epoch reaches its maximum length, after which it can end although much
  *     stake is leaving
+ * @param current the stake of the current validator set, of which explanations give percentages
  */
-record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd) {
+record EpochObstacle(
+    BigInteger offline, BigInteger excluded, Instant latestEnd, BigInteger current) {
   private static final int SELECTOR_BYTES = 4;
   private static final int WORD_BYTES = 32;
 
@@ -70,22 +73,32 @@ record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd)
       Instant latestEnd =
           startedAt.plusSeconds(callView(registry.epochSecondsMax()).longValueExact());
       return Optional.of(
-          new EpochObstacle(retainedStake(offline), retainedStake(excluded), latestEnd)
+          new EpochObstacle(
+                  retainedStake(offline),
+                  retainedStake(excluded),
+                  latestEnd,
+                  members.stream().map(Member::stake).reduce(BigInteger.ZERO, BigInteger::add))
               .explain(argument(data, 0), argument(data, 1)));
     }
   }
 
   /** Returns an explanation of the revert {@code NotEnoughAwake(awake, needed)}. */
   String explain(BigInteger awake, BigInteger needed) {
+    String threshold = Percent.of(needed, current);
+    String share = Percent.of(awake, current);
+    String present = share.equals(threshold) ? "just under " + share : share;
     BigInteger neededOfRemaining = needed(awake.add(offline));
     if (needed.compareTo(neededOfRemaining) <= 0) {
-      return ("too few validators have sent a heartbeat in the last day: they have " + awake)
-          + (" wei of stake, and " + needed + " are needed");
+      return ("too few validators have sent a heartbeat in the last day: they have " + present)
+          + (" of the current stake, and " + threshold + " is needed");
     }
     String leaving =
-        ("stake is leaving, and until " + latestEnd + " the next validator set needs " + needed)
-            + (" wei of stake with a heartbeat, but has " + awake);
-    String silent = "; validators with " + offline + " wei have sent no heartbeat in the last day";
+        ("stake is leaving, and until " + latestEnd + " the next validator set needs " + threshold)
+            + (" of the current stake with a heartbeat, but has " + present);
+    String silent =
+        "; validators with "
+            + Percent.of(offline, current)
+            + " have sent no heartbeat in the last day";
     if (awake.compareTo(neededOfRemaining) < 0) {
       return leaving + silent + ", which blocks the end of the epoch after that time too";
     }

@@ -13,7 +13,6 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.stake.StakeModule;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.EpochOutlook.Member;
 import dev.mallard.family.validator.RegistryTraits;
@@ -119,7 +118,7 @@ public final class OutlookReader {
         new RegistryTraits(
             version.toString(),
             version.weaknesses(),
-            Currency.EVM,
+            chain.currency(),
             version.has(ContractsFeature.RETURNING_BONDS),
             /* shortensUnbondingOnRequest= */ false),
         version.has(STAKE_LIMITS) ? Optional.of(limits(contract, total)) : Optional.empty(),

@@ -44,6 +44,8 @@ final class FundingTest {
 
   @AutoClose private StubHttpServer server;
   private volatile long nodeBalance;
+  private volatile boolean hasCompetitor;
+  private volatile boolean isCompetitorDue;
   private volatile String lastGroup = "";
 
   @BeforeEach
@@ -65,6 +67,15 @@ final class FundingTest {
     nodeBalance = TARGET;
     stale.run(_ -> {});
     assertEquals("", lastGroup);
+  }
+
+  @Test
+  void aPaymentInThePoolCompletesTheStep() throws IOException {
+    hasCompetitor = true;
+
+    plan().run(_ -> {});
+
+    assertEquals(TARGET, nodeBalance);
   }
 
   private String leaseOf(Plan plan) {
@@ -91,12 +102,19 @@ final class FundingTest {
       byte[] group = exchange.getRequestBody().readAllBytes();
       if (group.length > 0) {
         lastGroup = HexFormat.of().formatHex(group);
-        exchange.sendResponseHeaders(400, -1);
+        String reason = hasCompetitor ? "transaction A using an overlapping lease" : "refused";
+        byte[] body = ("{\"message\": \"" + reason + "\"}").getBytes(StandardCharsets.US_ASCII);
+        isCompetitorDue = hasCompetitor;
+        exchange.sendResponseHeaders(400, body.length);
+        exchange.getResponseBody().write(body);
         return;
       }
       boolean isNode =
           exchange.getRequestURI().getPath().endsWith(NODE.account().address().toString());
       String state = STATE.replace("AMOUNT", Long.toString(isNode ? nodeBalance : 10 * TARGET));
+      if (isCompetitorDue) {
+        nodeBalance = TARGET;
+      }
       exchange.sendResponseHeaders(200, state.length());
       exchange.getResponseBody().write(state.getBytes(StandardCharsets.US_ASCII));
     }

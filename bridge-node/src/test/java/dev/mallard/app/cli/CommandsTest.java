@@ -210,7 +210,7 @@ final class CommandsTest {
           run.out().contains("ok    rpc " + rpc.url() + ": reachable, chain 31337"), run.out());
       assertTrue(run.out().contains("finalized block 16"), run.out());
       assertTrue(run.out().contains("contract inbox at"), run.out());
-      assertTrue(run.out().contains("this node is validator 0 with stake 10"), run.out());
+      assertTrue(run.out().contains("this node is validator 0 with 100 % of the stake"), run.out());
       assertFalse(run.out().contains("hunter2"), run.out());
     }
   }

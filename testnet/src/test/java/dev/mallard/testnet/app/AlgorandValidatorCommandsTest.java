@@ -5,7 +5,6 @@ import static dev.mallard.chain.algorand.internal.app.TestBridge.DAY;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChain;
@@ -239,6 +238,49 @@ final class AlgorandValidatorCommandsTest {
   }
 
   @Test
+  void setupRegistersANodeBesideEachFamilyFromPublishedFiles() throws IOException {
+    TestKey payer = TestKey.of("payer of setup");
+    writeKeystore("owner", payer);
+    algod.fund(payer.account().address(), 1_000 * ALGO);
+    String rpc = TokenUrl.with(algod.url(), algod.token()).toString();
+    Path deployed = folder.resolve("deployed.toml");
+    TestCli.run(
+        "deploy",
+        "--chain-id=7",
+        "--rpc=" + rpc,
+        "--out=" + deployed,
+        "--key=" + keystore("owner"),
+        "--yes");
+    Path published = Files.copy(deployed, folder.resolve("published.toml"));
+    writeKeystore("a", TestKey.of("beside Algorand"));
+    writeKeystore("b", TestKey.of("beside anvil"));
+    try (SetupChain evm = new SetupChain(folder, 31455, 0)) {
+      TestCli.run(evm.deployCommand());
+      String own = "--chain=" + published + " --remote=" + evm.path + " --key=" + keystore("owner");
+      String other = "--chain=" + evm.path + " --remote=" + published + " --key=" + evm.key;
+      assertContains(TestCli.runFailing(setup("a", own)), "Nothing was sent");
+      assertContains(
+          TestCli.run(setup("a", own + " --rpc=" + rpc)),
+          "bond 40 ALGO",
+          "pending registry",
+          "Next: mallard run");
+      long round = algod.client().status().lastRound();
+      TestCli.run(setup("a", own));
+      assertEquals(round, algod.client().status().lastRound());
+      assertContains(TestCli.runFailing(setup("b", other)), "--remote-rpc 7=URL");
+      assertContains(
+          TestCli.run(setup("b", other + " --remote-rpc=7=" + rpc)), "Next: mallard run");
+    }
+  }
+
+  private String[] setup(String node, String options) throws IOException {
+    return ("validator setup --bond=40 --fund=1 --yes --endpoint=127.0.0.1:7001"
+            + (" --set=chain.head-age-seconds-max=86400 --api-port=" + algod.url().getPort())
+            + (" --dir=" + folder.resolve(node) + " " + options))
+        .split(" ", -1);
+  }
+
+  @Test
   void badInputSendsNothing() throws IOException {
     deploy(10, 0);
     assertContains(
@@ -307,9 +349,11 @@ final class AlgorandValidatorCommandsTest {
                   open("node"), new Endpoint("127.0.0.1", 7001), BigInteger.valueOf(5 * ALGO));
       run("join --bond 5");
 
-      IOException refusal = assertThrows(IOException.class, () -> stale.run(line -> {}));
+      long round = bridge.round();
 
-      assertContains(refusal.toString(), "the bond has changed");
+      stale.run(_ -> {});
+
+      assertEquals(round, bridge.round());
     }
     assertEquals(5 * ALGO, bond().stake());
   }

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +140,7 @@ final class ValidatorSetupTest {
     String[] arguments = home.setup();
     CommandLine command = MallardTestnet.commandLineFor(arguments).setOut(new PrintWriter(out));
     alpha.rpc.order("evm_setAutomine", false);
-    alpha.rpc.order("evm_setIntervalMining", 0);
+
     try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
       alpha.client.send(alpha.admin(), account, TOKEN, "0x", 21_000);
       Future<Integer> exit = executor.submit(() -> command.execute(arguments));
@@ -149,7 +150,8 @@ final class ValidatorSetupTest {
             TIMEOUT,
             () -> exit.isDone() || out.toString().contains("ending transaction"));
       } finally {
-        alpha.rpc.order("evm_setIntervalMining", 1);
+        alpha.rpc.order("evm_setAutomine", true);
+        alpha.rpc.order("anvil_mine", 1);
       }
       assertEquals(0, exit.get(), out::toString);
     }
@@ -176,12 +178,16 @@ final class ValidatorSetupTest {
   void nodesStartedBeforeConnectServeWithoutARestart(@TempDir Path own) throws Exception {
     try (SetupChain one = new SetupChain(own, 31453, 0);
         SetupChain other = new SetupChain(own, 31454, 0)) {
-      TestCli.run(one.deployCommand());
+      TestCli.run(one.deployCommand("--native-symbol=ONE"));
       TestCli.run(other.deployCommand());
       Home first = new Home(one, other);
       Home second = new Home(other, one);
       TestCli.run(first.setup());
       TestCli.run(second.setup());
+      for (SetupChain chain : List.of(one, other)) {
+        chain.rpc.order("evm_setTime", Instant.now().getEpochSecond());
+        chain.rpc.order("evm_setIntervalMining", 1);
+      }
       try (MallardNode node = first.start();
           MallardNode _ = second.start()) {
         waitForProcess(
@@ -208,7 +214,10 @@ final class ValidatorSetupTest {
                 "--yes",
                 "--wait"),
             "executed");
-        assertContains(node.view().status().health().toString(), "connected stake 100 %");
+        assertContains(
+            node.view().status().health().toString(),
+            "connected stake 100 %, needed 66.7 %",
+            " ONE, enough for");
       }
       assertContains(
           TestCli.run(new Home(one, other).setup("--bond=1")), "in a later epoch", "pending peer");
@@ -248,6 +257,9 @@ final class ValidatorSetupTest {
               "--endpoint=127.0.0.1:" + ports.getFirst(),
               "--listen-host=127.0.0.1",
               "--api-port=" + ports.getLast(),
+
+              // These chains start an hour in the past, and mine only on demand.
+              "--set=chain.head-age-seconds-max=86400",
               "--bond=40",
               "--fund=1",
               "--key=" + local.key,

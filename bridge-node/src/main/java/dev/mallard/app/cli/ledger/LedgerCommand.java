@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.ledger;
 
+import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.Key;
@@ -134,8 +135,10 @@ public final class LedgerCommand extends CommandGroup {
       @Parameters(
               index = "1",
               paramLabel = "CHAIN",
+              converter = ChainSource.class,
               description =
-                  "The other chain's file, from `mallard ledger describe` or `mallard deploy`.")
+                  "The other chain's file, from `mallard ledger describe` or `mallard deploy`."
+                      + ChainSource.HELP)
           Path file)
       throws IOException {
     if (Files.notExists(file)) {

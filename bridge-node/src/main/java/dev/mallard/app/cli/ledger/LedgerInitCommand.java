@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.ledger;
 
 import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.ListenOptions;
 import dev.mallard.certify.Protection;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -51,9 +52,11 @@ final class LedgerInitCommand extends BaseCommand {
       names = "--remote",
       paramLabel = "CHAIN",
       required = true,
+      converter = ChainSource.OrText.class,
       description =
           "A remote chain: its ID and some of its nodes, as in 2@b1:7001,b2:7001, or its file."
-              + " Repeatable.")
+              + " Repeatable."
+              + ChainSource.HELP)
   private List<String> remotes = List.of();
 
   @Option(

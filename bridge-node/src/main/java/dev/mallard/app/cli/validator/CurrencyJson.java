@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /** The token in whose smallest unit a JSON report gives its amounts. */
 record CurrencyJson(String symbol, int decimals) {
-  /** Returns empty for amounts in wei, whose token has no known symbol. */
+  /** Returns empty for amounts in wei, which is the default unit. */
   static Optional<CurrencyJson> of(Currency currency) {
-    return currency.equals(Currency.EVM)
+    return currency.decimals() == Currency.EVM.decimals()
         ? Optional.empty()
         : Optional.of(new CurrencyJson(currency.label(), currency.decimals()));
   }

@@ -4,6 +4,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.validator.FeeLedger;
 import dev.mallard.family.validator.Validators;
 import dev.mallard.stake.BridgeAddress;
@@ -79,5 +80,10 @@ record FeeChain(
       }
     }
     throw failure;
+  }
+
+  /** Returns the native token, with its symbol if the chain's file is known. */
+  Currency currency() {
+    return file.map(family::currency).orElseGet(family::currency);
   }
 }

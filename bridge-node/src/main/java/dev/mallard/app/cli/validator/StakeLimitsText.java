@@ -109,9 +109,9 @@ final class StakeLimitsText {
               (part.bond().equals(member.bonded())
                       ? "The bond stays at "
                       : "This brings the bond to ")
-                  + amount(part.bond())
+                  + exact(part.bond())
                   + ", of the "
-                  + amount(wanted)
+                  + exact(wanted)
                   + " requested.",
               "Repeat the command to top it up. The allowance will cover the rest, or be fully"
                   + " refilled, no earlier than "
@@ -121,7 +121,7 @@ final class StakeLimitsText {
           throw new IOException(
               cap
                   + " Joining requires at least "
-                  + amount(wait.minimum())
+                  + exact(wait.minimum())
                   + ": repeat the command, not before "
                   + wait.possibleAt());
       case BondPlan.TooLarge _ ->
@@ -178,13 +178,20 @@ final class StakeLimitsText {
     return units.add(EQUAL_WEIGHT).subtract(BigInteger.ONE).divide(EQUAL_WEIGHT);
   }
 
+  /** Formats an amount to be bonded, which is never rounded. */
+  private String exact(BigInteger units) {
+    return outlook.hasEqualWeights() ? amount(units) : outlook.traits().currency().exact(units);
+  }
+
   private String amount(BigInteger units) {
     if (outlook.hasEqualWeights()) {
       BigInteger count = validatorCount(units);
       return count + (count.equals(BigInteger.ONE) ? " validator" : " validators");
     }
     Currency currency = outlook.traits().currency();
-    return isInWei ? units + " wei" : AmountText.detailed(currency, units) + " " + currency.label();
+    return isInWei && units.compareTo(WEI_DISPLAY_THRESHOLD) < 0
+        ? units + " wei"
+        : AmountText.detailed(currency, units) + " " + currency.label();
   }
 
   /** Formats a duration in the largest of days, hours and seconds that gives a whole number. */

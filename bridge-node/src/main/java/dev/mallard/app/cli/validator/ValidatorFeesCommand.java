@@ -231,7 +231,7 @@ final class ValidatorFeesCommand extends BaseCommand {
       return true;
     }
     long first = hasHistory ? Math.max(1, last - EPOCHS_MAX + 1) : last;
-    Currency currency = chain.family().currency();
+    Currency currency = chain.currency();
     Optional<String> payee =
         Optional.of(chain.family().notation().account(key))
             .filter(address -> !address.equals(key.toHex()));
@@ -254,6 +254,9 @@ final class ValidatorFeesCommand extends BaseCommand {
     report(title + epochs + (earned.isEmpty() ? nothing : ""));
     if (!earned.isEmpty()) {
       new FeesText(currency).table(earned).forEach(this::report);
+      if (payee.isEmpty() && !currency.equals(Currency.EVM)) {
+        report("Amounts are in " + currency.label() + ".");
+      }
       payee.ifPresent(address -> report("Claims pay " + currency.label() + " to " + address + "."));
       chain.whyNoHistory().ifPresent(why -> note("Chain " + chain.id() + ": " + why + "."));
     }
@@ -289,7 +292,7 @@ final class ValidatorFeesCommand extends BaseCommand {
 
   private boolean claim(FeeChain chain, Earnings account, List<EpochFees> due, AccountKey from)
       throws IOException {
-    Currency currency = chain.family().currency();
+    Currency currency = chain.currency();
     BigInteger minimum = includesSmall ? BigInteger.ZERO : account.claimCost();
     List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(minimum) < 0).toList();
     List<EpochFees> worthwhile = due.stream().filter(fees -> !small.contains(fees)).toList();

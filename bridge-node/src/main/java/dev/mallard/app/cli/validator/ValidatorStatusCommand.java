@@ -8,6 +8,7 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.client.NodeApi;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.family.ConfiguredChains;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.validator.EpochOutlook;
@@ -85,7 +86,8 @@ final class ValidatorStatusCommand extends BaseCommand {
   private OwnNode showOwn(NodeConfig node) throws IOException {
     BridgeAddress key = node.identity().key().open(SignatureSchemes.fastest()).address();
     Validators validators = Families.require(node.chain()).validators();
-    EpochOutlook outlook = show(validators.open(node.chain()), Optional.of(key));
+    EpochOutlook outlook =
+        show(validators.open(node.chain(), ConfiguredChains.read(node)), Optional.of(key));
     json.printText("");
     long held = unexecutedBundles(node);
     List<String> advice = new ValidatorText(outlook).advice(key, held);

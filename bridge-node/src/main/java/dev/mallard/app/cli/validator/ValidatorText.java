@@ -1,11 +1,11 @@
 package dev.mallard.app.cli.validator;
 
 import dev.mallard.family.chain.Currency;
-import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.EpochOutlook.Member;
 import dev.mallard.family.validator.Membership;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -101,7 +101,8 @@ final class ValidatorText {
   }
 
   private List<String> table() {
-    String stake = currency.equals(Currency.EVM) ? "stake" : currency.label();
+    String stake =
+        currency.equals(Currency.EVM) || outlook.hasEqualWeights() ? "stake" : currency.label();
     TextTable table =
         new TextTable(
             List.of("bridge key", isInWei ? "wei" : stake, "share", "node", "next epoch"));
@@ -110,7 +111,7 @@ final class ValidatorText {
           List.of(
               member.key().toHex(),
               member.isActive() ? amount(member.stake()) : "-",
-              member.isActive() ? Candidates.share(member.stake(), outlook.total()) : "-",
+              member.isActive() ? Percent.of(member.stake(), outlook.total()) : "-",
               heartbeatState(member),
               nextEpochState(member)));
     }
