@@ -3,6 +3,7 @@ package dev.mallard.client;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.mallard.chain.Printable;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.text.TextTable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,7 +47,7 @@ public final class MessageLifecycle {
   /** The fields that a chain writes in a notation other than hex. */
   private final Map<String, String> display = new TreeMap<>();
 
-  private final List<String> waits = new ArrayList<>();
+  private final MessageWaits waits = new MessageWaits();
   private long payloadBytes;
   private boolean receiptWanted;
   private boolean isReportedDelayed;
@@ -97,7 +99,19 @@ public final class MessageLifecycle {
           .findFirst()
           .ifPresent(details -> lifecycle.addDisplay("sender", details));
     }
+    lifecycle.nameToken(nodes.values().stream().flatMap(node -> node.deployment().stream()));
     return lifecycle.stages.isEmpty() ? Optional.empty() : Optional.of(lifecycle);
+  }
+
+  /** Takes a transfer's symbol and decimals from the first deployment that lists its token. */
+  void nameToken(Stream<JsonNode> deployments) {
+    JsonNode transfer = values.get("transfer");
+    if (transfer != null) {
+      deployments
+          .flatMap(deployment -> TransferText.find(transfer, deployment).stream())
+          .findFirst()
+          .ifPresent(token -> fields.put("transfer", TransferText.of(transfer, token)));
+    }
   }
 
   private void addDisplay(String field, JsonNode response) {
@@ -131,7 +145,7 @@ public final class MessageLifecycle {
     if (!transfer.isMissingNode()) {
       if (transfer.path("display").size()
           >= values.getOrDefault("transfer", transfer).path("display").size()) {
-        fields.put("transfer", transferText(transfer));
+        fields.put("transfer", TransferText.of(transfer, TokenMetadata.UNKNOWN));
         values.put("transfer", transfer);
       }
       isCancelled |= "Cancelled".equals(message.at("/error/name").asString(""));
@@ -145,7 +159,7 @@ public final class MessageLifecycle {
     payloadBytes = Math.max(payloadBytes, message.path("payloadBytes").asLong(0));
     receiptWanted |= message.path("wantsReceipt").asBoolean(false);
     if (message.has("waitsOn")) {
-      waits.add(message.path("waitsOn").asString(""));
+      waits.add(node, message.path("waitsOn").asString(""), message.has("outcome"));
     }
   }
 
@@ -170,33 +184,6 @@ public final class MessageLifecycle {
   /** A payout's cancellation is final, whereas a cancelled refund can be delayed again. */
   private boolean isPayoutCancelled() {
     return isCancelled && "executed".equals(fields.get("outcome"));
-  }
-
-  /** Describes a REST {@code Transfer} in one line. */
-  public static String transferText(JsonNode transfer) {
-    JsonNode token = transfer.path("token");
-    String owner = account(transfer, "refundTo");
-    String sender = account(transfer, "sender");
-    return String.format(
-        Locale.ROOT,
-        "%s units of %s of chain %d, from %s to %s%s",
-        transfer.path("amount").asString(""),
-        token.has("asset")
-            ? "asset " + Printable.of(token.path("asset").asString(""))
-            : token.path("homeToken").asString(""),
-        token.path("homeChain").asLong(0),
-        sender,
-        account(transfer, "recipient"),
-        transfer.has("display") && !owner.equals(sender) ? "; a refund goes to " + owner : "");
-  }
-
-  private static String account(JsonNode transfer, String role) {
-    String address = transfer.path(role).asString("");
-    String plain =
-        transfer.has("ticket") && transfer.path("ticket").equals(transfer.path(role))
-            ? "ticket " + address
-            : address;
-    return Printable.of(transfer.path("display").path(role).asString(plain));
   }
 
   /**
@@ -238,7 +225,7 @@ public final class MessageLifecycle {
         rows.add(
             new Stage(
                 STAGES.get(stageIndex), Instant.ofEpochMilli(reached.millis()), reached.node())));
-    List<String> reasons = isSettled() ? List.of() : waits.stream().distinct().toList();
+    List<String> reasons = isSettled() ? List.of() : waits.verbatim();
     return new Summary(state(), isSettled(), rows, values, untakenAnswer, reasons);
   }
 
@@ -278,7 +265,9 @@ public final class MessageLifecycle {
                 + " with `mallard retry "
                 + id
                 + "`"));
-    summary().waitsOn().forEach(wait -> lines.add("  waits: " + wait));
+    if (!isSettled()) {
+      waits.causes(fields.containsKey("outcome")).forEach(wait -> lines.add("  waits: " + wait));
+    }
     if (isCancelled && !isDelayed()) {
       lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");
     }

@@ -207,6 +207,11 @@ public final class NodeApi implements BundleSource {
     return json("/v1/messages/" + id + "/details");
   }
 
+  /** Returns the chains and tokens of the node's bridge. */
+  Optional<JsonNode> deployment() {
+    return json("/v1/deployment");
+  }
+
   /**
    * Returns the messages of a stream that the node retains, newest first. Stops after {@code
    * PAGES_MAX} pages, or at the first failed request.

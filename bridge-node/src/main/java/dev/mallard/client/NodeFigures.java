@@ -3,6 +3,8 @@ package dev.mallard.client;
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.api.json.StreamJson;
 import dev.mallard.chain.Printable;
+import dev.mallard.text.Percent;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,7 @@ public record NodeFigures(
     long startedMillis,
     boolean ready,
     String stake,
+    String totalStake,
     long latestBlock,
     long finalizedBlock,
     List<Source> sources,
@@ -34,6 +37,13 @@ public record NodeFigures(
     destinations = List.copyOf(destinations);
     complaints = List.copyOf(complaints);
     notices = List.copyOf(notices);
+  }
+
+  /** Returns the node's percentage of its chain's stake, if it reported valid amounts. */
+  public Optional<String> stakeShare() {
+    return (stake + "/" + totalStake).matches("[0-9]{1,78}/[0-9]{1,78}")
+        ? Optional.of(Percent.of(new BigInteger(stake), new BigInteger(totalStake)))
+        : Optional.empty();
   }
 
   /**
@@ -65,6 +75,7 @@ public record NodeFigures(
         status.startedMillis(),
         status.ready(),
         status.node().stake(),
+        status.node().totalStake(),
         status.chain().latest().map(StatusJson.Head::number).orElse(0L),
         status.chain().finalized().map(StatusJson.Head::number).orElse(0L),
         sources,

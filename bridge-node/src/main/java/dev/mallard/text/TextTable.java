@@ -58,7 +58,7 @@ public final class TextTable {
   private static boolean isNumber(String cell) {
     return cell.isEmpty()
         || "-".equals(cell)
-        || cell.matches("[+<-]?[0-9][0-9.,]*( ?[%A-Za-z]{1,4})?");
+        || cell.matches("[+<-]?[0-9][0-9.,]*( ?[%A-Za-z]{1,4}| [A-Z][A-Za-z0-9.]{4,10})?");
   }
 
   private static String line(List<String> cells, int[] widths, boolean[] numeric) {

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 final class MessageLifecycleTest {
@@ -54,9 +57,61 @@ final class MessageLifecycleTest {
     add("b", report);
 
     assertEquals(
-        "5 units of asset 9 of chain 1, from ticket 0x01 to 0x02; a refund goes to BOB",
+        "5 smallest units (asset 9 of chain 1), from ticket 0x01 to 0x02; a refund goes to BOB",
         lifecycle.field("transfer").orElseThrow());
     assertEquals("failed", lifecycle.state());
+  }
+
+  @Test
+  void aTransferTakesItsUnitFromTheFirstNodeThatKnowsItsToken() {
+    add(
+        "a",
+        """
+        {"transfer": {"amount": "2000000000000000001", "sender": "0x01", "recipient": "0x02",
+         "token": {"homeChain": 1, "homeToken": "0xa1"}}}
+        """);
+    lifecycle.nameToken(
+        Stream.of(
+            listing(2, "OTHER", 6),
+            listing(1, "", 0),
+            listing(1, "HUGE", 1_000_000),
+            listing(1, "DUCK", 18)));
+    assertEquals(
+        "2.000000000000000001 DUCK (token 0xa1 of chain 1), from 0x01 to 0x02",
+        lifecycle.field("transfer").orElseThrow());
+  }
+
+  private static JsonNode listing(int chain, String symbol, int decimals) {
+    Map<String, Object> token =
+        Map.of(
+            "symbol",
+            symbol,
+            "decimals",
+            decimals,
+            "home",
+            Map.of("chain", chain, "address", "0xA1"));
+    return JsonMapper.shared().valueToTree(Map.of("tokens", List.of(token)));
+  }
+
+  @Test
+  void aWaitIsShownOnceAndNotAfterItHasEnded() {
+    String held =
+        """
+        {"stages": [{"stage": "held", "millis": 1}], "wantsReceipt": true,
+         "waitsOn": "bundle 3 is waiting for this node to submit it"}
+        """;
+    add("a", held);
+    add("b", held.replace("this node", "2/0"));
+    assertEquals(List.of("  waits: bundle 3 is waiting for a to submit it"), waits());
+    add("c", held.replace("submit it", "submit it; here: no funds"));
+    assertTrue(waits().getLast().endsWith("; on c: no funds"), waits()::toString);
+    add("d", "{\"outcome\": \"failed\", \"waitsOn\": \"the receipt\"}");
+    assertEquals(List.of("  waits: the receipt"), waits());
+    assertEquals(4, lifecycle.summary().waitsOn().size());
+  }
+
+  private List<String> waits() {
+    return lifecycle.lines().stream().filter(line -> line.contains("waits:")).toList();
   }
 
   @Test

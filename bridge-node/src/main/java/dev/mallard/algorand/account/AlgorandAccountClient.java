@@ -79,10 +79,11 @@ record AlgorandAccountClient(AlgodEndpoint node, Optional<AlgorandChainFile> fil
       long minimumBalance = steps.isEmpty() ? node.shortfall(wallet.address()) : 0;
       steps.add(
           new AlgorandPlan.Step(
-              "send " + algo(microAlgos) + " to " + to + " on chain " + name(),
-              AlgodEndpoint.cost(List.of(payment), params) + minimumBalance,
-              () -> false,
-              () -> onPaid.accept(to, send(payment))));
+                  "send " + algo(microAlgos) + " to " + to + " on chain " + name(),
+                  AlgodEndpoint.cost(List.of(payment), params) - microAlgos + minimumBalance,
+                  () -> false,
+                  () -> onPaid.accept(to, send(payment)))
+              .sending(microAlgos));
     }
     return new AlgorandPlan(name(), wallet, steps);
   }

@@ -91,7 +91,8 @@ record AlgorandSnapshot(
         GovernanceNotices.read(chain, List.of(streams.outgoing().destination())),
         new AuditReport.ValidatorSource(
             new StakeCoverage(StakeSource.BONDS, Optional.empty()), Optional.empty()),
-        peer.map(PeerBox::freeSlots));
+        peer.map(PeerBox::freeSlots),
+        AlgorandChain.ALGO.label());
   }
 
   /** The Outbox names both roles for all applications. */

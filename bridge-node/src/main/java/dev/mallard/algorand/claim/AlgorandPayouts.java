@@ -11,10 +11,10 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.claim.Payout;
 import dev.mallard.family.claim.Payouts;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.bouncycastle.util.BigIntegers;
 
 /**
@@ -56,13 +57,12 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
       return AlgorandChain.ALGO.exact(payout.amount());
     }
     return claimant
-            .chain()
-            .algod()
-            .asset(asset)
-            .map(found -> Amounts.format(payout.amount(), found.decimals()))
-            .orElse(payout.amount() + " units")
-        + " of asset "
-        + Long.toUnsignedString(asset);
+        .chain()
+        .algod()
+        .asset(asset)
+        .map(found -> new TokenMetadata("", found.symbol(), OptionalInt.of(found.decimals())))
+        .orElse(TokenMetadata.UNKNOWN)
+        .format(payout.amount(), "asset " + Long.toUnsignedString(asset));
   }
 
   @Override

@@ -90,15 +90,16 @@ final class AlgorandTransferDraft implements TransferDraft {
         new AlgorandTokenView(chain, tokens).metadata(order.token()).format(order.amount());
     AlgorandPlan.Step step =
         new AlgorandPlan.Step(
-            "send "
-                + amount
-                + " to "
-                + order.recipient().text()
-                + " on "
-                + order.destination().label(),
-            AlgorandAccounts.withinSupply(price.orElseThrow().value()) + NETWORK_FEES,
-            () -> sent != null,
-            () -> send(wallet, progress));
+                "send "
+                    + amount
+                    + " to "
+                    + order.recipient().text()
+                    + " on "
+                    + order.destination().label(),
+                NETWORK_FEES,
+                () -> sent != null,
+                () -> send(wallet, progress))
+            .sending(AlgorandAccounts.withinSupply(price.orElseThrow().value()));
     return new AlgorandPlan(chain.id().toString(), wallet, List.of(step));
   }
 

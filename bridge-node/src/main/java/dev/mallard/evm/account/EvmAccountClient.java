@@ -1,6 +1,5 @@
 package dev.mallard.evm.account;
 
-import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Step;
@@ -62,7 +61,7 @@ record EvmAccountClient(ChainClient chain) implements AccountClient {
       }
       steps.add(
           new Step(
-              "send " + Amounts.ofWei(amount) + " native tokens to " + to + " on chain " + name(),
+              "send " + chain.currency().exact(amount) + " to " + to + " on chain " + name(),
               TRANSFER_GAS,
               () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount))));
     }

@@ -425,6 +425,14 @@ public final class AdminCalls {
       throw new IOException(text + " would fail: " + refusal.get());
     }
     Step.Task task = () -> chain.transact(caller, target, BigInteger.ZERO, data);
-    return caller.plan(List.of(new Step("call " + text, CALL_GAS, task)));
+    CallNotes notes = CallNotes.read(local, call.contract(), Numeric.hexStringToByteArray(data));
+    return caller.plan(
+        List.of(
+            new Step(
+                "call " + text + notes.amounts(),
+                CALL_GAS,
+                () -> false,
+                task,
+                notes.permanentEffects())));
   }
 }

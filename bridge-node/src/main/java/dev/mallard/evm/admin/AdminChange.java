@@ -250,6 +250,6 @@ public final class AdminChange implements Change {
         State.PROPOSED,
         id,
         ("more validators must run this command with their bridge keys: " + name + " has ")
-            + (proposal.agreed() + " % of the stake, and needs " + proposal.needed() + " %"));
+            + (proposal.approved() + " of the stake, and needs " + proposal.quorum()));
   }
 }

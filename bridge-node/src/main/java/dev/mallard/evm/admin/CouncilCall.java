@@ -241,6 +241,14 @@ public record CouncilCall(
     return userParameters().indexOf("uint64 chain");
   }
 
+  /** Returns whether no later call by the same administrator can undo this one. */
+  boolean isPermanent() {
+    return meaning.contains("irreversibly")
+        || function.startsWith("cancel")
+        || function.equals("registerHome")
+        || function.equals("addSource");
+  }
+
   private List<String> userParameters() {
     return parameters.stream().filter(parameter -> !parameter.equals(TABLE)).toList();
   }

@@ -16,6 +16,7 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -36,6 +37,10 @@ import org.web3j.utils.Numeric;
  */
 public final class CouncilClient {
   private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
+  private static final String HAND_OVER =
+      "this account gives up its role as administrator to the council, and cannot take it back;"
+          + " connecting chains, adding tokens, setting prices and rate limits, appointing the"
+          + " guardian and recovery then need more than 2/3 of the stake and a timelock";
 
   private final DeployedChain deployment;
   private final Council council;
@@ -49,8 +54,8 @@ public final class CouncilClient {
    * The state of a council proposal.
    *
    * @param text the call in the command-line syntax of {@link CouncilCall}
-   * @param agreed the percentage of the current stake that has approved
-   * @param needed the percentage of the current stake that must approve
+   * @param approved the percentage of the current stake that has approved
+   * @param quorum the percentage of the current stake that must approve
    * @param readyAt the time from which the proposal may be executed; empty while it lacks approvals
    * @param isReady whether that time has come
    * @param isOver whether the proposal has expired
@@ -59,12 +64,34 @@ public final class CouncilClient {
   public record Proposal(
       long id,
       String text,
-      BigDecimal agreed,
-      BigDecimal needed,
+      CallNotes notes,
+      Share approved,
+      Share quorum,
       Optional<Instant> readyAt,
       boolean isReady,
       boolean isOver,
-      boolean isMade) {}
+      boolean isMade) {
+
+    /** Returns the call's text, followed by its amounts in tokens. */
+    public String description() {
+      return text + notes.amounts();
+    }
+  }
+
+  /** A part of the validators' total stake. */
+  public record Share(BigInteger stake, BigInteger total) {
+    /** Returns the percentage for JSON reports, rounded down to one decimal. */
+    public BigDecimal percent() {
+      return new BigDecimal(stake)
+          .multiply(PERCENT)
+          .divide(new BigDecimal(total), 1, RoundingMode.DOWN);
+    }
+
+    @Override
+    public String toString() {
+      return Percent.of(stake, total);
+    }
+  }
 
   /**
    * Returns a client of the council that administers a chain.
@@ -118,10 +145,11 @@ public final class CouncilClient {
     administered.forEach((name, contract) ->
         steps.add(
             new Step(
-                "let the validators administer the " + name,
-                50_000,
-                () -> isSame(callView(contract.admin()), councilAddress),
-                deployment.transaction(contract, contract.setAdmin(councilAddress)))));
+                    "let the validators administer the " + name,
+                    50_000,
+                    () -> isSame(callView(contract.admin()), councilAddress),
+                    deployment.transaction(contract, contract.setAdmin(councilAddress)))
+                .permanent(HAND_OVER)));
     return deployment.plan(steps);
   }
 
@@ -172,8 +200,10 @@ public final class CouncilClient {
     return new Proposal(
         id,
         CouncilCall.describe(CouncilCall.nameOf(deployment.file(), stored.target), stored.data),
-        percent(support.component1(), total),
-        percent(support.component2(), total),
+        CallNotes.read(
+            deployment, CouncilCall.nameOf(deployment.file(), stored.target), stored.data),
+        new Share(support.component1(), total),
+        new Share(support.component2(), total),
         stored.readyAt.signum() == 0
             ? Optional.empty()
             : Optional.of(Instant.ofEpochSecond(stored.readyAt.longValueExact())),
@@ -208,21 +238,15 @@ public final class CouncilClient {
    * Returns the bridge keys of the current validators that approve a proposal, each with its
    * percentage of the stake.
    */
-  public Map<String, BigDecimal> approvers(long id) throws IOException {
+  public Map<String, Share> approvers(long id) throws IOException {
     BigInteger total = totalStake();
-    Map<String, BigDecimal> approvers = new LinkedHashMap<>();
+    Map<String, Share> approvers = new LinkedHashMap<>();
     for (StakeRegistry.Validator validator : validators()) {
       if (callView(council.agrees(BigInteger.valueOf(id), validator.bridgeKey))) {
-        approvers.put(validator.bridgeKey, percent(validator.stake, total));
+        approvers.put(validator.bridgeKey, new Share(validator.stake, total));
       }
     }
     return approvers;
-  }
-
-  private static BigDecimal percent(BigInteger stake, BigInteger total) {
-    return new BigDecimal(stake)
-        .multiply(PERCENT)
-        .divide(new BigDecimal(total), 1, RoundingMode.DOWN);
   }
 
   /**
@@ -288,9 +312,12 @@ public final class CouncilClient {
             .map(why -> ", which would fail now: " + why)
             .orElse("");
     byte[] bytes = Numeric.hexStringToByteArray(data);
-    String description = "propose " + CouncilCall.describe(call.contract(), bytes) + revertNote;
+    CallNotes notes = CallNotes.read(deployment, call.contract(), bytes);
+    String description =
+        "propose " + CouncilCall.describe(call.contract(), bytes) + notes.amounts() + revertNote;
     Step.Task task = validator.transaction(council, council.propose(target, bytes));
-    return validator.plan(List.of(new Step(description, 600_000, task)));
+    return validator.plan(
+        List.of(new Step(description, 600_000, () -> false, task, notes.permanentEffects())));
   }
 
   /**
@@ -303,11 +330,13 @@ public final class CouncilClient {
     if (isAgreed) {
       requireValidator(validator);
     }
+    Proposal proposal = proposal(id);
     String description =
-        (isAgreed ? "approve " : "withdraw the approval of ") + proposal(id).text();
+        (isAgreed ? "approve " : "withdraw the approval of ") + proposal.description();
+    List<String> effects = isAgreed ? proposal.notes().permanentEffects() : List.of();
     Step.Check isDone = () -> callView(council.agrees(number, validator.address())) == isAgreed;
     Step.Task task = validator.transaction(council, council.approve(number, isAgreed));
-    return validator.plan(List.of(new Step(description, 400_000, isDone, task)));
+    return validator.plan(List.of(new Step(description, 400_000, isDone, task, effects)));
   }
 
   boolean isValidator(Wallet wallet) throws IOException {
@@ -325,12 +354,14 @@ public final class CouncilClient {
   /** Plans the execution of an approved proposal whose delay has passed. */
   public TransactionPlan planExecution(Wallet payer, long id) throws IOException {
     BigInteger number = BigInteger.valueOf(id);
+    Proposal proposal = proposal(id);
     Step execute =
         new Step(
-            "execute " + proposal(id).text(),
+            "execute " + proposal.description(),
             1_500_000,
             () -> proposal(id).isMade(),
-            payer.transaction(council, council.make(number)));
+            payer.transaction(council, council.make(number)),
+            proposal.notes().permanentEffects());
     Step block = ChainTime.planBlockAt(payer, callView(council.proposal(number)).readyAt);
     return payer.plan(List.of(block, execute));
   }

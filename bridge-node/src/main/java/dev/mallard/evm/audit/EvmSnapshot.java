@@ -57,7 +57,8 @@ record EvmSnapshot(PinnedChain pinned, RsmId remote, StreamState streams, TokenA
         roles(pinned),
         GovernanceReader.read(pinned, List.of(remote), PROPOSALS_MAX),
         validatorSource(pinned),
-        Optional.empty());
+        Optional.empty(),
+        pinned.currency().label());
   }
 
   private static AuditReport.ValidatorSource validatorSource(PinnedChain pinned)

@@ -325,7 +325,7 @@ public final class ChainClient implements AutoCloseable {
         new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);
     EthEstimateGas response = web3j.ethEstimateGas(call).send();
     if (response.hasError()) {
-      throw new IOException(Reverts.reason(response));
+      throw new IOException(Reverts.reason(response, currency));
     }
     long needed = response.getAmountUsed().longValueExact();
     return Math.max(needed, Math.min(needed / 4 * 5, transactions.gasMax()));
@@ -401,7 +401,8 @@ public final class ChainClient implements AutoCloseable {
       }
     }
     if (!found.get().isStatusOK()) {
-      String reason = replayFailure(hash).map(Reverts::reason).orElse("unknown");
+      String reason =
+          replayFailure(hash).map(call -> Reverts.reason(call, currency)).orElse("unknown");
       throw new IOException("chain " + chainId + ": transaction " + hash + " reverted: " + reason);
     }
     return found.get();
@@ -454,7 +455,7 @@ public final class ChainClient implements AutoCloseable {
     EthCall response = web3j.ethCall(call, block).send();
     if (response.hasError() && isRevert(response)) {
       throw new RefusedException(
-          Reverts.reason(response), Reverts.revertData(response).orElse(new byte[0]));
+          Reverts.reason(response, currency), Reverts.revertData(response).orElse(new byte[0]));
     }
     return requireSuccess(response).getValue();
   }

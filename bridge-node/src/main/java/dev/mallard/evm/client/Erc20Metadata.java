@@ -16,6 +16,14 @@ public final class Erc20Metadata {
 
   private Erc20Metadata() {}
 
+  /** Formats an amount with its symbol and, unless it is the native token, its token's address. */
+  public static String describe(DeployedChain deployment, BridgeAddress token, BigInteger units)
+      throws IOException {
+    return token.equals(BridgeAddress.ZERO)
+        ? deployment.currency().exact(units)
+        : read(deployment, token).format(units, "token " + token.toHex());
+  }
+
   /**
    * Reads the metadata that a token reports. For address zero, returns what is known about the
    * chain's native token.

@@ -1,6 +1,7 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.family.chain.Currency;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -15,8 +16,10 @@ final class Reverts {
   private Reverts() {}
 
   /** Explains the error, or returns the node's message if there is no revert data. */
-  static String reason(Response<?> response) {
-    return revertData(response).map(ERRORS::explain).orElse(response.getError().getMessage());
+  static String reason(Response<?> response, Currency currency) {
+    return revertData(response)
+        .map(data -> ERRORS.explain(data, currency.label()))
+        .orElse(response.getError().getMessage());
   }
 
   /** Returns the error's name, or the node's message if there is no revert data. */

@@ -18,6 +18,13 @@ public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) 
     steps = List.copyOf(steps);
   }
 
+  /** Returns this plan with one more effect of its last step that cannot be undone. */
+  public TransactionPlan permanent(String effect) {
+    List<Step> marked = new ArrayList<>(steps);
+    marked.add(marked.removeLast().permanent(effect));
+    return new TransactionPlan(payer, value, marked);
+  }
+
   /** Returns the chain to which the transactions are sent. */
   public ChainClient chain() {
     return payer.chain();

@@ -205,7 +205,10 @@ public final class GatewayContract {
     }
     return planCall(
         payer,
-        "deposit " + wei + " wei as its credit for the messages of " + Eip55.checksummed(app),
+        "deposit "
+            + side.currency().exact(wei)
+            + " as its credit for the messages of "
+            + Eip55.checksummed(app),
         wei,
         contract.deposit(app.toHex(), BigInteger.ZERO));
   }
@@ -225,7 +228,7 @@ public final class GatewayContract {
     }
     return planCall(
         payer,
-        "withdraw its credit of " + wei + " wei" + of,
+        "withdraw its credit of " + side.currency().exact(wei) + of,
         BigInteger.ZERO,
         contract.withdraw(app.toHex()));
   }
@@ -233,10 +236,11 @@ public final class GatewayContract {
   /** Returns a plan that seals the gateway, which permanently ends the administrator's role. */
   public TransactionPlan planSeal(Wallet payer) {
     return planCall(
-        payer,
-        "seal the gateway permanently: no further chain can be linked",
-        BigInteger.ZERO,
-        contract.seal());
+            payer,
+            "seal the gateway permanently: no further chain can be linked",
+            BigInteger.ZERO,
+            contract.seal())
+        .permanent("the gateway will have no administrator");
   }
 
   /**
@@ -245,13 +249,14 @@ public final class GatewayContract {
    */
   TransactionPlan planLink(Wallet payer, GatewayContract other) {
     return planCall(
-        payer,
-        "link the gateway permanently with "
-            + Eip55.checksummed(other.address())
-            + " on chain "
-            + other.chain(),
-        BigInteger.ZERO,
-        contract.link(other.side.number(), other.address().toHex()));
+            payer,
+            "link the gateway permanently with "
+                + Eip55.checksummed(other.address())
+                + " on chain "
+                + other.chain(),
+            BigInteger.ZERO,
+            contract.link(other.side.number(), other.address().toHex()))
+        .permanent("the gateway's link with chain " + other.chain() + " cannot be changed");
   }
 
   private TransactionPlan planCall(

@@ -154,8 +154,8 @@ public final class GatewayMessages {
       steps.add(
           new Step(
               "pay "
-                  + fee
-                  + " wei for the message "
+                  + payer.chain().currency().exact(fee)
+                  + " for the message "
                   + Parties.of(due.envelope)
                   + " on chain "
                   + due.destination,

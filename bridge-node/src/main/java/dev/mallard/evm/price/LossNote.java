@@ -1,7 +1,7 @@
 package dev.mallard.evm.price;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.price.Coverage;
 import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.family.price.FeeShare;
@@ -28,7 +28,12 @@ public final class LossNote {
    * @param centreWei the centre of the Outbox's {@link PriceRange} for messages to the other chain,
    *     in wei per gas; zero if no price is set
    */
-  public record ChainInputs(ContractsVersion version, BigInteger centreWei) {}
+  public record ChainInputs(ContractsVersion version, BigInteger centreWei, Currency currency) {
+    /** Creates the inputs of a chain whose native token has no known symbol. */
+    public ChainInputs(ContractsVersion version, BigInteger centreWei) {
+      this(version, centreWei, Currency.EVM);
+    }
+  }
 
   /**
    * Returns a report that compares the deliveries' fees with their cost.
@@ -60,9 +65,12 @@ public final class LossNote {
         (cost.deliveries() == 1
                 ? "the last delivery"
                 : "the last " + cost.deliveries() + " deliveries")
-            + (" of messages cost " + Amounts.rounded(cost.costWei()))
-            + (" native tokens of chain " + stream.destination() + ", and earned ")
-            + (Amounts.rounded(coverage.earnedWei()) + " of chain " + stream.source() + " for ")
+            + (" of messages cost " + destination.currency().estimate(cost.costWei()))
+            + (" of chain " + stream.destination() + ", and earned ")
+            + (source.map(ChainInputs::currency).orElse(Currency.EVM).balance(coverage.earnedWei())
+                + " of chain "
+                + stream.source()
+                + " for ")
             + share.orElse(FeeShare.BY_STAKE).earners();
     Optional<String> breakEven = coverage.breakEvenRate();
     if (breakEven.isEmpty()) {

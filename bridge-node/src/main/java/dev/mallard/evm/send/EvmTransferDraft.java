@@ -1,8 +1,6 @@
 package dev.mallard.evm.send;
 
-import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.transfer.Transfer;
@@ -35,11 +33,11 @@ final class EvmTransferDraft implements TransferDraft {
   @Override
   public Optional<TransferDraft.Fee> fee() throws IOException {
     BigInteger wei = builder.fee();
-    String unit = ChainText.nativeUnit(builder.source().file());
+
     return Optional.of(
         new TransferDraft.Fee(
             wei,
-            ("The fee is " + Amounts.rounded(wei) + " " + unit)
+            ("The fee is " + builder.source().currency().exact(wei))
                 + "; twice that is sent, and the excess is returned at once. Gas is extra."));
   }
 

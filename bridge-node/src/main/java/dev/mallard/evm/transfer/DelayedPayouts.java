@@ -1,15 +1,12 @@
 package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.callView;
-import static dev.mallard.evm.client.ContractViews.callViewIfImplemented;
-import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.config.input.Amounts;
-import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.EventQuery;
 import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Step;
@@ -132,15 +129,8 @@ public final class DelayedPayouts {
    * reports its decimals.
    */
   public String describeAmount(Payout payout) throws IOException {
-    if (!isNonZero(payout.token())) {
-      return Amounts.format(payout.amount(), Amounts.NATIVE_DECIMALS) + " native tokens";
-    }
-    BridgedToken token = deployment.token(BridgeAddress.fromHex(payout.token()));
-    return callViewIfImplemented(token.decimals())
-            .map(decimals -> Amounts.format(payout.amount(), decimals.intValue()))
-            .orElse(payout.amount() + " units")
-        + " of token "
-        + payout.token();
+    return Erc20Metadata.describe(
+        deployment, BridgeAddress.fromHex(payout.token()), payout.amount());
   }
 
   /**

@@ -146,9 +146,9 @@ public final class Migration {
     if (isNative() && request.amount().compareTo(fee) <= 0) {
       throw new IOException(
           "the amount of "
-              + request.amount()
-              + " wei does not cover the successor's fee of "
-              + fee);
+              + bridges.origin().currency().exact(request.amount())
+              + " does not cover the successor's fee of "
+              + bridges.origin().currency().exact(fee));
     }
     BigInteger prepaid = isNative() ? BigInteger.ZERO : Transfer.value(fee, BigInteger.ZERO);
     return List.of(migrator.planPreparation(prepaid), firstLeg.plan());

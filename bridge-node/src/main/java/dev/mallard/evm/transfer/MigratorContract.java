@@ -65,7 +65,7 @@ public final class MigratorContract {
   public TransactionPlan planWithdrawal() throws IOException {
     Step step =
         new Step(
-            "withdraw " + prepaid() + " wei of prepaid fees from the Migrator",
+            "withdraw " + origin.currency().exact(prepaid()) + " of prepaid fees from the Migrator",
             FEE_GAS,
             () -> prepaid().signum() == 0,
             origin.transaction(contract, contract.withdraw()));

@@ -77,7 +77,8 @@ public final class Audit {
     solvency.check(findings);
     Exposure.missingLimits(solvency.tokens())
         .forEach(missing -> findings.warnings().add(missing.warning()));
-    covers.forEach(cover -> Exposure.warning(cover).ifPresent(findings.warnings()::add));
+    Exposure.warning(covers.getFirst(), chains.getLast()).ifPresent(findings.warnings()::add);
+    Exposure.warning(covers.getLast(), chains.getFirst()).ifPresent(findings.warnings()::add);
     Comparison.compareBindings(a.view(), b.view()).forEach(this::addFinding);
     if (!a.isCanonical() || !b.isCanonical()) {
       return Optional.empty();

@@ -2,6 +2,7 @@ package dev.mallard.family.audit;
 
 import dev.mallard.config.input.Amounts;
 import dev.mallard.family.token.RateLimit;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.StakeCoverage;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +47,11 @@ public record AuditReport(
   /** Returns whether every check was decided, and none found a mismatch. */
   public boolean isOk() {
     return mismatches.isEmpty() && unverified.isEmpty();
+  }
+
+  /** Returns the summary of one of the two audited chains. */
+  public Chain chain(RsmId id) {
+    return chains.stream().filter(chain -> chain.id().equals(id)).findFirst().orElseThrow();
   }
 
   /**
@@ -84,9 +91,15 @@ public record AuditReport(
       List<Roles> roles,
       Governance governance,
       ValidatorSource validatorSource,
-      Optional<Long> freeSlots) {
+      Optional<Long> freeSlots,
+      String nativeUnit) {
     public Chain {
       roles = List.copyOf(roles);
+    }
+
+    /** Formats an amount of the chain's native token, given with 18 decimals on every family. */
+    public String format(BigInteger wei) {
+      return Amounts.ofWei(wei) + " " + nativeUnit;
     }
   }
 
@@ -221,7 +234,11 @@ public record AuditReport(
 
     /** Formats an amount in whole tokens, without rounding. */
     public String format(BigInteger amount) {
-      return Amounts.format(amount, decimals);
+      // The symbol and decimals are those of the wrapped token, so they are unknown without one.
+      return (wrapped.address().isEmpty()
+              ? TokenMetadata.UNKNOWN
+              : new TokenMetadata("", symbol, OptionalInt.of(decimals)))
+          .format(amount);
     }
   }
 }

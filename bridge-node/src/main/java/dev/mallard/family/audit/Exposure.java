@@ -1,6 +1,5 @@
 package dev.mallard.family.audit;
 
-import dev.mallard.config.input.Amounts;
 import dev.mallard.family.audit.AuditReport.Token;
 import dev.mallard.family.escrow.EscrowCovers;
 import dev.mallard.family.escrow.StakeView;
@@ -84,7 +83,7 @@ public final class Exposure {
    * Returns a warning if remote validators that forge a payout from a non-empty escrow would lose
    * no stake, or less stake than the escrowed native tokens are worth.
    */
-  static Optional<String> warning(EscrowCover cover) {
+  static Optional<String> warning(EscrowCover cover, AuditReport.Chain remote) {
     boolean isFree = cover.slashableStake().filter(stake -> stake.signum() == 0).isPresent();
     if (isFree && cover.escrow().stream().anyMatch(held -> held.amount().signum() > 0)) {
       return Optional.of(
@@ -96,9 +95,9 @@ public final class Exposure {
         .filter(comparison -> !comparison.isCovered())
         .map(comparison ->
             ("the native token's escrow on chain " + cover.chain() + " is worth ")
-                + (Amounts.ofWei(comparison.escrowValue()) + " native tokens of chain ")
+                + (remote.format(comparison.escrowValue()) + " of chain ")
                 + (cover.remote() + ", and only ")
-                + Amounts.ofWei(cover.slashableStake().orElseThrow())
+                + remote.format(cover.slashableStake().orElseThrow())
                 + (" can be slashed for it, at a rate of " + rate(comparison)));
   }
 

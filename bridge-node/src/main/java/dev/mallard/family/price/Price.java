@@ -1,5 +1,6 @@
 package dev.mallard.family.price;
 
+import dev.mallard.config.input.Amounts;
 import java.math.BigInteger;
 
 /**
@@ -28,6 +29,6 @@ public record Price(BigInteger weiPerGas, long messageGas) {
 
   /** Returns {@code weiPerGas} and {@code messageGas} as a phrase for use in a sentence. */
   public String text() {
-    return weiPerGas + " wei per gas with a messageGas of " + messageGas;
+    return Amounts.gwei(weiPerGas) + " per gas with a messageGas of " + messageGas;
   }
 }

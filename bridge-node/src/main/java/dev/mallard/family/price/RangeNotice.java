@@ -1,5 +1,6 @@
 package dev.mallard.family.price;
 
+import dev.mallard.config.input.Amounts;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
 import dev.mallard.stake.RsmId;
@@ -30,7 +31,13 @@ public record RangeNotice(RsmId source, RsmId destination, PriceRange range, Ins
     PriceRange.Interval wei = range.weiPerGas();
     String text =
         ("the price range of messages from chain " + source + " to chain " + destination)
-            + (" " + event + ", and is now " + wei.min() + " to " + wei.max() + " wei per gas")
+            + (" "
+                + event
+                + ", and is now "
+                + Amounts.gwei(wei.min())
+                + " to "
+                + Amounts.gwei(wei.max())
+                + " per gas")
             + advice;
     return new Notice(Kind.PRICE_RANGE, Optional.of(destination), Optional.empty(), text);
   }

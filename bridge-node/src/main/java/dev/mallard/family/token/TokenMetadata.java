@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
  * @param symbol the symbol, or an empty string if it is unknown
  */
 public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
+  /** The metadata of a token that reports none, or could not be read. */
+  public static final TokenMetadata UNKNOWN = new TokenMetadata("", "", OptionalInt.empty());
+
   /** The largest value that ERC-20's {@code decimals()} can return. */
   public static final int DECIMALS_MAX = 255;
 
@@ -27,6 +30,8 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   private static final int TEXT_BYTES_MAX = 64;
 
   private static final int CODE_POINTS_MAX = 64;
+  private static final Pattern PLAIN_SYMBOL =
+      Pattern.compile("[0-9]?[\\p{L}\\p{S}][\\p{L}\\p{S}0-9._-]*");
 
   /**
    * Matches control, format, private-use and unassigned characters, and line and paragraph
@@ -137,12 +142,23 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
    * USDT". If the decimals are unknown, the amount stays in the smallest unit.
    */
   public String format(BigInteger units) {
-    if (decimals.isEmpty()) {
-      return units + " smallest units" + (symbol.isEmpty() ? "" : " of " + symbol);
+    String shown = fit(symbol);
+    // A symbol such as "000 USDT" must not read as part of the amount or of the sentence.
+    if (!shown.isEmpty() && !PLAIN_SYMBOL.matcher(shown).matches()) {
+      shown = quoted(shown.replace('"', '?'));
     }
-    return Amounts.format(units, decimals.getAsInt())
-        + " "
-        + (symbol.isEmpty() ? "tokens" : symbol);
+    if (decimals.isEmpty()) {
+      return units + " smallest units" + (shown.isEmpty() ? "" : " of " + shown);
+    }
+    return Amounts.format(units, decimals.getAsInt()) + " " + (shown.isEmpty() ? "tokens" : shown);
+  }
+
+  /**
+   * Formats an amount with its token's identity, as in "1.5 USDT (asset 7)": symbols are not
+   * unique.
+   */
+  public String format(BigInteger units, String identity) {
+    return format(units) + " (" + identity + ")";
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.fixture.RawAmounts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import picocli.CommandLine;
@@ -14,6 +15,7 @@ public record CommandRun(int exitCode, String out, String err) {
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err))
             .execute(arguments);
+    RawAmounts.assertNone(out + "\n" + err, arguments);
     return new CommandRun(code, out.toString(), err.toString());
   }
 }

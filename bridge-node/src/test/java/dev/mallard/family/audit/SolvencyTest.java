@@ -80,7 +80,7 @@ final class SolvencyTest {
     assertFound(
         findings.unverified(),
         "could not be compared",
-        "5 of the escrow may be in flight",
+        "5 T of the escrow may be in flight",
         "entry 2: pruned");
   }
 
@@ -91,7 +91,7 @@ final class SolvencyTest {
 
     check();
 
-    assertFound(findings.mismatches(), "the escrow is 1 short");
+    assertFound(findings.mismatches(), "the escrow is 1 T short");
     assertFound(findings.unverified(), "a gap");
   }
 

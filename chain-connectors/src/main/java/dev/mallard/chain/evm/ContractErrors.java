@@ -3,6 +3,7 @@ package dev.mallard.chain.evm;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.mallard.chain.evm.internal.rpc.KnownErrors;
+import dev.mallard.chain.evm.internal.rpc.NativeAmounts;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -56,6 +57,11 @@ public final class ContractErrors {
    * @param data the revert data, which third parties control and which may be truncated
    */
   public String explain(byte[] data) {
+    return explain(data, "native tokens");
+  }
+
+  /** Like {@link #explain(byte[])}, with the symbol that follows amounts of the native token. */
+  public String explain(byte[] data, String nativeUnit) {
     if (data.length < SELECTOR_BYTES) {
       return "no reason was given";
     }
@@ -64,19 +70,26 @@ public final class ContractErrors {
       return "it says: " + text(data);
     }
     return KnownErrors.find(selector)
-        .map(known -> sentence(known, data))
+        .map(known -> sentence(known, data, nativeUnit))
         .orElse("the recipient reverted with the unknown custom error 0x" + selector);
   }
 
-  private static String sentence(KnownErrors.Known known, byte[] data) {
+  private static String sentence(KnownErrors.Known known, byte[] data, String nativeUnit) {
     String message = known.sentence();
     var parameters = known.error().getParameters();
     for (int i = 0; i < parameters.size(); i++) {
       String argument = argument(parameters.get(i), data, SELECTOR_BYTES + i * WORD_BYTES);
       message =
-          message.replace("{" + i + "}", argument).replace("{" + i + " time}", time(argument));
+          message
+              .replace("{" + i + "}", argument)
+              .replace("{" + i + " time}", time(argument))
+              .replace("{" + i + " native}", tokens(argument) + " " + nativeUnit);
     }
     return message;
+  }
+
+  private static String tokens(String wei) {
+    return wei.matches("[0-9]+") ? NativeAmounts.format(new BigInteger(wei)) : "?";
   }
 
   private static String argument(TypeReference<?> type, byte[] data, int from) {

@@ -118,8 +118,10 @@ final class ContractErrorsTest {
     assertTrue(explain(refused, "0".repeat(24), account).startsWith("0x" + account + " does not"));
     String low = selector(TokenBridge.VALUETOOLOW_ERROR);
     assertEquals(
-        "the value of 42 wei does not cover the amount of 42 and the fee of ?",
-        explain(low, FORTY_TWO, FORTY_TWO, "00"));
+        "the value of 1.5 ETH does not cover the amount of 0.000000000000000042 ETH and the fee of ? ETH",
+        errors.explain(
+            HexFormat.of().parseHex(low + "0".repeat(48) + "14d1120d7b160000" + FORTY_TWO + "00"),
+            "ETH"));
     String held = selector(StakeRegistry.BONDNOTFREE_ERROR);
     assertEquals("the bond is locked until 1970-01-01T00:00:42Z", explain(held, FORTY_TWO));
     assertEquals(

@@ -202,7 +202,7 @@ final class PendingDeliveriesTest {
     Submission.Sent second = submit(3, 4).getFirst();
     Submission.NotYet later =
         assertInstanceOf(Submission.NotYet.class, submitter.submit(bridge.delivery(5, 6)));
-    assertTrue(later.reason().contains("wei"), later.reason());
+    assertTrue(later.reason().contains("native tokens"), later.reason());
     requireSuccess(mined(List.of(first, second)));
     requireSuccess(mined(submit(5, 6)));
   }

@@ -93,7 +93,7 @@ record NetworkTable(NetworkStatus status) {
       Optional<NodeFigures> figures = watched.figures();
       table.row(
           node.name(),
-          figures.map(NodeFigures::stake).filter(stake -> !stake.isEmpty()).orElse(node.stake()),
+          figures.flatMap(NodeFigures::stakeShare).orElse("-"),
           figures.map(f -> f.ready() ? "ready" : "NOT READY").orElse("DOWN"),
           figures.map(f -> Long.toString(f.finalizedBlock())).orElse("-"),
           sum(figures.map(NodeFigures::sources), NodeFigures.Source::built),

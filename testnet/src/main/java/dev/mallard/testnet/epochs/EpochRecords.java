@@ -3,6 +3,7 @@ package dev.mallard.testnet.epochs;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.state.NetworkState.Node;
 import dev.mallard.testnet.localnet.state.NetworkState.Side;
+import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -92,15 +93,24 @@ public final class EpochRecords implements AutoCloseable {
             name(key)
                 + before.map(former -> " replaced " + name(former)).orElse(" joined")
                 + " with stake "
-                + stake);
+                + share(stake, now));
       } else if (!oldStake.get().equals(stake)) {
-        changes.add(name(key) + " changed its stake from " + oldStake.get() + " to " + stake);
+        changes.add(
+            name(key)
+                + " changed its stake from "
+                + share(oldStake.get(), old)
+                + " to "
+                + share(stake, now));
       }
     });
     old.keySet().stream()
         .filter(key -> !now.containsKey(key) && !replaced.containsValue(key))
         .forEach(key -> changes.add(name(key) + " left"));
     return changes.isEmpty() ? List.of("no change") : changes;
+  }
+
+  private static String share(BigInteger stake, Map<BridgeAddress, BigInteger> set) {
+    return Percent.of(stake, set.values().stream().reduce(BigInteger.ZERO, BigInteger::add));
   }
 
   private String name(BridgeAddress key) {

@@ -90,7 +90,10 @@ public final class ValidatorClient extends ChainValidators {
       fund(operator.address(), wei.add(GAS_FUNDS));
       operator.setBonded(wei);
       if (!Await.until(TIMEOUT, POLL, () -> isStakeRecorded(node, wei))) {
-        throw new IOException("the StakeRegistry has not recorded that " + wei + " wei are bonded");
+        throw new IOException(
+            "the StakeRegistry has not recorded that "
+                + chain.currency().exact(wei)
+                + " are bonded");
       }
       return;
     }

@@ -15,6 +15,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.fixture.RawAmounts;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -167,7 +168,8 @@ final class AuditCommandTest {
     bridge.relay(a);
     bridge.deliver(a, List.of(bridge.forged(a, 2, 1)));
     a.rpc.order("anvil_setBalance", a.file().bridge().toHex(), "0x0");
-    assertAuditPrints(1, "a forgery, unless the source's RPC", "the TokenBridge holds 0, and owes");
+    assertAuditPrints(
+        1, "a forgery, unless the source's RPC", "the TokenBridge holds 0 C31451, and owes");
   }
 
   @Test
@@ -228,7 +230,7 @@ final class AuditCommandTest {
         "council proposal 1 is approved",
         "Inbox.setGuardian " + REFUND_TO,
         "(council)",
-        "bonded stake 1, floor 0.5",
+        "bonded stake 1 native tokens, floor 0.5 native tokens",
         "a notice of 1 day");
 
     propose(33);
@@ -323,6 +325,7 @@ final class AuditCommandTest {
             .setOut(new PrintWriter(out))
             .execute(bridge.auditCommand());
     assertEquals(exitCode, code, out::toString);
+    RawAmounts.assertNone(out.toString(), bridge.auditCommand());
     for (String part : parts) {
       assertTrue(out.toString().contains(part), () -> part + " is not in\n" + out);
     }

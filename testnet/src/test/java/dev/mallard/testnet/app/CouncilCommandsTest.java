@@ -34,7 +34,7 @@ final class CouncilCommandsTest {
       council(network, 0, "propose", "Inbox.setGuardian", GUARDIAN);
       council(network, 1, "approve", "1");
       assertTrue(council(network, 0, "show").contains("too few approvals"));
-      assertTrue(council(network, 0, "show", "1").contains("  25.0 %"));
+      assertTrue(council(network, 0, "show", "1").contains("  25 %"));
       assertHas(
           JsonReport.of(0, arguments(network, 0, "show")),
           "/proposals/0/state='open'",

@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.fixture.RawAmounts;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -141,7 +142,9 @@ final class HolderChains implements AutoCloseable {
     String[] words = arguments.toArray(String[]::new);
     CommandLine command = Mallard.commandLineFor(words);
     command.setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
-    return new Result(command.execute(words), out.toString());
+    int code = command.execute(words);
+    RawAmounts.assertNone(out.toString(), words);
+    return new Result(code, out.toString());
   }
 
   void save() throws IOException {

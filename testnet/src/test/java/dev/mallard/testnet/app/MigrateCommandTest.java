@@ -64,7 +64,7 @@ final class MigrateCommandTest extends HolderTestBase {
   @Test
   void movesTheNativeTokenAndWaitsForIt() throws Exception {
     v1.deliver(v1.transfer("--amount 10")).expect(0);
-    migrate("--dry-run").expect(0, "On chain 72, 10 of token", "deploy a Migrator");
+    migrate("--dry-run").expect(0, "On chain 72, 10 W (token 0x", "deploy a Migrator");
     assertEquals(tokens(10), wrappedBalance(v1));
 
     Result waited;
@@ -141,7 +141,7 @@ final class MigrateCommandTest extends HolderTestBase {
 
     migrate("--migrator " + misdirected).expect(1, "is not this release's Migrator");
     migrate("--migrator " + address(OTHER)).expect(1, "is not this release's Migrator");
-    migrate("--amount 2").expect(1, "holds only 1 of");
+    migrate("--amount 2").expect(1, "holds only 1 W (token 0x");
     migrate("--amount 0.000000001").expect(1, "does not cover the successor's fee");
     migrate("--from 73").expect(2, "not one of the successor's chains");
     migrate("--withdraw").expect(2, "needs --migrator and --from");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
@@ -223,7 +224,7 @@ final class PriceCommandTest {
     a.advanceTime(DAY);
     TestCli.run(set(targetOptions(times(15)), a.key));
 
-    String range = times(20).weiPerGas() + " wei per gas";
+    String range = Amounts.gwei(times(20).weiPerGas()) + " per gas";
     assertEquals(List.of(Kind.PRICE_RANGE), priceNotices(a.file().rpc()));
     assertContains(
         TestCli.output(bridge.auditCommand()), "PRICE: the price range", " moved at ", range);
@@ -380,7 +381,7 @@ final class PriceCommandTest {
       assertContains(
           TestCli.runFailing(command(old, options + beyond)),
           "earned by all validators together",
-          "The closest price is " + price.weiPerGas().multiply(BigInteger.TEN));
+          "The closest price is " + Amounts.gwei(price.weiPerGas().multiply(BigInteger.TEN)));
       old.a.advanceTime(DAY);
       TestCli.run(command(old, options + price.weiPerGas().shiftLeft(2)));
       assertEquals(price.weiPerGas().shiftLeft(1), price(old.a).weiPerGas());

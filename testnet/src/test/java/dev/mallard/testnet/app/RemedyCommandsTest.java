@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.chainfile.ChainFile;
+import dev.mallard.fixture.RawAmounts;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -56,6 +57,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     PrintWriter both = new PrintWriter(out);
     int code =
         MallardTestnet.commandLineFor(arguments).setOut(both).setErr(both).execute(arguments);
+    RawAmounts.assertNone(out.toString(), arguments);
     return new Result(code, out.toString());
   }
 
@@ -112,7 +114,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     runAs(ADMIN, bridge, "resume")
         .expect(0, "no pause to end on chain 71", "is not paused for chain 71");
     execute(arguments(bridge, "release --list"))
-        .expect(0, "from chain 71: 1.5 of token 0x", "  ready");
+        .expect(0, "from chain 71: 1.5 W (token 0x", "  ready");
 
     bridge.run("release --dry-run").expect(0, "release payout 3");
     bridge.run("release " + last).expect(0, "release payout 3");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.fixture.RawAmounts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
@@ -57,7 +58,9 @@ final class TestCli {
   private static int execute(StringWriter out, String... arguments) {
     CommandLine command = MallardTestnet.commandLineFor(arguments);
     command.setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
-    return command.execute(arguments);
+    int code = command.execute(arguments);
+    RawAmounts.assertNone(out.toString(), arguments);
+    return code;
   }
 
   /**

@@ -269,12 +269,30 @@ final class TransferCommandTest extends HolderTestBase {
         Files.writeString(
             chains.folder.resolve("listed-b.toml"),
             Files.readString(v2.b.file()) + "name = \"Lake\"\n");
-    Result sent =
-        chains.run(
-            "transfer --amount 1.5", List.of("--chain", a.toString(), "--chain", b.toString()));
+    List<String> files = List.of("--chain", a.toString(), "--chain", b.toString());
+    Result sent = chains.run("transfer --amount 1.5 --to lake", files);
     sent.expect(
         0,
         "send 1.5 DUCK to " + address(HOLDER) + " on Lake (chain 72)",
+        "DUCK, plus about ",
         "https://scan.example/tx/" + sent.find(HASH));
+    chains
+        .run(
+            "key send " + address(HolderChains.ADMIN) + " --amount 1200 --dry-run",
+            files.subList(0, 2))
+        .expect(0, "It pays 1200 DUCK, plus about 0.0");
+    String message =
+        TestCli.run("message", sent.find("sent ([0-9-]+)"), "--chain=" + a, "--chain=" + b);
+    TestCli.assertContains(message, "transfer: 1.5 DUCK (the native token of chain 71), from ");
+
+    String admin = TestCli.account(chains.folder, "administrator", HolderChains.ADMIN);
+    String call = "council call --dry-run --key " + admin + " " + String.join(" ", files);
+    String limit = call + " TokenBridge.setLimit native Lake " + tokens(5) + " " + tokens(1);
+    TestCli.assertContains(
+        TestCli.run(limit.split(" ", -1)), " 72 5", "(5 DUCK at once, then 1 DUCK a second)");
+    assertEquals(2, TestCli.execute(limit.replace("Lake", "Sea").split(" ", -1)));
+    TestCli.assertContains(
+        TestCli.run((call + " Inbox.setAdmin " + address(HOLDER)).split(" ", -1)),
+        "Permanent: once executed, Inbox.setAdmin cannot be undone.");
   }
 }

@@ -64,9 +64,9 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
         "(2 pending)",
         "free slots for delayed payouts: 32",
         bridge.admin.address().toString(),
-        "bonded stake 10,",
+        "bonded stake 10 ALGO,",
         "(asset " + tokens.wrappedEther + ")",
-        "slashable stake: 6.666667 native");
+        "slashable stake: 6.666667 ALGO");
     bridge.passRounds(ManualBridge.WINDOW_ROUNDS + 1);
     for (OutboxEntry entry : pending) {
       bridge.giveUp(entry);
@@ -97,7 +97,7 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
             69,
             AUDIT,
             "not compared",
-            "2 of the escrow may be in flight",
+            "2 ALGO of the escrow may be in flight",
             "use an archival algod",
             "Verdict: none");
     assertFalse(text.contains("MISMATCH"), text);
@@ -126,7 +126,11 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     assertInFlight(ALGO, InFlight.CLAIMS, 2 + 3 * more);
     prune();
     cli.expect(
-        69, AUDIT, "6 of the escrow may be in flight", "without a box", "use an archival algod");
+        69,
+        AUDIT,
+        "6 ALGO of the escrow may be in flight",
+        "without a box",
+        "use an archival algod");
   }
 
   @Test
@@ -177,13 +181,13 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
 
     String only = "the audit failed for GOLD. Every other token is fully backed";
     asset.freeze(escrow, true);
-    cli.expect(1, AUDIT, "a shortfall of 5, because the issuer has frozen", only);
+    cli.expect(1, AUDIT, "a shortfall of 5 GOLD, because the issuer has frozen", only);
     asset.freeze(escrow, false);
     asset.clawBack(escrow, 2 * UNIT);
-    cli.expect(1, AUDIT, "a shortfall of 2, because the issuer has clawed back", only);
+    cli.expect(1, AUDIT, "a shortfall of 2 GOLD, because the issuer has clawed back", only);
     asset.clawBack(escrow, 3 * UNIT);
     asset.destroy();
-    cli.expect(1, AUDIT, "a shortfall of 5, because the issuer has destroyed", only);
+    cli.expect(1, AUDIT, "a shortfall of 5 GOLD, because the issuer has destroyed", only);
     cli.expect(1, AUDIT + " --json", "\"destroyed\"", "\"shortfall\"");
   }
 
@@ -208,8 +212,8 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     cli.expect(
         1,
         AUDIT,
-        "ETH of chain 31337: the escrow is 0.07 short",
-        "ALGO of chain 4160: the escrow is 4 short",
+        "ETH of chain 31337: the escrow is 0.07 ETH short",
+        "ALGO of chain 4160: the escrow is 4 ALGO short",
         "that chain 31337 executed are not those that chain 4160 sent",
         "Send nothing");
   }

@@ -119,7 +119,7 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
         "message " + out,
         out + ": failed",
         "has pruned",
-        "5000000 units of asset 0 of chain 4160, from " + holder.address(),
+        "5 ALGO (the native token of chain 4160), from " + holder.address(),
         "mallard claim " + out);
     cli.expect(0, "claim " + out + bridge.asAdmin);
     assertEquals("paid", json("message " + out).path("refund").asString());

@@ -67,7 +67,7 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
         0,
         "release" + asPayer,
         "done: release payout " + ether,
-        "1 of asset " + tokens.wrappedEther);
+        "1 ETH (asset " + tokens.wrappedEther);
 
     cli.expect(1, "release " + ether + asPayer, "was paid or cancelled");
     assertEquals(100_000_000, holding(holder, tokens.wrappedEther));

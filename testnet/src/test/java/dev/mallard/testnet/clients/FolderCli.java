@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.fixture.RawAmounts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.SignatureSchemes;
@@ -53,6 +54,7 @@ record FolderCli(Path folder) {
     for (String part : parts) {
       assertTrue(text.contains(part), () -> command + ": \"" + part + "\" is missing in:\n" + text);
     }
+    RawAmounts.assertNone(text, arguments);
     return text;
   }
 }

@@ -46,7 +46,8 @@ final class ChainChurnTest {
         network.adoptValidatorSet(0);
         churn.poll();
         String back = reported.getLast();
-        assertTrue(back.startsWith("chain 81, epoch 3: node-81-1 joined with stake 40; "), back);
+        assertTrue(
+            back.startsWith("chain 81, epoch 3: node-81-1 joined with stake 36.3 %; "), back);
         assertEquals(3, reported.size());
       }
     }

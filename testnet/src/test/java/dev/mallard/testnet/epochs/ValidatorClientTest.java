@@ -59,7 +59,7 @@ final class ValidatorClientTest {
         client.endEpoch();
         network.adoptValidatorSet(0);
         assertEquals(
-            List.of("node-87-4 replaced node-87-1 with stake 30"), records.read(2).changes());
+            List.of("node-87-4 replaced node-87-1 with stake 25 %"), records.read(2).changes());
       }
     }
   }

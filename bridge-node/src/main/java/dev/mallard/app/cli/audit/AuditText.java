@@ -14,6 +14,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Formats an audit report for a terminal, with the verdict last. */
 final class AuditText {
@@ -32,13 +33,14 @@ final class AuditText {
     report.chains().forEach(text::chain);
     text.streams(report.streams());
     report.tokens().forEach(text::token);
-    report.covers().forEach(cover -> text.lines.addAll(EscrowCoverText.lines(cover)));
+    report.covers().forEach(cover -> text.lines.addAll(EscrowCoverText.lines(cover, report)));
     chainsWithoutStatus.forEach(text::chainWithoutStatus);
     text.verdict(report);
     return text.lines;
   }
 
   private void chain(AuditReport.Chain chain) {
+    String version = chain.governance().version();
     lines.add(
         "Chain "
             + chain.id()
@@ -46,12 +48,16 @@ final class AuditText {
             + chain.block()
             + " ("
             + chain.time()
-            + "), contracts version "
-            + chain.governance().version());
+            + ")"
+            // A family without contract versions reports its name instead.
+            + (version.matches("[0-9].*") ? ", contracts version " + version : ""));
+    // Other stake sources count voting weight, which need not be an amount of tokens.
+    boolean isBonded = chain.validatorSource().trust().isEmpty();
+    Function<BigInteger, String> stake = isBonded ? chain::format : Amounts::ofWei;
     lines.add(
-        (chain.validatorSource().trust().isEmpty() ? "  bonded stake " : "  stake ")
-            + Amounts.rounded(chain.stake())
-            + chain.stakeFloor().map(f -> ", floor " + Amounts.rounded(f)).orElse(", no floor")
+        (isBonded ? "  bonded stake " : "  total voting weight ")
+            + stake.apply(chain.stake())
+            + chain.stakeFloor().map(floor -> ", floor " + stake.apply(floor)).orElse(", no floor")
             + "; validators in epoch "
             + chain.epoch()
             + ": "

@@ -1,9 +1,10 @@
 package dev.mallard.app.cli.audit;
 
-import dev.mallard.config.input.Amounts;
+import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.Exposure;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,22 +15,26 @@ import java.util.List;
 final class EscrowCoverText {
   private EscrowCoverText() {}
 
-  static List<String> lines(EscrowCover cover) {
+  static List<String> lines(EscrowCover cover, AuditReport report) {
+    AuditReport.Chain remote = report.chain(cover.remote());
     List<String> lines = new ArrayList<>();
     lines.add(
         ("Escrow on chain " + cover.chain() + " that a quorum of chain " + cover.remote())
             + "'s validators could take");
-    for (EscrowCover.Holding held : cover.escrow()) {
-      lines.add(
-          ("  " + Amounts.format(held.amount(), held.decimals()) + " " + held.symbol())
-              + value(cover, held));
+    for (AuditReport.Token token : report.tokens()) {
+      AuditReport.Origin held = token.origin();
+      if (held.chain().equals(cover.chain())) {
+        String name = token.wrapped().address().isEmpty() ? " of " + token.symbol() : "";
+        lines.add("  " + token.format(held.escrow()) + name + value(cover, held, remote));
+      }
     }
-    lines.add("  slashable stake: " + stake(cover));
+    lines.add("  slashable stake: " + stake(cover, remote));
     lines.add("");
     return lines;
   }
 
-  private static String value(EscrowCover cover, EscrowCover.Holding held) {
+  private static String value(
+      EscrowCover cover, AuditReport.Origin held, AuditReport.Chain remote) {
     if (cover.basis() != EscrowCover.Basis.BONDS) {
       return "";
     }
@@ -37,20 +42,20 @@ final class EscrowCoverText {
         .comparison()
         .filter(any -> held.address().equals(BridgeAddress.ZERO))
         .map(comparison ->
-            (": worth " + Amounts.ofWei(comparison.escrowValue()) + unit(cover) + ", ")
+            (": worth " + amount(comparison.escrowValue(), remote) + ", ")
                 + (comparison.isCovered() ? "within" : "MORE than")
                 + (" the slashable stake, at a rate of " + Exposure.rate(comparison)))
         .orElse(": not compared, no exchange rate is known");
   }
 
-  private static String unit(EscrowCover cover) {
-    return " native tokens of chain " + cover.remote();
+  private static String amount(BigInteger wei, AuditReport.Chain chain) {
+    return chain.format(wei) + " of chain " + chain.id();
   }
 
-  private static String stake(EscrowCover cover) {
+  private static String stake(EscrowCover cover, AuditReport.Chain remote) {
     return switch (cover.basis()) {
       case BONDS ->
-          (Amounts.ofWei(cover.slashableStake().orElseThrow()) + unit(cover))
+          amount(cover.slashableStake().orElseThrow(), remote)
               + ", the smallest bonded stake of any quorum";
       case STAKING_MODULE -> "none, because the validators post no bonds";
       case LEDGER -> "none, because a ledger has no bonds";

@@ -12,6 +12,7 @@ import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
+import dev.mallard.evm.admin.CouncilClient.Share;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TransactionPlan;
@@ -28,7 +29,6 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +135,7 @@ public final class CouncilCommand extends CommandGroup {
       CouncilClient council = CouncilClient.open(chain);
       if (id != null) {
         Proposal proposal = council.proposal(id);
-        Map<String, BigDecimal> approvers = council.approvers(id);
+        Map<String, Share> approvers = council.approvers(id);
         show(proposal, approvers, json);
         json.print(CouncilJson.of(file, proposal, approvers));
         return ExitCode.OK;
@@ -149,9 +149,9 @@ public final class CouncilCommand extends CommandGroup {
           table.row(
               List.of(
                   Long.toString(proposal.id()),
-                  proposal.text(),
-                  proposal.agreed() + " %",
-                  proposal.needed() + " %",
+                  proposal.description(),
+                  proposal.approved().toString(),
+                  proposal.quorum().toString(),
                   state(proposal)));
         }
         table.lines().forEach(json::printText);
@@ -167,12 +167,11 @@ public final class CouncilCommand extends CommandGroup {
     return ExitCode.OK;
   }
 
-  private static void show(Proposal proposal, Map<String, BigDecimal> approvers, JsonOption json) {
-    json.printText("Proposal " + proposal.id() + ": " + proposal.text());
+  private static void show(Proposal proposal, Map<String, Share> approvers, JsonOption json) {
+    json.printText("Proposal " + proposal.id() + ": " + proposal.description());
     json.printText("  " + state(proposal));
-    json.printText(
-        "  " + proposal.agreed() + " % approve, " + proposal.needed() + " % are needed:");
-    approvers.forEach((key, percent) -> json.printText("    " + key + "  " + percent + " %"));
+    json.printText("  " + proposal.approved() + " approve, " + proposal.quorum() + " are needed:");
+    approvers.forEach((key, percent) -> json.printText("    " + key + "  " + percent));
   }
 
   private static String state(Proposal proposal) {

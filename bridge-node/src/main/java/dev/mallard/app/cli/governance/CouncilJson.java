@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
+import dev.mallard.evm.admin.CouncilClient.Share;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;
@@ -44,9 +45,9 @@ record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
    *
    * @param approvers each approving bridge key's percentage of the stake
    */
-  static Detail of(ChainFile chain, Proposal proposal, Map<String, BigDecimal> approvers) {
+  static Detail of(ChainFile chain, Proposal proposal, Map<String, Share> approvers) {
     List<Approver> rows = new ArrayList<>();
-    approvers.forEach((key, percent) -> rows.add(new Approver(key, percent)));
+    approvers.forEach((key, share) -> rows.add(new Approver(key, share.percent())));
     return new Detail(chain.id(), vote(proposal), rows);
   }
 
@@ -55,8 +56,8 @@ record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
         proposal.id(),
         proposal.text(),
         state(proposal),
-        proposal.agreed(),
-        proposal.needed(),
+        proposal.approved().percent(),
+        proposal.quorum().percent(),
         proposal.readyAt());
   }
 

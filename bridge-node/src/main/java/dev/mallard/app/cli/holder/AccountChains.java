@@ -9,6 +9,7 @@ import dev.mallard.family.Family;
 import dev.mallard.family.FamilyDetection;
 import dev.mallard.family.account.AccountClient;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Currency;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
 
   private final List<Chain> opened = new ArrayList<>();
 
-  record Chain(Family family, AccountClient client) {}
+  record Chain(Family family, AccountClient client, Currency currency) {}
 
   boolean isEmpty() {
     return files.isEmpty() && rpcs.isEmpty();
@@ -51,14 +52,14 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
     for (Path path : files) {
       ChainDescriptor file = Families.read(path);
       Family family = Families.of(file);
-      opened.add(new Chain(family, family.accounts().connect(file)));
+      opened.add(new Chain(family, family.accounts().connect(file), family.currency(file)));
     }
     FamilyDetection detection = new FamilyDetection(this::isGiven);
     for (URI rpc : rpcs) {
       URI url = token.applyTo(rpc);
       FamilyDetection.Found<AccountClient> found =
           detection.detect(family -> family.accounts().connect(url));
-      opened.add(new Chain(found.family(), found.result()));
+      opened.add(new Chain(found.family(), found.result(), found.family().currency()));
       detection.requireSupportedOptions(found.family(), this::usageError);
     }
     return List.copyOf(opened);

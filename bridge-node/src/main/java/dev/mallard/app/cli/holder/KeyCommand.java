@@ -182,7 +182,7 @@ public final class KeyCommand extends CommandGroup {
         }
         AccountClient.Balance balance = chain.client().balance(key);
         balance.signingObstacle().ifPresent(this::warn);
-        Currency currency = chain.family().currency();
+        Currency currency = chain.currency();
         json.printText(
             ("Balance   " + currency.exact(balance.total()))
                 + (" on chain " + chain.client().name())

@@ -10,9 +10,10 @@ import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.WritableChains;
 import dev.mallard.chain.MessageId;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.transfer.BridgeSuccession;
 import dev.mallard.evm.transfer.Migration;
@@ -197,10 +198,7 @@ public final class MigrateCommand extends BaseCommand {
     BigInteger units = amount == null ? balance : units(amount, decimals);
     if (units.compareTo(balance) > 0) {
       throw new IOException(
-          "the account holds only "
-              + Amounts.format(balance, decimals)
-              + " of token "
-              + wrapped.toHex());
+          "the account holds only " + Erc20Metadata.describe(bridges.holder(), wrapped, balance));
     }
     MigratorContract contract = migrator(bridges);
     Migration migration = new Migration(bridges, contract, wrapped, units, to);
@@ -209,9 +207,7 @@ public final class MigrateCommand extends BaseCommand {
         "On chain "
             + holderChain
             + ", "
-            + Amounts.format(units, decimals)
-            + " of token "
-            + wrapped.toHex()
+            + Erc20Metadata.describe(bridges.holder(), wrapped, units)
             + " become token "
             + migration.newToken().toHex()
             + " for "
@@ -224,11 +220,9 @@ public final class MigrateCommand extends BaseCommand {
     }
     println(
         "The fees are "
-            + Amounts.rounded(migration.firstFee())
-            + (" " + ChainText.nativeUnit(bridges.newHolder()))
+            + NativeToken.currency(bridges.newHolder()).exact(migration.firstFee())
             + (" on " + ChainText.label(bridges.newHolder()) + " and ")
-            + Amounts.rounded(migration.secondFee())
-            + (" " + ChainText.nativeUnit(bridges.newOrigin()))
+            + NativeToken.currency(bridges.newOrigin()).exact(migration.secondFee())
             + (" on " + ChainText.label(bridges.newOrigin()))
             + (migration.isNative()
                 ? "; the second comes out of the amount."

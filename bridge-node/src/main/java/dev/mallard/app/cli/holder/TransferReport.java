@@ -96,7 +96,12 @@ final class TransferReport {
     for (ContractCall call : planned) {
       out.println("  - " + call.what());
       out.println("      to     " + call.to().toHex());
-      out.println("      value  " + call.value() + " wei");
+      out.println(
+          "      value  "
+              + call.value()
+              + " wei ("
+              + Families.of(source).currency(source).exact(call.value())
+              + ")");
       out.println("      data   " + call.data());
     }
     out.println(

@@ -1,12 +1,13 @@
 package dev.mallard.app.cli.holder;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.mallard.api.json.Json;
 import dev.mallard.api.json.TransferJson;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
-import dev.mallard.client.MessageLifecycle;
+import dev.mallard.client.TransferText;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.claim.ClaimChain;
@@ -18,6 +19,9 @@ import dev.mallard.family.message.Lookup;
 import dev.mallard.family.message.MessageTrace;
 import dev.mallard.family.node.NodeFeeds;
 import dev.mallard.family.node.TransferFeed;
+import dev.mallard.family.token.TokenCatalog;
+import dev.mallard.family.token.TokenId;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.family.transfer.PayoutStatus;
 import dev.mallard.family.transfer.TransferClient;
 import dev.mallard.guide.BridgeTraits;
@@ -42,9 +46,15 @@ record TransferTrace(
       Optional<TransferJson> transfer,
       Optional<String> payout,
       Optional<String> refund,
-      Optional<String> transferError) {
+      Optional<String> transferError,
+      @JsonIgnore TokenMetadata token) {
     static final Fields NONE =
-        new Fields(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        new Fields(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            TokenMetadata.UNKNOWN);
 
     /** Returns the message's state, if it differs from its outcome. */
     Optional<String> state() {
@@ -59,7 +69,7 @@ record TransferTrace(
       transfer.ifPresent(sent ->
           lines.add(
               "  transfer: "
-                  + MessageLifecycle.transferText(JsonMapper.shared().readTree(Json.write(sent)))));
+                  + TransferText.of(JsonMapper.shared().readTree(Json.write(sent)), token)));
       payout.ifPresent(
           state -> lines.add("  payout: " + state + (refund.isEmpty() ? advice(state, id) : "")));
       refund.ifPresent(state -> lines.add("  refund: " + state + advice(state, id)));
@@ -82,6 +92,7 @@ record TransferTrace(
   Fields read() {
     Optional<TransferJson> transfer = Optional.empty();
     Optional<String> refund = Optional.empty();
+    TokenMetadata token = TokenMetadata.UNKNOWN;
     try (ClaimChains chains =
         Families.claimChains(List.of(source, destination), Optional.empty())) {
       LoggedEntry entry = chains.log(id.stream()).at(id.index());
@@ -90,8 +101,9 @@ record TransferTrace(
         return Fields.NONE;
       }
       transfer = Optional.of(describe(entry.entry()));
+      token = metadata(TokenTransfer.read(entry.entry().payload()).orElseThrow());
       refund = refund(chains, sent.get());
-      return new Fields(transfer, payout(chains, sent.get()), refund, Optional.empty());
+      return new Fields(transfer, payout(chains, sent.get()), refund, Optional.empty(), token);
     } catch (IOException unreadable) {
       return new Fields(
           transfer,
@@ -100,7 +112,17 @@ record TransferTrace(
           Optional.of(
               "could not check "
                   + (transfer.isEmpty() ? "whether it carries tokens: " : "its payout: ")
-                  + unreadable.getMessage()));
+                  + unreadable.getMessage()),
+          token);
+    }
+  }
+
+  private TokenMetadata metadata(TokenTransfer transfer) {
+    ChainDescriptor origin = transfer.homeChain() == source.id().value() ? source : destination;
+    try (TokenCatalog catalog = Families.tokenCatalog(List.of(source, destination))) {
+      return catalog.entry(new TokenId(origin.id(), transfer.homeToken())).metadata();
+    } catch (IOException unreadable) {
+      return TokenMetadata.UNKNOWN; // The amount is then shown in its smallest unit.
     }
   }
 

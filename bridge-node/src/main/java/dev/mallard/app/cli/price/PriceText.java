@@ -1,12 +1,14 @@
 package dev.mallard.app.cli.price;
 
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.connect.MessagePrice;
 import dev.mallard.family.price.Coverage;
 import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.family.price.PriceChange;
 import dev.mallard.family.price.PriceRange;
 import dev.mallard.family.price.PriceSchedule;
+import dev.mallard.family.price.PriceView;
 import dev.mallard.family.price.StreamPrice;
 import dev.mallard.text.TextTable;
 import java.math.BigDecimal;
@@ -67,23 +69,16 @@ final class PriceText {
     lines.add(("From " + stream.source().label()) + (" to " + stream.destination().label()));
     lines.add("  price: " + stream.price().text() + ", set at " + stream.bounds().setAt());
     lines.add(
-        ("  range: " + range.min() + " to " + range.max() + " wei per gas")
+        ("  range: " + Amounts.gwei(range.min()) + " to " + Amounts.gwei(range.max()) + " per gas")
             + (stream.rules().isMessageGasFixed()
                 ? "; the messageGas is fixed"
                 : "; the validator sets need a messageGas of " + stream.usualMessageGas()));
-    if (stream.source().chain().currency().decimals() != Amounts.NATIVE_DECIMALS) {
-      String unit = stream.source().nativeUnit();
-      lines.add(
-          ("  a wei is 10^-18 "
-                  + unit
-                  + ": a message with "
-                  + MessagePrice.EXAMPLE_GAS
-                  + " gas pays about ")
-              + (MessagePrice.exampleFee(stream.price().weiPerGas(), stream.price().messageGas())
-                  + " "
-                  + unit));
-    }
-    lines.add("  gas on " + destination + " now costs " + stream.gasPrice() + " wei");
+    String unit = stream.source().nativeUnit();
+    lines.add(
+        ("  a message with " + MessagePrice.EXAMPLE_GAS + " gas pays about ")
+            + MessagePrice.exampleFee(stream.price().weiPerGas(), stream.price().messageGas())
+            + (" " + unit + "; a gwei is 10^-9 " + unit + ", or 10^9 wei"));
+    lines.add("  gas on " + destination + " now costs " + Amounts.gwei(stream.gasPrice()));
     stream.notices().forEach(notice -> lines.add("  Warning: " + notice.text() + "."));
     if (stream.hasLowestPrice()) {
       lines.add(
@@ -100,30 +95,30 @@ final class PriceText {
       lines.add(
           ("  recent deliveries: " + measured.deliveries() + ", with " + measured.gas() + " gas")
               + ("; their messages: " + measured.messages() + ", with fees of ")
-              + (Amounts.rounded(measured.feesWei()) + " ")
-              + stream.source().nativeUnit());
+              + unit(stream.source()).balance(measured.feesWei()));
       TextTable table =
           new TextTable(
               List.of("", "cost on " + destination, "earned on " + source, "break-even rate", ""));
       row(table, "as delivered", stream.past());
       row(table, "at today's prices", stream.current());
       table.lines().forEach(line -> lines.add("    " + line));
-      lines.add("    in each chain's native token; earned by " + stream.share().earners());
+      lines.add("    earned by " + stream.share().earners());
     }
     DeliveryTotals receipts = stream.receipts();
     if (receipts.deliveries() > 0) {
       lines.add(
           "  not counted: deliveries of only receipts or validator sets, which pay no fee: "
-              + (receipts.deliveries() + ", for " + Amounts.rounded(receipts.costWei()) + " ")
-              + stream.destination().nativeUnit());
+              + receipts.deliveries()
+              + ", for "
+              + unit(stream.destination()).estimate(receipts.costWei()));
     }
   }
 
   private void row(TextTable table, String name, Coverage coverage) {
     table.row(
         name,
-        Amounts.rounded(coverage.costWei()),
-        Amounts.rounded(coverage.earnedWei()),
+        unit(stream.destination()).estimate(coverage.costWei()),
+        unit(stream.source()).balance(coverage.earnedWei()),
         coverage.breakEvenRate().orElse("-"),
         coverage.isCovered(rate).map(isCovered -> isCovered ? "covered" : "LOSS").orElse(""));
   }
@@ -159,7 +154,8 @@ final class PriceText {
     }
     String count = steps.size() == 1 ? "1 step" : steps.size() + " steps";
     lines.add(wanted + ". That takes " + count + "; the earliest end is " + when(steps.getLast()));
-    TextTable table = new TextTable(List.of("step", "earliest", "wei per gas", "messageGas", ""));
+    TextTable table =
+        new TextTable(List.of("step", "earliest", "--wei-per-gas", "--message-gas", ""));
     for (int i = 0; i < steps.size(); i++) {
       PriceSchedule.Step step = steps.get(i);
       table.row(
@@ -179,6 +175,11 @@ final class PriceText {
           "  A move of the range warns holders to leave, and needs 30 days without a pause or a"
               + " cancellation on either chain.");
     }
+  }
+
+  /** Returns the unit of a chain's prices, which have 18 decimals on every family. */
+  private static Currency unit(PriceView chain) {
+    return new Currency(chain.nativeUnit(), Amounts.NATIVE_DECIMALS);
   }
 
   private String when(PriceSchedule.Step step) {

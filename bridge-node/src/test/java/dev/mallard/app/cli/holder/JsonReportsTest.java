@@ -58,7 +58,8 @@ final class JsonReportsTest {
                 new StakeCoverage(
                     StakeSource.SONIC_SFC, Optional.of(new StakeCoverage.Amounts(TWO, TEN))),
                 Optional.of("owner")),
-            Optional.empty());
+            Optional.empty(),
+            "ETH");
     AuditReport.Token token =
         new AuditReport.Token(
             "T",

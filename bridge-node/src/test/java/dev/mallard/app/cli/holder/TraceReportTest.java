@@ -13,6 +13,7 @@ import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.message.MessageTrace;
+import dev.mallard.family.token.TokenMetadata;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,6 @@ final class TraceReportTest {
 
   private static TransferTrace.Fields tokens(String payout, Optional<String> refund) {
     return new TransferTrace.Fields(
-        Optional.empty(), Optional.of(payout), refund, Optional.empty());
+        Optional.empty(), Optional.of(payout), refund, Optional.empty(), TokenMetadata.UNKNOWN);
   }
 }

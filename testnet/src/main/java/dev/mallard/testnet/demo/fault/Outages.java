@@ -1,5 +1,6 @@
 package dev.mallard.testnet.demo.fault;
 
+import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.demo.evidence.DemoEvidence.FaultWindow;
 import dev.mallard.testnet.demo.monitor.NodeMonitor;
 import dev.mallard.testnet.demo.report.ProgressView;
@@ -52,6 +53,7 @@ public final class Outages {
       openFaultWindow();
     }
     for (Victim victim : killed) {
+      Optional<String> stake = victim.node().figures().flatMap(NodeFigures::stakeShare);
       String chainNodeSuffix = "";
       if (chainNode(victim).isPresent()) {
         network.killChainNode(victim.side(), chainNode(victim).getAsInt());
@@ -63,9 +65,7 @@ public final class Outages {
           "kill -9 "
               + victim.name()
               + chainNodeSuffix
-              + " (stake "
-              + victim.node().node().stake()
-              + ")");
+              + stake.map(share -> " (stake " + share + ")").orElse(""));
     }
   }
 

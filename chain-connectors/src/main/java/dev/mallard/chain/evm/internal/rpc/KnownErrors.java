@@ -39,6 +39,7 @@ public final class KnownErrors {
   /**
    * A contract's custom error, with the sentence that explains it to users. In the sentence, {@code
    * {0}} stands for the first argument, and {@code {0 time}} for that argument formatted as a time.
+   * {@code {0 native}} formats wei as native tokens.
    */
   public record Known(CustomError error, String sentence) {}
 
@@ -133,7 +134,7 @@ public final class KnownErrors {
   private static void outbox() {
     add(Outbox.ONLYINBOX_ERROR, "{0} is not the bridge's Inbox: no other account may call this");
     add(Outbox.UNKNOWNDESTINATION_ERROR, "the bridge is not connected to chain {0}");
-    add(Outbox.FEETOOLOW_ERROR, "the fee of {0} wei is too low: {1} are needed");
+    add(Outbox.FEETOOLOW_ERROR, "the fee of {0 native} is too low: {1 native} are needed");
     add(Outbox.FLAGSNOTALLOWED_ERROR, "the flags {0} are unknown or cannot be combined");
     add(Outbox.PAYLOADTOOLONG_ERROR, "the message has {0} bytes, and {1} are allowed");
     add(
@@ -207,7 +208,7 @@ public final class KnownErrors {
     add(TokenBridge.NOTHINGSENT_ERROR, "the amount is 0");
     add(
         TokenBridge.VALUETOOLOW_ERROR,
-        "the value of {0} wei does not cover the amount of {1} and the fee of {2}");
+        "the value of {0 native} does not cover the amount of {1 native} and the fee of {2 native}");
     add(TokenBridge.NOTREADY_ERROR, "the rate limit delays the payout until {1 time}");
     add(
         TokenBridge.ONLYRECIPIENT_ERROR,
@@ -233,10 +234,12 @@ public final class KnownErrors {
         "the recipient does not trust the sender {1} on chain {0}: register the sender as a peer in"
             + " the recipient contract");
     add(TokenBridge.SAFEERC20FAILEDOPERATION_ERROR, "the token {0} refuses the transfer");
-    add(TokenBridge.ERC20INSUFFICIENTBALANCE_ERROR, "{0} has {1} of the token, and {2} are needed");
+    add(
+        TokenBridge.ERC20INSUFFICIENTBALANCE_ERROR,
+        "{0} has {1} smallest units of the token, and {2} smallest units are needed");
     add(
         TokenBridge.ERC20INSUFFICIENTALLOWANCE_ERROR,
-        "the bridge's allowance is {1} of the token, and {2} are needed: approve that amount");
+        "the bridge's allowance is {1} smallest units of the token, and {2} smallest units are needed: approve that amount");
     add(
         TokenBridge.REMOTESETEXPIRED_ERROR,
         "the validator set of chain {0} expired at {1 time}, so no refund or reply could be"
@@ -257,7 +260,7 @@ public final class KnownErrors {
     add(
         Migrator.ONLYOLDBRIDGE_ERROR,
         "{0} is not the TokenBridge that this contract migrates from");
-    add(Migrator.FEENOTCOVERED_ERROR, "{0} wei are available for a fee of {1}");
+    add(Migrator.FEENOTCOVERED_ERROR, "{0 native} are available for a fee of {1 native}");
   }
 
   private static void validators() {
@@ -265,12 +268,12 @@ public final class KnownErrors {
     add(StakeRegistry.NOTHINGTOSLASH_ERROR);
     add(
         StakeRegistry.OTHERSREGISTERED_ERROR,
-        "the registered validators have changed: there are now {0}, with a total stake of {1} wei;"
+        "the registered validators have changed: there are now {0}, with a total stake of {1 native};"
             + " review them and try again");
     add(
         StakeRegistry.REGISTRATIONISCLOSED_ERROR,
         "the first epoch is about to begin: try again once it has begun, or after {0 time}");
-    add(StakeRegistry.BONDTOOLOW_ERROR, "a stake of {0} wei is too low: {1} are needed");
+    add(StakeRegistry.BONDTOOLOW_ERROR, "a stake of {0 native} is too low: {1 native} are needed");
     add(
         StakeRegistry.ALREADYREGISTERED_ERROR,
         "{0} is already registered: only its owner account can add stake or rotate the key");
@@ -301,18 +304,18 @@ public final class KnownErrors {
         "the validator set has changed too little to end the epoch before {0 time}");
     add(
         StakeRegistry.NOTENOUGHAWAKE_ERROR,
-        "the next validator set has {0} wei of stake with a heartbeat, and {1} are needed: nodes"
+        "the next validator set has {0 native} of stake with a heartbeat, and {1 native} are needed: nodes"
             + " are offline, or too much stake is leaving");
     add(
         StakeRegistry.BONDTOOFAST_ERROR,
-        "a bond of {0} wei is more than the {1} that may be added now: bond less, and the rest"
+        "a bond of {0 native} is more than the {1 native} that may be added now: bond less, and the rest"
             + " later; a bond that returns to the set must wait until all of it fits");
     add(
         StakeRegistry.NOTADMITTED_ERROR,
         "{0} is not admitted as a validator: ask the administrator");
     add(
         StakeRegistry.BELOWSTAKEFLOOR_ERROR,
-        "the next validator set would have {0} wei of stake, and {1} are needed: more validators"
+        "the next validator set would have {0 native} of stake, and {1 native} are needed: more validators"
             + " must bond");
     add(
         CosmosStaking.NOANSWER_ERROR,

@@ -7,6 +7,7 @@ import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.rpc.NativeAmounts;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
@@ -419,8 +420,7 @@ public final class NonceQueue {
     BigInteger all = cost(offer).add(cost(before));
     BigInteger left = state.balance().subtract(all);
     if (left.signum() < 0) {
-      return Optional.of(
-          cannotPay("it has " + state.balance() + " wei, and this may cost " + all, before));
+      return Optional.of(cannotPay(NativeAmounts.shortfall(state.balance(), all), before));
     }
     Optional<StreamId> stream = offer.call().stream();
     if (stream.isEmpty()) {

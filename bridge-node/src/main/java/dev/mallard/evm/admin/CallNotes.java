@@ -1,0 +1,61 @@
+package dev.mallard.evm.admin;
+
+import dev.mallard.config.input.Amounts;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The facts about an administrative call that its raw arguments do not show.
+ *
+ * @param amounts the call's amounts in tokens, to append to its text; empty if it has none
+ */
+public record CallNotes(String amounts, List<String> permanentEffects) {
+  public CallNotes {
+    permanentEffects = List.copyOf(permanentEffects);
+  }
+
+  static CallNotes read(DeployedChain chain, String contract, byte[] data) {
+    Optional<CouncilCall.Invocation> invocation = CouncilCall.read(contract, data);
+    if (invocation.isEmpty()) {
+      return new CallNotes("", List.of());
+    }
+    CouncilCall call = invocation.get().call();
+    List<String> arguments = invocation.get().arguments();
+    String amounts =
+        switch (call.name()) {
+          case "TokenBridge.setLimit" -> " (" + limit(chain, arguments) + ")";
+          case "Outbox.setPrice" ->
+              " (" + Amounts.gwei(new BigInteger(arguments.get(1))) + " per gas)";
+          default -> "";
+        };
+    return new CallNotes(
+        amounts,
+        call.isPermanent()
+            ? List.of("once executed, " + call.name() + " cannot be undone")
+            : List.of());
+  }
+
+  private static String limit(DeployedChain chain, List<String> arguments) {
+    BigInteger capacity = new BigInteger(arguments.get(2));
+    if (capacity.signum() == 0) {
+      return "no limit";
+    }
+    TokenMetadata token;
+    try {
+      token = Erc20Metadata.read(chain, BridgeAddress.fromHex(arguments.getFirst()));
+    } catch (IOException unreadable) {
+      // The proposer chooses the token, so its failure must not hide the proposal.
+      token = TokenMetadata.UNKNOWN;
+    }
+    return token.format(capacity)
+        + " at once, then "
+        + token.format(new BigInteger(arguments.get(3)))
+        + " a second";
+  }
+}

@@ -1,0 +1,140 @@
+package dev.mallard.app.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.fixture.RawAmounts;
+import dev.mallard.text.Percent;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how commands print amounts, stake and plans. */
+final class AmountFormatsTest {
+  private static final Currency ETH = Currency.EVM.withSymbol("ETH");
+
+  private record ShownPlan(
+      List<String> descriptions, List<String> permanentEffects, Plan.Estimate estimate)
+      implements Plan {
+    @Override
+    public Plan remaining() {
+      return this;
+    }
+
+    @Override
+    public void run(Consumer<String> progress) {
+      throw new AssertionError("the plan must only be shown");
+    }
+  }
+
+  private static BigInteger wei(String tokens) {
+    return Amounts.toWei(new BigDecimal(tokens));
+  }
+
+  private static List<String> show(String sent, String balance) throws IOException {
+    StringWriter out = new StringWriter();
+    Plan.Estimate estimate =
+        new Plan.Estimate("1", "0xa1", wei(sent), wei("0.001231"), wei(balance), ETH);
+    TransactionOptions.show(
+        new ShownPlan(List.of("pay"), List.of("it\nstays"), estimate), new PrintWriter(out));
+    return out.toString().lines().skip(2).toList();
+  }
+
+  @Test
+  void aPlanSeparatesTheExactAmountFromItsEstimate() throws IOException {
+    assertEquals(
+        List.of(
+            "  It pays 1200.000000001 ETH, plus about 0.00124 ETH in network costs; it has 9999.999999 ETH.",
+            "  Permanent: it?stays."),
+        show("1200.000000001", "9999.99999999"));
+  }
+
+  @Test
+  void aPlanNeedsTheAmountAndItsCosts() throws IOException {
+    assertEquals(2, show("1200", "1200.001231").size());
+    String error = assertThrows(IOException.class, () -> show("1200", "1200.00123")).getMessage();
+    assertTrue(error.contains("plus the 1200 ETH that it sends"), error);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0,0",
+    "1209,1209",
+    "0.9999999,0.999999",
+    "0.00000001239,0.0000000123",
+    "1e-18,0.000000000000000001"
+  })
+  void aBalanceIsNeverRoundedUpOrToZero(String balance, String shown) {
+    assertEquals(shown + " ETH", ETH.balance(wei(balance)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0,0",
+    "1,<0.1",
+    "999999,33.3",
+    "1000000,33.3",
+    "1000001,33.4",
+    "1500000,50",
+    "1999999,66.6",
+    "2000000,66.6",
+    "2000001,66.7",
+    "2999999,99.9",
+    "3000000,100"
+  })
+  void aPercentageStaysOnItsSideOfEachQuorum(BigInteger stake, String shown) {
+    assertEquals(shown + " %", Percent.of(stake, BigInteger.valueOf(3_000_000)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "USDT.e,1 USDT.e",
+    "1INCH,1 1INCH",
+    "000 USDT,1 \"000 USDT\"",
+    "A\" (asset 7),1 \"A? (asset 7)\"",
+    "'',1 tokens"
+  })
+  void aSymbolCannotExtendTheAmountOrTheSentence(String symbol, String shown) {
+    assertEquals(shown, new TokenMetadata("", symbol, OptionalInt.of(1)).format(BigInteger.TEN));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "connected stake 40000000000000000000 of 70000000000000000000",
+        "5000000 units of asset 0",
+        "deposit 500000000000000000 wei as its credit",
+        "it has 1234567890123456."
+      })
+  void theGuardFindsRawAmountsInText(String output) {
+    assertThrows(AssertionError.class, () -> RawAmounts.assertNone(output, "status"));
+    RawAmounts.assertNone(output, "status", "--json");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "0.166666666666666667 ETH to 0x1111111111111111111111",
+        "/tmp/junit-12345678901234567890/a.toml",
+        "at most 184467440737095516.15 LONG",
+        "2000000000000000000 smallest units",
+        "value  2000000000000000000 wei (2 ETH)"
+      })
+  void theGuardAcceptsOtherLongNumbers(String output) {
+    RawAmounts.assertNone(output, "status");
+  }
+}
