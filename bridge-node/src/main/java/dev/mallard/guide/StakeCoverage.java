@@ -1,5 +1,6 @@
 package dev.mallard.guide;
 
+import dev.mallard.text.Percent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -40,14 +41,7 @@ public record StakeCoverage(StakeSource source, Optional<Amounts> amounts) {
 
   /** Returns the share as a percentage with up to one decimal, such as "66.6 %", if it is known. */
   public Optional<String> percentage() {
-    return share()
-        .map(share ->
-            share
-                    .movePointRight(2)
-                    .setScale(1, RoundingMode.DOWN)
-                    .stripTrailingZeros()
-                    .toPlainString()
-                + " %");
+    return amounts.map(known -> Percent.of(known.covered(), known.total()));
   }
 
   /** Returns a sentence for users, without a capital letter or a full stop. */

@@ -54,7 +54,8 @@ final class NodeRoutesTest {
     assertTrue(text.contains("NOT READY"), text);
     assertTrue(text.contains("1-2 out"), text);
     assertTrue(text.contains("-> look at the chain's RPC"), text);
-    assertTrue(text.contains("75.0 %"), text);
+    assertTrue(text.contains(" 75 %"), text);
+    assertTrue(text.contains("stake 40 %, epoch"), text);
   }
 
   @Test

@@ -15,12 +15,16 @@ import io.vertx.openapi.contract.Operation;
 import io.vertx.openapi.validation.ResponseValidator;
 import io.vertx.openapi.validation.ValidatableResponse;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +105,18 @@ final class OpenApiContractTest {
     Set<String> documented =
         contract.operations().stream().map(Operation::getOperationId).collect(Collectors.toSet());
     assertEquals(EXAMPLES.keySet(), documented);
+  }
+
+  @Test
+  void theManualsTablesListExactlyTheRoutesOfTheDocument() throws Exception {
+    Pattern route = Pattern.compile("`(/[^`?]+)");
+    Set<String> listed =
+        Files.readAllLines(Path.of("../docs/REST.md"), StandardCharsets.UTF_8).stream()
+            .filter(line -> line.startsWith("| `/"))
+            .flatMap(row -> route.matcher(row.substring(0, row.indexOf('|', 1))).results())
+            .map(match -> match.group(1))
+            .collect(Collectors.toSet());
+    assertEquals(document().getJsonObject("paths").fieldNames(), listed);
   }
 
   @Test

@@ -7,7 +7,9 @@ import dev.mallard.api.json.StatusJson;
 import dev.mallard.api.json.StreamJson;
 import dev.mallard.chain.Printable;
 import dev.mallard.status.NodeStatus;
+import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -46,11 +48,10 @@ final class StatusText {
     }
     return String.format(
         Locale.ROOT,
-        "node %s  %s  stake %s of %s, epoch %d  version %s  up %s%n%s%n",
+        "node %s  %s  stake %s, epoch %d  version %s  up %s%n%s%n",
         node.id(),
         node.key(),
-        node.stake(),
-        node.totalStake(),
+        percent(node.stake(), node.totalStake()),
         node.epoch(),
         status.version(),
         Duration.ofSeconds(status.uptimeSeconds()).toString().substring(2).toLowerCase(Locale.ROOT),
@@ -60,6 +61,10 @@ final class StatusText {
                     + "This node is not an active validator: `mallard validator status` shows"
                     + " whether it can be stopped"
                 : ""));
+  }
+
+  private static String percent(String stake, String total) {
+    return Percent.of(new BigInteger(stake), new BigInteger(total));
   }
 
   private static String readiness(StatusJson status) {
@@ -135,7 +140,7 @@ final class StatusText {
       table.row(
           side.rsm() + (side.isLocal() ? " (local)" : ""),
           side.connected() + " of " + side.peers(),
-          String.format(Locale.ROOT, "%.1f %%", 100 * side.connectedShare()));
+          percent(side.connectedStake(), side.stake()));
     }
     return table.toString();
   }
