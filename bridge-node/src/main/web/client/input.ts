@@ -20,7 +20,7 @@ export function parseAddress(text: string): { address?: Address; problem?: strin
   const trimmed = trim(text);
   const digits = trimmed.slice(2);
   if (!/^0x/i.test(trimmed)) return { problem: 'It does not begin with 0x.' };
-  if (/[^0-9a-f]/i.test(digits)) return { problem: 'It has a character that is no hex digit.' };
+  if (/[^0-9a-f]/i.test(digits)) return { problem: 'It has a character that is not a hex digit.' };
   if (digits.length !== 40) return { problem: `It has ${digits.length} digits, not 40.` };
   const address: Address = `0x${digits.toLowerCase()}`;
   const isMixed = /[a-f]/.test(digits) && /[A-F]/.test(digits);

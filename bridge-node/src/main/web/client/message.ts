@@ -112,8 +112,8 @@ export class SentMessage {
     if (!found) {
       throw new MallardError(
         'node-refused',
-        'The chain has taken this message back.',
-        'Most often its transaction is in a later block soon. If not, send it again.',
+        'A reorg has removed this message.',
+        'Its transaction is usually included again in a later block. If not, send it again.',
         { status: 404 },
       );
     }

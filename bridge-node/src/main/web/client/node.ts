@@ -100,7 +100,7 @@ function away(cause: unknown): never {
   if (cause instanceof SyntaxError) throw noNode();
   throw new MallardError(
     'node-away',
-    'The bridge node does not answer.',
-    'Nothing is lost: what was sent goes on without it. Try again in a moment, or ask another node.',
+    'The bridge node is unreachable.',
+    'Messages in flight are not lost. Try again in a moment, or use another node.',
   );
 }

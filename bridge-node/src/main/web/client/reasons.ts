@@ -3,14 +3,14 @@ import { MallardError } from './errors.js';
 
 /** What people can do about an error of the contracts; docs/DAPPS.md has more for developers. */
 const SENTENCES: Record<string, [text: string, remedy: string]> = {
-  IsPaused: ['The bridge is paused on this way.', 'Try later: a pause ends by itself.'],
-  UnknownPeer: ['The bridge does not go to this chain yet.', 'Choose another chain.'],
-  UnknownDestination: ['The bridge does not go to this chain yet.', 'Choose another chain.'],
-  NoPrice: ['The bridge does not go to this chain yet.', 'Choose another chain.'],
+  IsPaused: ['The bridge is paused on this route.', 'Try again when the pause has ended.'],
+  UnknownPeer: ['The bridge does not support this route yet.', 'Choose another chain.'],
+  UnknownDestination: ['The bridge does not support this route yet.', 'Choose another chain.'],
+  NoPrice: ['The bridge does not support this route yet.', 'Choose another chain.'],
   UnknownToken: ['The bridge does not know this token.', 'Its administrators can register it.'],
-  FeeTooLow: ['The price has risen meanwhile.', 'Try again for a new quote.'],
-  ValueTooLow: ['The price has risen meanwhile.', 'Try again for a new quote.'],
-  BacklogTooLarge: ['Too many messages wait on this way.', 'Try again in some minutes.'],
+  FeeTooLow: ['The fee has risen since the quote.', 'Try again for a new quote.'],
+  ValueTooLow: ['The fee has risen since the quote.', 'Try again for a new quote.'],
+  BacklogTooLarge: ['Too many messages are queued on this route.', 'Try again in a few minutes.'],
   ReplacementPending: [
     'The bridge takes no deposits while a replacement of a validator set is announced on either chain.',
     'Wait until the announcement is used or withdrawn. Wrapped tokens can still return to their origin chain.',
@@ -23,28 +23,28 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
   NoticeLapsed: ['The announcement of this replacement has lapsed.', 'Announce it again, or withdraw it.'],
   InsideDelivery: ['Governance cannot execute inside a delivery.', 'Send it in a transaction of its own.'],
   RecipientNotAllowed: [
-    'This address would keep the tokens for ever.',
-    'Name the account of a person, or a contract that takes tokens.',
+    'Tokens sent to this address would be locked permanently.',
+    'Enter a wallet address, or a contract that accepts tokens.',
   ],
-  RefundToMissing: ['A contract sends, and nobody is named who gets back what fails.', 'Name somebody with refundTo.'],
+  RefundToMissing: ['A transfer from a contract needs a refund address.', 'Set refundTo.'],
   DeadlineOutside: ['The deadline has passed, or is too far ahead.', 'Choose another one.'],
-  GasLimitOutside: ['The gas for the call is too little or too much.', 'Keep to the limits in docs/LIMITS.md.'],
+  GasLimitOutside: ['The call’s gas limit is out of range.', 'Keep to the limits in docs/LIMITS.md.'],
   PayloadTooLong: ['The message is too long.', 'Send less at once.'],
-  NothingSent: ['The amount is nothing.', 'Send more than that.'],
-  NotReady: ['It is not yet time to pay this out.', 'Wait until the time that the message names.'],
-  NotDelayed: ['This has been paid out already.', 'Look at the balance of its recipient.'],
+  NothingSent: ['The amount is zero.', 'Enter a larger amount.'],
+  NotReady: ['The payout is still delayed.', 'Wait until its release time.'],
+  NotDelayed: ['This has been paid out already.', 'Check the recipient’s balance.'],
   PaymentFailed: ['The account does not accept the native token.', 'Name another recipient or refund address.'],
   EntryIsVoid: ['This message was forged, and is void.', 'It cannot run again.'],
-  NotKept: ['This is not kept to run again.', 'It has been executed meanwhile, or its sender did not want that.'],
+  NotKept: ['This message cannot be retried.', 'It has already been executed, or was not sent as retryable.'],
   DeadlinePassed: ['Its deadline has passed.', 'Send it again.'],
-  InsufficientGas: ['It got too little gas.', 'Give it more.'],
-  TooLittleGas: ['It got too little gas.', 'Give it more.'],
+  InsufficientGas: ['Insufficient gas.', 'Raise the gas limit.'],
+  TooLittleGas: ['Insufficient gas.', 'Raise the gas limit.'],
   OnlyPlainAccount: [
     'Only an externally owned account (EOA) may do this.',
     'Use one: a smart account, or an account with EIP-7702 code, cannot.',
   ],
-  ERC20InsufficientBalance: ['The account has too little of this token.', 'Send less.'],
-  ERC20InsufficientAllowance: ['The bridge may not take that many tokens.', 'Allow it, then try again.'],
+  ERC20InsufficientBalance: ['Insufficient token balance.', 'Send less.'],
+  ERC20InsufficientAllowance: ['Insufficient token allowance.', 'Approve the amount, then try again.'],
 };
 
 /** Control characters, line separators, and those that reorder or hide text. */
@@ -76,31 +76,31 @@ export function explain(cause: unknown, abi: Abi = []): MallardError {
   if (saysNo || all.some(({ code }) => code === 4001 || code === 5000)) {
     return new MallardError(
       'rejected',
-      'You said no in the wallet. Nothing was sent.',
-      'Try again if that was a mistake.',
+      'The request was rejected in the wallet. Nothing was sent.',
+      'Try again when you are ready.',
     );
   }
   if (all.some(({ code }) => code === -32002)) {
-    return new MallardError('no-wallet', 'The wallet already asks you something.', 'Open it and answer there first.');
+    return new MallardError('no-wallet', 'The wallet has a pending request.', 'Confirm or reject that one first.');
   }
   if (data) return explainRevert(data, abi);
   if (/insufficient funds|exceeds (the )?balance/i.test(text)) {
     return new MallardError(
       'balance',
-      'The account has too little to pay for this.',
+      'The account has insufficient funds.',
       'It needs the amount, the fee and some gas.',
     );
   }
   if (/revert|invalid ?(fe)?opcode/i.test(text)) {
     return new MallardError(
       'refused',
-      'A contract refuses this and does not say why.',
+      'The call reverted without a reason.',
       'Check the amount and the recipient. A call may need more gas.',
     );
   }
   return new MallardError(
     'chain-away',
-    `The wallet could not do it: ${printable(String(all.find(({ message }) => message)?.message ?? 'it gives no reason'))}`,
+    `The wallet request failed: ${printable(String(all.find(({ message }) => message)?.message ?? 'it gives no reason'))}`,
     'Check that the wallet reaches its network, then try again.',
     { cause },
   );
@@ -118,15 +118,15 @@ function explainRevert(data: Hex, abi: Abi): MallardError {
     new MallardError('refused', text, remedy, { data, ...(contractError && { contractError }) });
   try {
     const { errorName, args } = decodeErrorResult({ abi, data });
-    if (errorName === 'Error') return refused(`A contract refuses this. It says: “${printable(String(args?.[0]))}”`);
+    if (errorName === 'Error') return refused(`The call reverted: “${printable(String(args?.[0]))}”`);
     const [text, remedy] = SENTENCES[errorName] ?? [
-      `A contract refuses this: ${errorName}(${printable(args?.join(', ') ?? '')}).`,
+      `The call reverted: ${errorName}(${printable(args?.join(', ') ?? '')}).`,
     ];
     return refused(text, remedy, errorName);
   } catch {
     return refused(
-      `A contract refuses this with an error of its own: ${data.slice(0, 10)}.`,
-      'Nothing was sent. Whoever wrote that contract knows what it means.',
+      `The call reverted with a custom error: ${data.slice(0, 10)}.`,
+      'Nothing was sent. Look up the error in that contract’s ABI.',
     );
   }
 }

@@ -63,8 +63,8 @@ export function toError(error: unknown): MallardError {
   if (error instanceof MallardError) return error;
   return new MallardError(
     'refused',
-    `This page has a bug: ${error}`,
-    'Load it again. Nothing that was sent is lost.',
+    `Unexpected error: ${error}`,
+    'Reload the page. Transfers in flight are not affected.',
   );
 }
 

@@ -6,7 +6,7 @@ import { isSame, nativeTokenOf } from '../client/index.js';
 import { sleep } from '../client/message.js';
 import { bridge, toError } from './bridge.js';
 import { useCell } from './cell.js';
-import { amountOf, chainOf, clock, coinsOf, count, endsOf, nameOf, symbolOf, tokenOf } from './format.js';
+import { amountOf, chainOf, clock, coinsOf, count, endsOf, nameOf, recipientOf, symbolOf, tokenOf } from './format.js';
 import { isAtGateway } from './gateway.js';
 import { Hex } from './parts.js';
 import { outcomeOf, type Shown } from './words.js';
@@ -68,11 +68,11 @@ export function Details({ message, details, error }: { message: Shown } & Detail
   const application = (place: number) => isOfGateway && details && slice(details.payload, 20 * place, 20 * place + 20);
   const data = details?.result ?? (outcomeOf(message) === 'failed' ? message.error?.data : undefined);
   const rows: [string, ComponentChildren][] = [
-    ['Message', message.id],
+    ['Message ID', message.id],
     ['Amount', transfer && token && `${amountOf(transfer.amount, token.decimals, true)} ${symbolOf(deployment, token)}`],
-    [sourceFamily && !nativeSender && !message.isSystem ? 'From (hashed)' : 'From', hex(nativeSender ?? sender, source)],
-    ['Refund to', hex(sourceFamily ? transfer?.display?.refundTo : transfer?.refundTo, source)],
-    ['To', hex(transfer?.display?.recipient ?? transfer?.recipient ?? display?.recipient ?? message.recipient, destination)],
+    [sourceFamily && !nativeSender && !message.isSystem ? 'Sender (hashed)' : 'Sender', hex(nativeSender ?? sender, source)],
+    ['Refund address', hex(sourceFamily ? transfer?.display?.refundTo : transfer?.refundTo, source)],
+    ['Recipient', hex(recipientOf(message), destination)],
     ['Sending application', hex(application(0), source)],
     ['Receiving application', hex(application(1), destination)],
     ['Deadline', message.deadlineAt && clock(Date.parse(message.deadlineAt))],
@@ -85,7 +85,7 @@ export function Details({ message, details, error }: { message: Shown } & Detail
     [`Gas used on ${here}`, !sourceFamily && details && costOf(details.source, coin)],
     [`Transaction on ${there}`, hex(display?.deliveryTransaction ?? message.deliveryTransaction, destination)],
     [`Gas used on ${there}`, deliveryCost && costOf(deliveryCost, nativeTokenOf(deployment, destination))],
-    ['Transaction of the answer', hex(display?.receiptTransaction ?? message.receiptTransaction, source)],
+    ['Receipt transaction', hex(display?.receiptTransaction ?? message.receiptTransaction, source)],
   ];
   return (
     <section aria-labelledby="details">
@@ -102,9 +102,9 @@ export function Details({ message, details, error }: { message: Shown } & Detail
         )}
       </dl>
       {details && !message.isSystem && (
-        <p class="soft">If the stream was congested, the sender also paid a surcharge, which the chain does not log.</p>
+        <p class="soft">If the route was congested, the sender also paid a surcharge, which the chain does not log.</p>
       )}
-      {error && !details && <p class="soft">Payload, gas and fee are missing. {error.message}</p>}
+      {error && !details && <p class="soft">Payload, gas and fee are unavailable. {error.message}</p>}
     </section>
   );
 }

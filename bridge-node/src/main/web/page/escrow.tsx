@@ -54,12 +54,15 @@ function Connection({ cover, deployment }: { cover: EscrowCover; deployment: Dep
     <section class="chain" aria-labelledby={id}>
       <h2 id={id}>{`Locked on ${here} for ${there}`}</h2>
       <dl class="facts">
-        {cover.escrow.map(({ address, symbol, decimals, amount }) => (
-          <div key={address}>
-            <dt>{address === zeroAddress ? nativeTokenOf(deployment, cover.chain).symbol : symbol}</dt>
-            <dd>{amountOf(amount, decimals)}</dd>
-          </div>
-        ))}
+        {cover.escrow.map(({ address, symbol, decimals, amount }) => {
+          const isNative = address === zeroAddress;
+          return (
+            <div key={address}>
+              <dt>{isNative ? 'Native token' : 'Token'}</dt>
+              <dd>{`${amountOf(amount, decimals)} ${isNative ? nativeTokenOf(deployment, cover.chain).symbol : symbol}`}</dd>
+            </div>
+          );
+        })}
         <div>
           <dt>{`Slashable on ${there}`}</dt>
           <dd>
@@ -80,7 +83,7 @@ function stakeOf(units: string, token: NativeToken): string {
 
 function slashableOf({ slashableStake, remote, basis }: EscrowCover, deployment: Deployment): string {
   if (slashableStake === undefined) return basis === 'unknown' ? 'Unknown' : 'No quorum';
-  return slashableStake === '0' ? 'Nothing' : stakeOf(slashableStake, nativeTokenOf(deployment, remote));
+  return slashableStake === '0' ? 'None' : stakeOf(slashableStake, nativeTokenOf(deployment, remote));
 }
 
 function Comparison({ cover, deployment }: { cover: EscrowCover; deployment: Deployment }): JSX.Element {

@@ -1,12 +1,14 @@
 import { useEffect, useState } from 'preact/hooks';
 import { isHash } from 'viem';
 import { algorandKindOf, isEvm } from '../client/families.js';
-import type { MallardError, Message } from '../client/index.js';
 import { parseAddress, trim } from '../client/input.js';
-import { bridge, toError, useAnswer } from './bridge.js';
+import { Activity } from './activity.js';
+import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
+import { explorerLink, Filters, readFilter } from './filters.js';
 import { isMessagesOnly } from './format.js';
-import { MessageList, Notice, Trouble, Waiting } from './parts.js';
+import { Notice } from './parts.js';
+import { Results } from './results.js';
 import { route } from './route.js';
 
 const ROLES = { any: 'All', sender: 'Sent', recipient: 'Received' };
@@ -21,9 +23,11 @@ export function Explorer() {
   const search = (event: Event) => {
     event.preventDefault();
     const wanted = trim(text);
-    location.hash = /^\d+-\d+-\d+$/.test(wanted) ? `#/message/${wanted}` : `#/explorer/${encodeURIComponent(wanted)}`;
+    location.hash = /^\d+-\d+-\d+$/.test(wanted) ? `#/message/${wanted}` : explorerLink(wanted, { role: '' });
   };
   const role = (Object.keys(ROLES) as Role[]).find((one) => one === query.get('role')) ?? 'any';
+  const filter = readFilter(query);
+  const resultsKey = [name, role, filter.stream, filter.category].join();
   const { deployment } = useCell(bridge);
   // A node without chain files does not list its chains, and then judges the text itself.
   const mayBeAlgorand = deployment.chains.length === 0 || !deployment.chains.every(isEvm);
@@ -33,26 +37,27 @@ export function Explorer() {
   const transaction = kind ? trim(name) : trim(name).toLowerCase();
   return (
     <section class="explorer" aria-labelledby="title">
-      <h1 id="title">Find a message</h1>
+      <h1 id="title">Explorer</h1>
       {isMessagesOnly(deployment) && <p class="lead">This bridge carries messages, but no tokens.</p>}
       <form role="search" class="joined" onSubmit={search}>
         <input
           type="search"
-          aria-label="Message, transaction or account"
-          placeholder="Message, transaction or account"
+          aria-label="Message ID, transaction or address"
+          placeholder="Message ID, transaction or address"
           autocomplete="off"
           spellcheck={false}
           value={text}
           onInput={(e) => setText(e.currentTarget.value)}
         />
-        <button class="main">Find</button>
+        <button class="main">Search</button>
       </form>
+      <Filters />
       {address ? (
         <>
           <h2>{`Messages of this ${kind === 'application' ? kind : 'account'}`}</h2>
           <nav class="roles" aria-label="Role of the account">
             {Object.entries(ROLES).map(([key, label]) => (
-              <a key={key} href={`#/explorer/${name}?role=${key}`} aria-current={key === role ? 'true' : undefined}>
+              <a key={key} href={explorerLink(name, { role: key })} aria-current={key === role ? 'true' : undefined}>
                 {label}
               </a>
             ))}
@@ -60,78 +65,26 @@ export function Explorer() {
           {role !== 'recipient' && !kind && !isMessagesOnly(deployment) && (
             <p class="soft">A transfer counts as sent by its refund address, which any third party can name.</p>
           )}
-          <Results key={`${address} ${role}`} account={address} role={role} />
+          <Results key={resultsKey} {...filter} account={address} role={role} />
         </>
       ) : kind === 'tx' || isHash(transaction) ? (
         <>
           <h2>Messages of this transaction</h2>
-          <Results key={transaction} transaction={transaction} />
+          <Results key={resultsKey} {...filter} transaction={transaction} />
         </>
       ) : name ? (
-        <Notice mood="waits" title="This is none of the three.">
-          A message looks like 31337-31338-7, a transaction is 0x and 64 digits, an account is 0x and 40 digits.{' '}
+        <Notice mood="waits" title="Not a message ID, transaction or address.">
+          A message ID looks like 31337-31338-7. A transaction hash is 0x and 64 hex digits, and an address 0x and 40.{' '}
           {mayBeAlgorand && 'On Algorand, use a transaction ID, an address or an application ID. '}
           {transaction.startsWith('0x') && transaction.length < 50 && problem}
         </Notice>
       ) : (
         <>
-          <h2>Newest</h2>
-          <Results key="" />
+          <Activity stream={filter.stream} />
+          <h2>Latest messages</h2>
+          <Results key={resultsKey} {...filter} />
         </>
       )}
     </section>
-  );
-}
-
-interface Page {
-  messages: Message[];
-  next?: string | undefined;
-}
-
-function Results({ account, role = 'any', transaction }: { account?: string; role?: Role; transaction?: string }) {
-  const mallard = useCell(bridge);
-  const [older, setOlder] = useState<Page>();
-  const [olderError, setOlderError] = useState<MallardError>();
-  const find = async (signal?: AbortSignal, before?: string): Promise<Page> => {
-    const page = { limit: 20, ...(before && { before }) };
-    if (account) return mallard.search(account, { ...page, role }, signal);
-    if (transaction) return mallard.messages({ ...page, tx: transaction }, signal);
-    // Half of all messages are the contracts' own: receipts and validator sets. A search finds those too.
-    const { messages, next } = await mallard.messages({ ...page, limit: 60 }, signal);
-    return { messages: messages.filter(({ isSystem }) => !isSystem), next };
-  };
-  const { value, error } = useAnswer(find, [mallard], 3_000);
-  if (error && !value) return <Trouble error={error} what="The explorer" />;
-  if (!value) return <Waiting rows={6} label="Looking for messages" />;
-  const all = [...value.messages, ...(older?.messages ?? [])];
-  const messages = all.filter(({ id }, i) => all.findIndex((one) => one.id === id) === i);
-  const { next } = older ?? value;
-  const showMore = async () => {
-    try {
-      const page = await find(undefined, next);
-      setOlder({ messages: [...messages, ...page.messages], next: page.next });
-      setOlderError(undefined);
-    } catch (thrown) {
-      setOlderError(toError(thrown));
-    }
-  };
-  return (
-    <>
-      {messages.length ? (
-        <MessageList messages={messages} label="Messages" />
-      ) : (
-        <p class="soft empty">
-          {account || transaction
-            ? 'This node knows none. Nodes keep the newest only; a transaction shows up once its block has been seen.'
-            : 'Nothing has crossed yet. The first message shows up here.'}
-        </p>
-      )}
-      {olderError && <Trouble error={olderError} what="The explorer" />}
-      {next && (
-        <button class="quiet" onClick={() => void showMore()}>
-          Older ones
-        </button>
-      )}
-    </>
   );
 }

@@ -45,14 +45,14 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
   const best = way && tokenOn(way);
   const token = best && crosses(best, from, to) ? best : undefined;
   const missing = isIncomplete
-    ? 'The token that was named is not available at present.'
-    : 'The token that was named does not cross between these chains.';
+    ? 'The requested token is currently unavailable.'
+    : 'The requested token is not supported on this route.';
   return {
     from,
     to,
     token,
     unknown: !way
-      ? 'This bridge does not go between the chains that the link names.'
+      ? 'The requested route is not supported.'
       : !token && wanted
         ? missing
         : undefined,
@@ -81,21 +81,21 @@ export function readRecipient(text: string, isAlgorand: boolean) {
 /** An amount in the token's smallest unit, or why the text is none. Nothing is rounded. */
 export function readAmount(text: string, token: NativeToken | undefined): { units?: bigint; problem?: string } {
   const typed = trim(text);
-  if (!typed) return { problem: 'How much?' };
+  if (!typed) return { problem: 'Enter an amount.' };
   if (/^[1-9]\d{0,2},\d{3}$/.test(typed)) {
     const [thousands, decimal] = [typed.replace(',', ''), typed.replace(',', '.')];
-    return { problem: `Is that ${thousands} or ${decimal}? Leave the comma out, or add a 0 at the end.` };
+    return { problem: `Is that ${thousands} or ${decimal}? Remove the comma, or add a 0 at the end.` };
   }
   // As this page writes numbers, or with a comma before the decimals: some keyboards have nothing else.
   const isGrouped = /^[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/.test(typed);
   const plain = isGrouped ? typed.replaceAll(',', '') : typed.replace(',', '.');
-  if (!/^(\d+(\.\d*)?|\.\d+)$/.test(plain)) return { problem: 'Write a number, such as 12.5.' };
+  if (!/^(\d+(\.\d*)?|\.\d+)$/.test(plain)) return { problem: 'Enter a number, such as 12.5.' };
   const decimals = token?.decimals ?? 18;
   if (/[1-9]/.test(plain.split('.')[1]?.slice(decimals) ?? ''))
     return {
-      problem: `${token?.symbol} has ${decimals ? `only ${count(decimals, 'digit')}` : 'nothing'} after the point.`,
+      problem: `${token?.symbol} has ${decimals ? `only ${count(decimals, 'decimal')}` : 'no decimals'}.`,
     };
   const units = parseUnits(plain, decimals);
-  if (units > maxUint256) return { problem: 'That is larger than any balance.' };
-  return units ? { units } : { problem: 'More than nothing.' };
+  if (units > maxUint256) return { problem: 'The amount is too large.' };
+  return units ? { units } : { problem: 'Enter an amount greater than zero.' };
 }

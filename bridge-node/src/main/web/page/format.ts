@@ -59,9 +59,12 @@ export function clock(millis: number): string {
   return isToday ? hours : `${time.toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}, ${hours}`;
 }
 
-/** Share of 1. */
+/** Formats a share of 1 as the command line does: rounded down, but never onto the wrong side of 1/3 or 2/3. */
 export function percent(share: number): string {
-  return `${(100 * share).toFixed(share > 0 && share < 0.1 ? 1 : 0)} %`;
+  const least = share > 2 / 3 ? 667 : share > 1 / 3 ? 334 : 0;
+  // The addend absorbs floating-point error, as in 1 - 0.9.
+  const perMille = Math.max(least, Math.floor(1000 * share + 1e-9));
+  return share > 0 && perMille === 0 ? '<0.1 %' : `${perMille / 10} %`;
 }
 
 export function chainOf({ chains }: Deployment, id: number): Chain | undefined {
@@ -87,6 +90,19 @@ export function nameOf(deployment: Deployment, id: number): string {
   return chainOf(deployment, id)?.name ?? `Chain ${id}`;
 }
 
+/** Names a stream by its chains, as in "Alpha → Beta". */
+export function routeOf(deployment: Deployment, stream: string): string {
+  return stream
+    .split('-')
+    .map((id) => nameOf(deployment, Number(id)))
+    .join(' → ');
+}
+
+/** Returns the recipient of the tokens, or else of the message, in its chain's notation. */
+export function recipientOf({ transfer, display, recipient }: Message): string {
+  return transfer?.display?.recipient ?? transfer?.recipient ?? display?.recipient ?? recipient;
+}
+
 /** A native token is called what its chain calls it, whatever its wrapped token was named. */
 export function namesOf(deployment: Deployment, token: Token): NativeToken {
   return token.home.address === zeroAddress ? nativeTokenOf(deployment, token.home.chain) : token;
@@ -100,7 +116,7 @@ export function symbolOf(deployment: Deployment, token: Token): string {
 export function labelOf(deployment: Deployment, token: Token, from: number): string {
   const symbol = symbolOf(deployment, token);
   const isAlone = deployment.tokens.filter((one) => symbolOf(deployment, one) === symbol).length === 1;
-  return isAlone || token.home.chain === from ? symbol : `${symbol} of ${nameOf(deployment, token.home.chain)}`;
+  return isAlone || token.home.chain === from ? symbol : `${symbol} from ${nameOf(deployment, token.home.chain)}`;
 }
 
 /** The page of an address or a transaction in a chain's block explorer (EIP-3091), if it has one. */
@@ -122,8 +138,8 @@ export function tokenOf({ tokens }: Deployment, { transfer }: Message): Token | 
 /** "25 TST", or what the message is if it carries no tokens. */
 export function subjectOf(deployment: Deployment, message: Message): string {
   const { transfer } = message;
-  if (!transfer) return message.isSystem ? 'News between the contracts' : 'Message';
+  if (!transfer) return message.isSystem ? 'System message' : 'Message';
   const token = tokenOf(deployment, message);
-  if (!token) return `Tokens of ${shorten(transfer.token.homeToken)}`;
+  if (!token) return `Unlisted token ${shorten(transfer.token.homeToken)}`;
   return `${amountOf(transfer.amount, token.decimals)} ${symbolOf(deployment, token)}`;
 }

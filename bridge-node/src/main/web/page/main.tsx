@@ -50,8 +50,7 @@ function Page() {
       <div role="status" class="away">
         {useCell(isAway) && (
           <p>
-            <strong>The bridge node does not answer.</strong> What was sent goes on without it. This page tries again by
-            itself.
+            <strong>The bridge node is unreachable.</strong> Transfers in flight do not depend on this page. Reconnecting…
           </p>
         )}
       </div>

@@ -12,6 +12,7 @@ import { addressOn, clock, duration, endsOf, nameOf, roughly, sentence, subjectO
 import { withGatewayOutcome } from './gateway.js';
 import { noteSent } from './own.js';
 import { Hex, Notice, Track, Trouble, useNow, Waiting } from './parts.js';
+import { useRefreshed } from './refresh.js';
 import { replaceRoute, route } from './route.js';
 import { sendingError } from './transfer.js';
 import { chooseWallet } from './wallet-button.js';
@@ -71,20 +72,20 @@ function Unnumbered(props: { transaction: HexText; from: number; account: Addres
     <article class="message">
       <h1>Sending</h1>
       <p class="lead" role="status">
-        Your transaction <Hex value={transaction} /> waits for a block.
+        Your transaction <Hex value={transaction} /> is waiting for confirmation.
       </p>
       <Track
         steps={[
           { label: 'Sent', state: 'now' },
-          { label: 'Final', state: 'ahead' },
-          { label: 'Delivering', state: 'ahead' },
-          { label: 'Arrived', state: 'ahead' },
+          { label: 'Finalized', state: 'ahead' },
+          { label: 'Relaying', state: 'ahead' },
+          { label: 'Payout', state: 'ahead' },
         ]}
       />
       {nodeError && <Trouble error={nodeError} what="This message" />}
       {now - began > 30_000 && (
-        <Notice mood="waits" title="This takes long.">
-          Look in your wallet whether it is still pending or needs more signatures; there you can also speed it up or
+        <Notice mood="waits" title="The transaction is not confirmed yet.">
+          Check in your wallet whether it is still pending or needs more signatures; there you can also speed it up or
           cancel it. Once it is sent, it is among <a href={`#/explorer/${account ?? ''}`}>your account’s messages</a>.
         </Notice>
       )}
@@ -116,7 +117,9 @@ function useMessage(id: string, transaction?: HexText): { message?: Message; err
 }
 
 function Numbered({ id, transaction }: { id: string; transaction: HexText | undefined }) {
-  const { message, error } = useMessage(id, transaction);
+  const { message: followed, error } = useMessage(id, transaction);
+  // The events of an old message end at once, before the other chain's nodes have responded.
+  const [message = followed] = useRefreshed(followed?.isFinal ? [followed] : []);
   const began = useState(Date.now)[0];
   const now = useNow(!message?.isFinal);
   if (error && !message) {
@@ -131,7 +134,7 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
     return (
       <article class="message">
         <h1>Message {id}</h1>
-        <Waiting rows={4} label="Asking the node for this message" />
+        <Waiting rows={4} label="Loading the message" />
         {now - began > 4_000 && (
           <p class="soft">The node has not seen it yet. This page shows it as soon as it does.</p>
         )}
@@ -164,7 +167,7 @@ function Known({ delivered, now }: { delivered: Message; now: number }) {
         <p>{text}</p>
       </div>
       <Track steps={steps} />
-      {mood === 'busy' && <TimeLeft message={message} now={now} />}
+      {mood === 'busy' && !message.outcome && <TimeLeft message={message} now={now} />}
       {message.isRetryable ? (
         <Retry message={message} details={detailed.details} now={now} />
       ) : (
@@ -218,12 +221,12 @@ function TimeLeft({ message, now }: { message: Message; now: number }) {
   const sent = message.stages.find(({ stage }) => stage === 'sent')?.millis;
   if (!sent || !seconds) return message.waitsOn ? <p class="soft hint">{sentence(message.waitsOn)}</p> : null;
   const left = seconds - (now - sent) / 1000;
-  if (left > 0) return <p class="soft hint">{`Arrives in ${roughly(left)}.`}</p>;
-  if (left > -Math.max(5, seconds)) return <p class="soft hint">Arrives at any moment.</p>;
+  if (left > 0) return <p class="soft hint">{`Estimated time remaining: ${roughly(left)}.`}</p>;
+  if (left > -Math.max(5, seconds)) return <p class="soft hint">Expected at any moment.</p>;
   return (
-    <Notice mood="waits" title="This takes longer than usual.">
-      {message.waitsOn ? `${sentence(message.waitsOn)} ` : ''}Nothing is lost: it goes on by itself.{' '}
-      <a href="#/network">See what the network does</a>
+    <Notice mood="waits" title="This is taking longer than usual.">
+      {message.waitsOn ? `${sentence(message.waitsOn)} ` : ''}Delivery continues automatically.{' '}
+      <a href="#/network">View network status</a>
     </Notice>
   );
 }
@@ -235,27 +238,27 @@ function Help({ message, now }: { message: Message; now: number }) {
   const waits = message.transfer?.waits;
   const left = (waits?.untilMillis ?? 0) - now;
   if (left > 0)
-    return <p class="soft help">{`It can be paid out in ${duration(left)}. You need not stay: it waits for you.`}</p>;
+    return <p class="soft help">{`The tokens can be released in ${duration(left)}. You can return to this page later.`}</p>;
   const chain = deployment.chains.find(({ id }) => id === waits?.chain);
   if (chain?.family === 'algorand') return <Release chain={chain} message={message} />;
   if (waits)
-    return <Ask key="release" label="Pay out now" done="Paid out" act={(mallard) => mallard.release(message)} />;
+    return <Ask key="release" label="Release tokens" done="Released" act={(mallard) => mallard.release(message)} />;
   if (message.untakenAnswer && message.sourceFamily)
     return <p class="soft help">Call the Inbox’s retry with that chain’s own tools: this page cannot build that call.</p>;
   if (message.untakenAnswer)
-    return <Ask key="retry" label="Bring it again" done="Brought" act={(mallard) => mallard.retry(message)} />;
+    return <Ask key="retry" label="Retry" done="Retried" act={(mallard) => mallard.retry(message)} />;
   const destination = endsOf(message)[1];
   const token = tokenOf(deployment, message);
   const isMine = !!wallet && !!message.transfer && isSame(message.transfer.recipient, wallet.account);
   if (!token || !isMine || outcomeOf(message) !== 'executed' || addressOn(token, destination) === zeroAddress)
     return null;
-  const label = `Show ${symbolOf(deployment, token)} in my wallet`;
+  const label = `Add ${symbolOf(deployment, token)} to wallet`;
   return (
     <Ask
       key="show"
       isAside
       label={label}
-      done="Your wallet shows it"
+      done="Added to wallet"
       act={(mallard) => mallard.showToken(token, destination)}
     />
   );
@@ -298,7 +301,7 @@ function Ask(props: { label: string; done: string; isAside?: boolean; act: (mall
 function Life({ message }: { message: Message }) {
   return (
     <section aria-labelledby="life">
-      <h2 id="life">What happened</h2>
+      <h2 id="life">Timeline</h2>
       <ol class="life">
         {message.stages.map(({ stage, millis }, i) => {
           const before = message.stages[i - 1]?.millis;

@@ -24,9 +24,9 @@ export function Network() {
       <section class="network">
         <h1>Network</h1>
         {error && error.kind !== 'node-away' ? (
-          <Trouble error={error} what="The network" />
+          <Trouble error={error} what="Network status" />
         ) : (
-          <Waiting rows={8} label="Asking the node how it is" />
+          <Waiting rows={8} label="Loading network status" />
         )}
       </section>
     );
@@ -35,12 +35,12 @@ export function Network() {
   const { deployment } = mallard;
   const problems = findProblems(deployment, status, peers);
   const warnings = findWarnings(deployment, status);
-  const calm = status.overdue?.length ? 'Messages are overdue' : warnings.length ? 'An RPC is faulty' : 'All is well';
-  const needs = problems.length === 1 ? 'One thing needs you' : `${problems.length} things need you`;
+  const calm = status.overdue?.length ? 'Messages are overdue' : warnings.length ? 'An RPC is faulty' : 'All systems operational';
+  const needs = problems.length === 1 ? '1 issue needs attention' : `${problems.length} issues need attention`;
   return (
     <section class="network" aria-labelledby="title">
-      <h1 id="title">{error ? 'Out of reach' : problems.length ? needs : calm}</h1>
-      {error && <p class="lead">What you see is how it was when the node answered last.</p>}
+      <h1 id="title">{error ? 'Status unavailable' : problems.length ? needs : calm}</h1>
+      {error && <p class="lead">Showing the last status that the node reported.</p>}
       {problems.length + warnings.length > 0 && (
         <ul class="problems">
           {[...problems, ...warnings].map(({ component, ok, detail, remedy }) => (
@@ -57,7 +57,7 @@ export function Network() {
           <ChainPanel key={side.rsm} side={side} status={status} peers={peers} deployment={deployment} />
         ))}
       </div>
-      <h2>Ways between them</h2>
+      <h2>Routes</h2>
       <ul class="streams">
         {status.streams.map((stream) => (
           <StreamRow
@@ -80,9 +80,9 @@ function findProblems(deployment: Deployment, { health }: Status, { sides }: Pee
     .map(({ rsm, connectedShare }) => ({
       component: 'validators',
       ok: false,
-      detail: `${nameOf(deployment, rsm)} has lost ${percent(1 - connectedShare)} of its validators’ stake.`,
+      detail: `${percent(1 - connectedShare)} of the validator stake of ${nameOf(deployment, rsm)} is unreachable.`,
       remedy:
-        'Messages wait until two thirds are back; none is lost. Start the offline nodes, or reach their operators.',
+        'Messages are queued until a quorum reconnects. Start the offline nodes, or contact their operators.',
     }));
   return [...missing, ...health.filter(({ ok }) => !ok)];
 }
@@ -135,8 +135,8 @@ function ChainPanel(props: { side: Peers['sides'][number]; status: Status; peers
       <p class="soft">
         {side.isLocal && latest
           ? `Block ${latest.number.toLocaleString('en')}, ${latest.ageSeconds} s old; ` +
-            `final up to ${finalized?.number.toLocaleString('en') ?? '–'}; epoch ${status.node.epoch}`
-          : `Chain ${side.rsm}, seen through its validators`}
+            `finalized ${finalized?.number.toLocaleString('en') ?? '–'}; epoch ${status.node.epoch}`
+          : `Chain ID ${side.rsm}`}
       </p>
       <p class={`share ${side.isEnough ? 'good' : 'bad'}`}>
         <b>{percent(side.connectedShare)}</b> of the stake is connected
@@ -205,37 +205,42 @@ function NodePanel({ status, deployment }: { status: Status; deployment: Deploym
       <h2 id="node">This node</h2>
       <dl class="facts">
         <div>
-          <dt>Who</dt>
+          <dt>Identity</dt>
           <dd>{`Validator ${node.index} of ${nameOf(deployment, node.rsm)}, ${shorten(node.key)}`}</dd>
         </div>
         <div>
-          <dt>Runs</dt>
-          <dd>{`version ${version}, for ${duration(1000 * uptimeSeconds)}`}</dd>
+          <dt>Version</dt>
+          <dd>{version}</dd>
+        </div>
+        <div>
+          <dt>Uptime</dt>
+          <dd>{duration(1000 * uptimeSeconds)}</dd>
         </div>
         {submitter && (
           <div>
-            <dt>Pays deliveries from</dt>
+            <dt>Delivery account</dt>
             <dd>
               {submitter.display ? <Hex value={submitter.display.account} chain={node.rsm} /> : shorten(submitter.account)}
               {` with ${submitter.display?.balance ?? coinsOf(submitter.balanceWei, coin)}`}
               {deliveries !== undefined &&
-                `, enough for ${deliveries > 9_999n ? 'thousands' : deliveries.toLocaleString('en')}`}
+                `, enough for ${deliveries > 9_999n ? 'at least 10,000' : deliveries.toLocaleString('en')} ` +
+                  (deliveries === 1n ? 'delivery' : 'deliveries')}
             </dd>
           </div>
         )}
         {chain.endpoints.map(({ url, active, failures, lastError, state }, index) => (
           <div key={index}>
-            <dt>{active ? 'Reads its chain at' : 'Could read it at'}</dt>
+            <dt>{active ? 'Active RPC' : 'Fallback RPC'}</dt>
             <dd>
               {url}
               {state && ` (${describeState(state)})`}
-              {failures > 0 && `, ${count(failures, 'failure')}${lastError ? `, the last: ${lastError}` : ''}`}
+              {failures > 0 && `, ${count(failures, 'failure')}${lastError ? `, last error: ${lastError}` : ''}`}
             </dd>
           </div>
         ))}
       </dl>
       <details>
-        <summary>{`All checks (${health.length})`}</summary>
+        <summary>{`Health checks (${health.length})`}</summary>
         <ul class="checks">
           {health.map(({ component, ok, detail }) => (
             <li key={component + detail} class={ok ? 'on' : 'off'}>

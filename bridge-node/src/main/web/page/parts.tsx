@@ -7,6 +7,7 @@ import { bridge, useToken } from './bridge.js';
 import { useCell } from './cell.js';
 import { briefOf, clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf } from './format.js';
 import { useGatewayOutcomes } from './gateway.js';
+import { useRefreshed } from './refresh.js';
 import { type Step, storyOf } from './words.js';
 
 /** Something that people should know, and what they can do about it. */
@@ -43,9 +44,9 @@ export function Trouble({ error, what }: { error: MallardError; what: string }) 
   };
   return (
     <form class="locked" onSubmit={submit}>
-      <h2>{what} is for the node’s operators</h2>
-      <p>Its token opens it. It is in the file that api.token-file names, and stays in this tab only.</p>
-      <label for="token">Token</label>
+      <h2>{what} requires an API token</h2>
+      <p>The node’s operator has it in the file that api.token-file names. Only this tab stores it.</p>
+      <label for="token">API token</label>
       <div class="joined">
         <input
           id="token"
@@ -55,7 +56,7 @@ export function Trouble({ error, what }: { error: MallardError; what: string }) 
           value={token}
           onInput={(e) => setToken(e.currentTarget.value)}
         />
-        <button class="quiet">Open</button>
+        <button class="quiet">Unlock</button>
       </div>
     </form>
   );
@@ -135,7 +136,7 @@ export function Ago({ millis }: { millis: number }) {
 
 /** The way from chain to chain: what is behind, what is now, what is ahead. */
 export function Track({ steps }: { steps: Step[] }) {
-  const words = { done: 'done', now: 'now', ahead: 'not yet', bad: 'did not work', waits: 'waits' };
+  const words = { done: 'done', now: 'in progress', ahead: 'not started', bad: 'failed', waits: 'delayed' };
   return (
     <ol class="track">
       {steps.map(({ label, state, millis }) => (
@@ -151,7 +152,7 @@ export function Track({ steps }: { steps: Step[] }) {
 
 export function MessageList({ messages, label }: { messages: Message[]; label: string }) {
   const { deployment } = useCell(bridge);
-  const shown = useGatewayOutcomes(messages);
+  const shown = useGatewayOutcomes(useRefreshed(messages));
   return (
     <ul class="messages" aria-label={label}>
       {shown.map((message) => {
@@ -168,8 +169,6 @@ export function MessageList({ messages, label }: { messages: Message[]; label: s
               <span class="soft">
                 <span>
                   {source} <span aria-label="to">→</span> {destination}
-                  {!message.transfer && `, to ${briefOf(message.display?.recipient ?? message.recipient)}`}
-                  {message.gateway === 'stored' && '. Open it to retry'}
                 </span>
                 {sent && <Ago millis={sent} />}
               </span>

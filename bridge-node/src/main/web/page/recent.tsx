@@ -40,18 +40,18 @@ export function Recent() {
     <aside aria-labelledby="recent">
       <h2 id="recent">Your transfers</h2>
       {holders.length === 0 ? (
-        <p class="soft">Connect a wallet to see what you have sent and received.</p>
+        <p class="soft">Connect a wallet to see your transfer history.</p>
       ) : value?.own.length ? (
         <MessageList messages={value.own} label="Your transfers" />
       ) : value ? (
-        <p class="soft">Nothing yet. What you send or receive shows up here.</p>
+        <p class="soft">No transfers yet.</p>
       ) : error ? (
         <p class="soft">{error.message}</p>
       ) : (
-        <Waiting label="Looking for your transfers" />
+        <Waiting label="Loading your transfers" />
       )}
       {value?.longer.map(({ account }) => (
-        <p key={account}>
+        <p key={account} class="hint">
           <a href={`#/explorer/${account}`}>All messages of your {account === algorandAccount && 'Algorand '}account</a>
         </p>
       ))}

@@ -23,6 +23,8 @@ import { withOverdue } from './warnings.js';
 
 const QUOTE_MILLIS = 6_000;
 const TYPING_MILLIS = 250;
+/** A longer amount needs a smaller font to fit on a phone. */
+const LARGE_DIGITS_MAX = 6;
 /** Nobody sends what he has had in view for less than that. */
 const LOOK_MILLIS = 1_000;
 /** Warnings that mean nothing until an amount is typed. */
@@ -39,13 +41,13 @@ export function Transfer() {
   return (
     <div class="split">
       <section aria-labelledby="title">
-        <h1 id="title">Move tokens</h1>
+        <h1 id="title">Transfer tokens</h1>
         {deployment.chains.length > 1 ? (
           <Form deployment={{ ...deployment, chains: tokenChainsOf(deployment) }} />
         ) : error && error.kind !== 'node-away' ? (
           <Trouble error={error} what="Transfer" />
         ) : (
-          <Waiting rows={5} label="Asking the node for its chains and tokens" />
+          <Waiting rows={5} label="Loading chains and tokens" />
         )}
       </section>
       <Recent />
@@ -148,7 +150,7 @@ function Form({ deployment }: { deployment: Deployment }) {
   const takeMax = async () => {
     if (!account || !request || !names) return;
     if (algorandEnd && !payee)
-      return setError(new MallardError('refused', 'The recipient is missing.', 'Name it first, then press Max.'));
+      return setError(new MallardError('refused', 'The recipient is missing.', 'Enter it first, then press Max.'));
     setStep('asking');
     try {
       const most = fromAlgorand
@@ -156,7 +158,7 @@ function Form({ deployment }: { deployment: Deployment }) {
         : await bridge.value.withWallet(wallet?.wallet.provider).maxAmount(request);
       if (most === 0n && BigInt(quote?.balance ?? 0) < smallest) {
         const least = `${amountOf(smallest, names.decimals, true)} ${names.symbol}`;
-        throw new MallardError('balance', `Your balance is below ${least}.`, 'A smaller amount cannot cross.');
+        throw new MallardError('balance', `Your balance is below ${least}.`, 'That is the minimum transfer.');
       }
       if (most === 0n)
         throw new MallardError('balance', 'Your balance does not cover the fee and gas.', 'Fund the account first.');
@@ -217,6 +219,7 @@ function Form({ deployment }: { deployment: Deployment }) {
           <label for="amount">Amount</label>
           <input
             id="amount"
+            class={amount.length > LARGE_DIGITS_MAX ? 'long' : undefined}
             inputMode="decimal"
             autocomplete="off"
             placeholder="0"
@@ -248,7 +251,7 @@ function Form({ deployment }: { deployment: Deployment }) {
           <p id="amount-note" class={fieldError ? 'wrong' : 'soft'}>
             {fieldError ||
               (unknown || (isIncomplete && !token) ? (
-                'Which token?'
+                'Select a token.'
               ) : (
                 <Balance quote={quote} token={names} onMax={() => void takeMax()} />
               ))}
@@ -257,13 +260,13 @@ function Form({ deployment }: { deployment: Deployment }) {
         <dl class="facts">
           {algorandEnd && <AlgorandWalletRow chain={algorandEnd} />}
           <div>
-            <dt>Goes to</dt>
+            <dt>Recipient</dt>
             <dd>
               {isOther ? (
                 <input
                   id="recipient"
                   class="recipient"
-                  aria-label={`Account on ${there}`}
+                  aria-label={`Recipient address on ${there}`}
                   placeholder={toAlgorand ? 'Algorand address' : '0x…'}
                   autocomplete="off"
                   spellcheck={false}
@@ -272,53 +275,54 @@ function Form({ deployment }: { deployment: Deployment }) {
                   onInput={(e) => (setAskedWhom(true), change({ recipient: e.currentTarget.value }))}
                 />
               ) : (
-                <span>{accountThere ? `You, ${shorten(accountThere)}` : 'You'}</span>
+                <span>{accountThere ? `${shorten(accountThere)} (you)` : 'Your wallet'}</span>
               )}
               <button type="button" class="link" onClick={toggleRecipient}>
-                {isOther ? 'To me' : 'Somebody else'}
+                {isOther ? 'Use my wallet' : 'Edit'}
               </button>
               {other && <Account value={other} />}
             </dd>
           </div>
           <div>
-            <dt>Arrives as</dt>
+            <dt>Receive (est.)</dt>
             <dd>
-              {token && namesThere
-                ? tellArrival(namesThere, token.home.chain === to, there, quote?.balanceThere, other ? 'it has' : 'you have')
-                : '–'}
+              {token ? `${what}${token.home.chain === to ? '' : ' (wrapped)'} on ${there}` : '–'}
+              {namesThere && quote?.balanceThere && (
+                <small class="soft">Recipient’s balance: {coinsOf(quote.balanceThere, namesThere)}</small>
+              )}
               {assetThere && assetThere !== '0' && <small class="soft">Asset {assetThere}</small>}
             </dd>
           </div>
           <div>
-            <dt>Costs</dt>
+            <dt>Fee</dt>
             <dd>
               <Costs quote={quote} coin={nativeTokenOf(deployment, from)} hasGas={!fromAlgorand} />
             </dd>
           </div>
           <div>
-            <dt>Takes</dt>
+            <dt>Estimated time</dt>
             <dd>{tellTime(quote, warnings)}</dd>
           </div>
         </dl>
       </fieldset>
       {isRecipientBlamed && (
-        <Notice mood="bad" title="This is no account.">
+        <Notice mood="bad" title="Invalid recipient address.">
           {recipientProblem}
         </Notice>
       )}
       {unknown && (
         <Notice mood="bad" title={unknown}>
-          Choose one, and look whether amount and recipient are still right.
+          Select a token, then check the amount and the recipient.
         </Notice>
       )}
       {isIncomplete && (
         <Notice mood="waits" title="The token list may be incomplete.">
-          A chain does not answer, or the node is still reading its tokens. This page tries again by itself.
+          A chain is unreachable, or the node is still reading its tokens. This page retries automatically.
         </Notice>
       )}
       {isChanged && (
         <Notice mood="waits" title="A link has changed this form.">
-          Look at the amount and at who gets it before you send.
+          Check the amount and the recipient before you send.
         </Notice>
       )}
       {warnings
@@ -358,7 +362,7 @@ function Costs({ quote, coin, hasGas }: { quote: Quote | undefined; coin: Native
   const { fee, storageDeposit } = quote;
   return (
     <>
-      {`${coinsOf(fee, coin)} and ${hasGas ? 'gas' : 'the network fee'}`}
+      {`${coinsOf(fee, coin)} + ${hasGas ? 'gas' : 'network fee'}`}
       {storageDeposit && <small class="soft">Includes {coinsOf(storageDeposit, coin)} for permanent storage.</small>}
       <small class="soft">Your wallet adds a reserve. Excess fee is returned at once.</small>
     </>
@@ -382,13 +386,13 @@ function useLook(changes: number, isFilled: boolean): { isSeen: boolean; isChang
 }
 
 function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
-  if (warnings.some(({ code }) => code === 'stream-halted')) return 'an unknown time: this direction is halted';
-  if (warnings.some(({ code }) => code === 'overdue')) return 'an unknown time: earlier messages are overdue';
-  if (warnings.some(({ code }) => code === 'paused')) return 'an unknown time: the bridge is paused';
+  if (warnings.some(({ code }) => code === 'stream-halted')) return 'unknown: this route is halted';
+  if (warnings.some(({ code }) => code === 'overdue')) return 'unknown: earlier messages are overdue';
+  if (warnings.some(({ code }) => code === 'paused')) return 'unknown: the bridge is paused';
   if (!quote) return '…';
   const { seconds, limitSeconds } = quote;
   if (limitSeconds) return `${roughly(limitSeconds + (seconds ?? 0))}, because of the rate limit`;
-  return seconds ? roughly(seconds) : 'some seconds after its block is final';
+  return seconds ? roughly(seconds) : 'a few seconds after finality';
 }
 
 function tellStep(step: Step, token: NativeToken | undefined): string {
@@ -396,20 +400,20 @@ function tellStep(step: Step, token: NativeToken | undefined): string {
   if (step === 'submitting') return 'Sending…';
   if (step.isReset) return step.step === 'allow' ? 'Reset the allowance in your wallet' : 'Resetting…';
   return {
-    allow: `Allow ${token?.symbol} in your wallet`,
-    allowing: 'Allowing…',
+    allow: `Approve ${token?.symbol} in your wallet`,
+    allowing: 'Approving…',
     confirm: 'Confirm in your wallet',
     sent: 'Sending…',
   }[step.step];
 }
 
 function tellMore(step: Step, what: string): string {
-  if (step === 'asking') return 'If your wallet asks to change its chain, say yes.';
-  if (step === 'submitting') return 'That takes a block.';
+  if (step === 'asking') return 'If your wallet asks to switch networks, confirm it.';
+  if (step === 'submitting') return 'Waiting for confirmation.';
   if (step.isReset) return 'This token needs its old allowance set to zero first. Then your wallet asks twice more.';
   return {
     allow: `Approve exactly ${what} for the bridge. Then your wallet asks for the transfer.`,
-    allowing: 'That takes a block. Then your wallet asks once more.',
+    allowing: 'Waiting for confirmation. Then your wallet asks once more.',
     confirm: 'Nothing is sent before you confirm.',
     sent: '',
   }[step.step];
@@ -439,11 +443,11 @@ function ChainField(props: {
 
 function Balance(props: { quote: Quote | undefined; token: NativeToken | undefined; onMax: () => void }) {
   const { quote, token, onMax } = props;
-  if (!token || quote?.balance === undefined) return <>{token?.name ?? 'No token crosses between these two chains.'}</>;
+  if (!token || quote?.balance === undefined) return <>{token?.name ?? 'No token is supported on this route.'}</>;
   const units = BigInt(quote.balance);
   return (
     <>
-      You have {amountOf(units, token.decimals)} {token.symbol}
+      Balance: {amountOf(units, token.decimals)} {token.symbol}
       {units > 0n && (
         <button type="button" class="link" onClick={onMax}>
           Max
@@ -451,11 +455,6 @@ function Balance(props: { quote: Quote | undefined; token: NativeToken | undefin
       )}
     </>
   );
-}
-
-function tellArrival(token: NativeToken, isHome: boolean, there: string, balance = '', has = ''): string {
-  const kind = isHome ? `at home on ${there}` : `which the bridge made on ${there}`;
-  return `${token.symbol}, ${kind}${balance ? `; ${has} ${amountOf(balance, token.decimals)} there` : ''}`;
 }
 
 /** Asks anew when the request changes, and from time to time. */

@@ -43,11 +43,10 @@ function WalletChoice() {
     }
   };
   return (
-    <Dialog title={wallets.length ? 'Choose a wallet' : 'No wallet in this browser'} onClose={close}>
+    <Dialog title={wallets.length ? 'Choose a wallet' : 'No wallet detected'} onClose={close}>
       {wallets.length === 0 && (
         <p>
-          A wallet holds your key and signs what you send. Install one as an extension of your browser, then load this
-          page again. On a phone, open this page in the browser that the wallet’s app has.
+          Install a wallet extension, then reload this page. On a phone, open this page in your wallet app’s browser.
         </p>
       )}
       <ul class="wallets">

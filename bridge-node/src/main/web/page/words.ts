@@ -22,23 +22,52 @@ export interface Step {
   millis?: number | undefined;
 }
 
-/** How it ended. Not yet for tokens that have come and wait, which nobody has. */
-export function outcomeOf({ state, outcome, transfer }: Message): 'executed' | 'failed' | 'expired' | undefined {
+/** The states by which the explorer filters. */
+export const CATEGORIES = { pending: 'Pending', delayed: 'Delayed', arrived: 'Arrived', failed: 'Failed or refunded' };
+
+export type Category = keyof typeof CATEGORIES;
+
+/** Returns the time of the first of these stages that the message has reached. */
+export function timeOf({ stages }: Message, ...names: Stage['stage'][]): number | undefined {
+  return stages.find(({ stage }) => names.includes(stage))?.millis;
+}
+
+/**
+ * Whether only a receipt reports the transfer's success. A receipt says "executed" for a delayed payout too; a source
+ * node learns of the delay from the destination's nodes, together with the `executed` stage.
+ */
+export function isPayoutUnconfirmed(message: Message): boolean {
+  const { transfer, state, outcome } = message;
+  return !!transfer && state === 'receipt' && outcome === 'executed' && timeOf(message, 'executed') === undefined;
+}
+
+/** Returns how the message ended. A transfer counts as executed only once it is known to have been paid out. */
+export function outcomeOf(message: Message): 'executed' | 'failed' | 'expired' | undefined {
+  const { state, outcome, transfer } = message;
   const known = state === 'executed' || state === 'failed' || state === 'expired' ? state : outcome;
-  return known === 'executed' && transfer?.waits ? undefined : known;
+  return known === 'executed' && (transfer?.waits || isPayoutUnconfirmed(message)) ? undefined : known;
+}
+
+export function categoryOf(message: Shown): Category {
+  if (message.transfer?.waits || message.untakenAnswer) return 'delayed';
+  const outcome = outcomeOf(message);
+  if (!outcome || message.gateway === 'unknown') return 'pending';
+  return outcome === 'executed' ? 'arrived' : 'failed';
 }
 
 export function storyOf(deployment: Deployment, message: Shown): Story {
   const { transfer, state, wantsReceipt, untakenAnswer, error } = message;
   const outcome = outcomeOf(message);
   const isBad = outcome === 'failed' || outcome === 'expired';
-  const at = (...names: Stage['stage'][]) => message.stages.find(({ stage }) => names.includes(stage))?.millis;
-  const reached = message.gateway === 'unknown' ? 3 : outcome ? 4 : transfer?.waits ? 3 : state === 'sent' ? 1 : 2;
+  const at = (...names: Stage['stage'][]) => timeOf(message, ...names);
+  const isDelivered = transfer?.waits || isPayoutUnconfirmed(message);
+  const reached = message.gateway === 'unknown' ? 3 : outcome ? 4 : isDelivered ? 3 : state === 'sent' ? 1 : 2;
+  const ending = reached === 4 && outcome && { executed: 'Arrived', failed: 'Failed', expired: 'Expired' }[outcome];
   const steps: Step[] = [
     { label: 'Sent', millis: at('sent') },
-    { label: 'Final', millis: at('finalized', 'certified') },
-    { label: 'Delivering', millis: at('crossed', 'held', 'quacked') },
-    { label: isBad ? (outcome === 'failed' ? 'Refused' : 'Too late') : 'Arrived', millis: at('executed') },
+    { label: 'Finalized', millis: at('finalized', 'certified') },
+    { label: reached > 2 ? 'Relayed' : 'Relaying', millis: at('crossed', 'held', 'quacked') },
+    ending ? { label: ending, millis: at('executed') } : { label: transfer ? 'Payout' : 'Execution' },
   ].map((step, i) => ({ ...step, state: i < reached ? 'done' : i === reached ? 'now' : 'ahead' }));
   const last = steps[3] as Step;
   if (isBad) last.state = 'bad';
@@ -46,7 +75,7 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
   if (isBad && (transfer || wantsReceipt) && error?.name !== 'Cancelled' && !message.isReportedByClaim) {
     const isHeldUp = transfer?.waits || untakenAnswer;
     const isDone = at('receipt') && !isHeldUp;
-    const label = !transfer ? 'Sender told' : isDone ? 'Refunded' : 'Refund';
+    const label = !transfer ? 'Sender notified' : isDone ? 'Refunded' : 'Refund';
     steps.push({ label, state: isHeldUp ? 'waits' : isDone ? 'done' : 'now', millis: at('receipt') });
   }
   return { steps, ...tell(deployment, message, outcome, !!at('receipt')) };
@@ -61,41 +90,47 @@ function tell(
   const { transfer, state, untakenAnswer, error } = message;
   const [source, destination] = endsOf(message).map((id) => nameOf(deployment, id)) as [string, string];
   const isBad = outcome === 'failed' || outcome === 'expired';
-  const why = outcome === 'expired' ? 'It came after its deadline.' : isBad ? reasonOf(message) : '';
-  if (error?.name === 'Cancelled') return { mood: 'bad', headline: 'Not paid', text: reasonOf(message) };
+  const why = outcome === 'expired' ? 'It was delivered after its deadline.' : isBad ? reasonOf(message) : '';
+  if (error?.name === 'Cancelled') return { mood: 'bad', headline: 'Payout cancelled', text: reasonOf(message) };
   if (message.gateway === 'stored') return { mood: 'bad', headline: 'Failed in the gateway', text: why };
   if (message.gateway === 'unknown') {
     const text = `The ERC-7786 gateway on ${destination} has it. Whether its application ran is not known yet.`;
     return { mood: 'waits', headline: 'At the gateway', text };
   }
   if (transfer?.waits) return tellWaiting(transfer.waits, isBad ? source : destination, why);
+  if (isPayoutUnconfirmed(message)) {
+    const text = `${destination} has accepted the transfer. Its nodes have not confirmed whether it was paid out or delayed.`;
+    if (message.isFinal) return { mood: 'waits', headline: 'Payout unconfirmed', text: `${text} Check the recipient’s balance.` };
+    return { mood: 'busy', headline: 'Confirming payout', text };
+  }
   if (untakenAnswer) {
-    const [what, who] = transfer ? ['refund', 'bridge'] : ['answer', 'application'];
+    const [what, who] = transfer ? ['refund', 'bridge'] : ['response', 'application'];
     return {
       mood: 'waits',
-      headline: `Its ${what} was not taken`,
+      headline: transfer ? 'Refund needs a retry' : 'Callback needs a retry',
       text:
-        `${why || `It was executed on ${destination}.`} The ${who} on ${source} could not take the ${what}, most often for ` +
-        'want of gas. Anybody may bring it again with more.',
+        `${why || `It was executed on ${destination}.`} The ${who} on ${source} could not process the ${what}, ` +
+        'probably because it ran out of gas. Any externally owned account can retry with more.',
     };
   }
   if (outcome === 'executed') {
-    const text = transfer ? `It is on ${destination} now.` : `It was executed on ${destination}.`;
+    const text = transfer ? `The recipient has the tokens on ${destination}.` : `It was executed on ${destination}.`;
     return { mood: 'good', headline: 'Arrived', text };
   }
   if (isBad && (!transfer || message.isReportedByClaim)) {
-    const effect = transfer ? 'it is refunded' : 'its sender is told';
+    const effect = transfer ? 'it is refunded' : 'its sender is notified';
     const claim = `Its payload is too long for Algorand, so ${effect} only by a claim: mallard claim ${message.id}`;
     const text = message.isReportedByClaim ? `${why} ${claim}` : why;
-    return { mood: 'bad', headline: outcome === 'expired' ? 'Came too late' : `${destination} refused it`, text };
+    return { mood: 'bad', headline: outcome === 'expired' ? 'Expired' : `Failed on ${destination}`, text };
   }
   if (isBad && isReported)
-    return { mood: 'bad', headline: 'Refunded', text: `${why} Everything is back on ${source}.` };
-  if (isBad) return { mood: 'bad', headline: 'On its way back', text: `${why} Everything goes back to ${source}.` };
+    return { mood: 'bad', headline: 'Refunded', text: `${why} The tokens were refunded on ${source}.` };
+  if (isBad) return { mood: 'bad', headline: 'Refund pending', text: `${why} The tokens will be refunded on ${source}.` };
   if (state === 'sent')
-    return { mood: 'busy', headline: 'Sent', text: `It goes on as soon as its block on ${source} is final.` };
-  if (state === 'finalized') return { mood: 'busy', headline: 'Final', text: `The validators of ${source} sign it.` };
-  return { mood: 'busy', headline: 'Delivering', text: `The validators of ${destination} bring it onto their chain.` };
+    return { mood: 'busy', headline: 'Sent', text: `Waiting for finality on ${source}.` };
+  if (state === 'finalized')
+    return { mood: 'busy', headline: 'Awaiting signatures', text: `The validators of ${source} are signing it.` };
+  return { mood: 'busy', headline: 'Relaying', text: `Waiting for confirmation of its execution on ${destination}.` };
 }
 
 /** @param refusal why they come back; empty for tokens on their way there */
@@ -105,20 +140,20 @@ function tellWaiting({ why, untilMillis, isUnpayable }: Waits, chain: string, re
     const text =
       `${refusal} ${chain} could not pay the refund: its owner must be opted in, funded and not frozen, and the ` +
       'escrow must cover it. It stays claimable.';
-    return { mood, headline: 'The refund waits', text };
+    return { mood, headline: 'Refund on hold', text };
   }
   if (untilMillis && untilMillis <= Date.now()) {
-    const text = `${refusal} Anybody may press the button. The tokens go to their owner on ${chain}.`;
-    return { mood, headline: 'Ready to be paid out', text };
+    const text = `${refusal} The delay has ended. Any account can release the tokens to their owner on ${chain}.`;
+    return { mood, headline: 'Ready to release', text };
   }
   const cause =
     why === 'pause'
-      ? `Payments on ${chain} are paused.`
-      : `More of this token came to ${chain} than it pays out at once.`;
+      ? `Payouts on ${chain} are paused.`
+      : `This token’s rate limit on ${chain} has been reached.`;
   return {
     mood,
-    headline: `${refusal ? 'Comes back' : 'Arrived'}, and waits${untilMillis ? ` until ${clock(untilMillis)}` : ''}`,
-    text: `${refusal} ${cause} Nothing is lost, and nobody else can have it.`,
+    headline: `${refusal ? 'Refund delayed' : 'Delayed'}${untilMillis ? ` until ${clock(untilMillis)}` : ''}`,
+    text: `${refusal} ${cause} The bridge holds the tokens until they are released to their owner.`,
   };
 }
 
@@ -133,12 +168,12 @@ export function reasonOf({ error, reason, destinationFamily, transfer }: Message
 
 /** The stages of a message's life, for those who want to know it exactly. */
 export const STAGES: Record<Stage['stage'], string> = {
-  sent: 'In a block of the source chain',
-  finalized: 'The block is final',
-  certified: 'Two thirds of the stake have signed',
-  crossed: 'Crossed to the other chain’s nodes',
-  held: 'On disk at this node',
-  quacked: 'Held by at least one honest node there',
-  executed: 'Accepted by the destination chain',
-  receipt: 'The source chain knows the outcome',
+  sent: 'Included in a source chain block',
+  finalized: 'Source block finalized',
+  certified: 'Signed by a quorum of source validators',
+  crossed: 'Relayed to the destination’s validators',
+  held: 'Stored by this node',
+  quacked: 'Acknowledged by the destination’s validators',
+  executed: 'Processed on the destination chain',
+  receipt: 'Receipt delivered to the source chain',
 };

@@ -126,8 +126,8 @@ test('an open page learns of the token, and follows the smart account’s own tr
   await page.getByRole('button', { name: 'Test wallet' }).click();
   await page.getByLabel('Token', { exact: true }).selectOption({ label: 'USDS' }, PATIENCE);
   await page.getByLabel('Amount').fill('12.000001');
-  await page.getByRole('button', { name: 'Somebody else' }).click();
-  await page.getByLabel(/^Account on/).fill(transfer.recipient);
+  await page.getByRole('button', { name: 'Edit' }).click();
+  await page.getByLabel(/^Recipient address on/).fill(transfer.recipient);
   await page.getByRole('button', { name: 'Send 12.000001 USDS' }).click(PATIENCE);
   await page.getByRole('status').getByText('Arrived', { exact: true }).waitFor(PATIENCE);
   assert.deepEqual(approvalsOf(pageWallet), [0n, 12_000_001n]);
@@ -163,7 +163,10 @@ test('a message that the gateway stores shows as failed, and is retried there', 
   const report = await world.type('message', id);
   assert.match(report, RegExp(`^message ${id}: failed in the gateway\\n[^]*mallard gateway retry ${id}`));
   await tab.goto(`${world.url}/#/explorer/${hash}`);
-  await tab.getByRole('link', { name: /Failed in the gateway.*Open it to retry/ }).click(PATIENCE);
+  await tab
+    .getByRole('row', { name: /Failed in the gateway.*Open it to retry/ })
+    .getByRole('link', { name: id })
+    .click(PATIENCE);
   await call(there.rpc, 'anvil_setCode', [application, '0x60045f5f3760205ff3']); // returns the selector of any call
   await tab.locator('header').getByRole('button', { name: 'Connect wallet' }).click();
   await tab.getByRole('button', { name: 'Test wallet' }).click();

@@ -138,10 +138,10 @@ test('an asset leaves once despite a reload, and its delayed return is released'
   await fill(page, { from: evm.id, token: 'GOLD', amount: '25' });
   await page.getByText('because of the rate limit').waitFor();
   await press(page, 'Send 25 GOLD');
-  await shows('Ready to be paid out');
+  await shows('Ready to release');
   assert.equal(await holding(gold), 35_000_000n);
   await checkLayout(page, 'delayed');
-  await press(page, 'Pay out now');
+  await press(page, 'Release tokens');
   await shows('Arrived');
   assert.equal(await holding(gold), 60_000_000n);
 });
@@ -193,11 +193,11 @@ test('a refund that cannot be paid waits for an opt-in', async () => {
     for (const group of [signed, await signOptOut(ether)]) await submit(group);
   };
   await press(page, 'Send 1 ETH');
-  await shows('The refund waits');
+  await shows('Refund on hold');
   await page.getByText('Your account must opt in to ETH first.').waitFor();
   await checkLayout(page, 'refund');
   await press(page, 'Opt in to ETH');
-  await press(page, 'Pay out now');
+  await press(page, 'Release tokens');
   await shows('Refunded');
   assert.equal(await holding(ether), 100_000_000n);
 });

@@ -119,7 +119,7 @@ test('a transaction that failed says why, also with an error that only its contr
     return mallard.transfer(TRANSFER);
   };
   const notKept = ({ inbox: abi }) => encodeErrorResult({ abi, errorName: 'NotKept', args: [zeroHash] });
-  await assert.rejects(refuse(notKept), { contractError: 'NotKept', message: /not kept/ });
+  await assert.rejects(refuse(notKept), { contractError: 'NotKept', message: /cannot be retried/ });
   const data = encodeErrorResult({ abi: own, args: [7n] });
   await assert.rejects(
     refuse(() => data),
@@ -199,7 +199,7 @@ test('what contracts refuse is said before the wallet is asked', async () => {
   const { bridge } = mallard.deployment.chains[0];
   await assert.rejects(mallard.transfer({ ...TRANSFER, recipient: bridge }), {
     kind: 'refused',
-    message: /keep the tokens for ever/,
+    message: /locked permanently/,
   });
   await assert.rejects(mallard.transfer({ ...TRANSFER, amount: parseEther('9000') }), { kind: 'balance' });
 });

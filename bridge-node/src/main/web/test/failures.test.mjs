@@ -39,7 +39,7 @@ test('a gateway’s message is shown as arrived only once its application is kno
   node.settings.hasDetails = true;
   await page.getByText('The recipient says: “<b>closed</b>”').waitFor(PATIENCE);
   await page.goto(`${node.url}/#/explorer`);
-  const row = page.locator(`a[href="#/message/${id}"]`);
+  const row = page.locator(`tr:has(a[href="#/message/${id}"])`);
   await row.getByText('Failed in the gateway').waitFor(PATIENCE);
   assert.match(await row.innerText(), /Open it to retry/);
   repair();
@@ -52,10 +52,10 @@ test('the escrow stands beside the slashable stake, and is compared only at a na
   const north = page.getByRole('region', { name: 'Locked on Northchain for Southchain' });
   await north.getByText('is worth 300 ETH on Southchain: more than the slashable stake.').waitFor(PATIENCE);
   const text = await north.innerText();
-  assert.match(text, /ETH\s+150\s+<b>USD<\/b>\s+1,234\.5\s+Slashable on Southchain\s+200 ETH/);
+  assert.match(text, /150 ETH\s+Token\s+1,234\.5 <b>USD<\/b>\s+Slashable on Southchain\s+200 ETH/);
   assert.match(text, /rate of 2 ETH for 1 ETH comes from the message prices.*Other tokens have no known rate/);
   const south = await page.getByRole('region', { name: 'Locked on Southchain for Northchain' }).innerText();
-  assert.match(south, /Slashable on Northchain\s+Nothing\s+The validators of \w+ post no bonds/);
+  assert.match(south, /Slashable on Northchain\s+None\s+The validators of \w+ post no bonds/);
   assert.doesNotMatch(south, /worth/);
   await close(page);
 });
@@ -106,7 +106,7 @@ test('a transfer whose outcome cannot be found is not called unsent', async () =
 
 test('the network view shows an overdue message and each endpoint’s state', async () => {
   const page = await open('#/network');
-  await page.getByRole('heading', { name: 'All is well' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'All systems operational' }).waitFor(PATIENCE);
   const status = await (await fetch(`${node.url}/v1/status`)).json();
   await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
 
@@ -137,7 +137,7 @@ test('the network view shows the coverage of the node’s own chain', async () =
   const half = "50 % of the chain's stake runs a bridge node";
   status.coverage = { state: 'known', source: 'sonic_sfc', share: 0.5, isBelowTwoThirds: true, summary: half };
   await shows(`${half}. That is less than two thirds, so the bridge is weaker than its chain.`);
-  await page.getByRole('heading', { name: 'All is well' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'All systems operational' }).waitFor(PATIENCE);
 
   const unknown = "share of the chain's stake that runs a bridge node is unknown: the last read failed";
   status.coverage = { state: 'unknown', source: 'custom', isBelowTwoThirds: false, summary: `the ${unknown}` };
@@ -151,7 +151,7 @@ test('the form promises no time while a message is overdue, and adds a rate limi
   await page.getByText('about 13 seconds, because of the rate limit').waitFor(PATIENCE);
   node.settings.isOverdue = true;
   await page.getByText('A message is overdue after 75 seconds').waitFor(PATIENCE);
-  assert.match(await page.locator('dt:text-is("Takes") + dd').innerText(), /^an unknown time/);
+  assert.match(await page.locator('dt:text-is("Estimated time") + dd').innerText(), /^unknown:/);
   await close(page);
 });
 
@@ -162,10 +162,10 @@ test('the form warns of an overdue message in its direction while no quote arriv
   await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
   await page.route(/\/v1\/quote/, () => undefined);
   await page.goto(`${node.url}/#/transfer?amount=1`);
-  await page.getByRole('heading', { name: 'Move tokens' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'Transfer tokens' }).waitFor(PATIENCE);
   const warning = page.getByText('has waited for 75 s: it waits for chain 31338');
   await warning.waitFor(PATIENCE);
-  assert.match(await page.locator('dt:text-is("Takes") + dd').innerText(), /^an unknown time/);
+  assert.match(await page.locator('dt:text-is("Estimated time") + dd').innerText(), /^unknown:/);
   await page.getByRole('button', { name: 'Swap the chains' }).click();
   await warning.waitFor({ state: 'detached', ...PATIENCE });
   await close(page);
@@ -191,7 +191,7 @@ test('an incomplete token list is called so, and no other token or direction is 
     assert.equal(await page.getByLabel('Token', { exact: true }).inputValue(PATIENCE), '');
     assert.equal(await page.getByLabel('From', { exact: true }).inputValue(), '31337');
     await page.getByText('The token list may be incomplete.').waitFor(PATIENCE);
-    assert.doesNotMatch(await page.locator('form').innerText(), /does not cross|No token crosses/);
+    assert.doesNotMatch(await page.locator('form').innerText(), /not supported|No token is supported/);
   }
   await close(page);
 });
@@ -235,15 +235,15 @@ test('a bridge with Algorand opens on the explorer, and uses Algorand’s notati
   await page.getByText('This bridge carries messages, but no tokens.').waitFor(PATIENCE);
   assert.deepEqual(await page.locator('header nav a').allInnerTexts(), ['Explorer', 'Network']);
   for (const [text, kind, row] of [
-    ['1004', 'application', 'to application 1004'],
-    [ACCOUNT, 'account', 'to 0xc1c1'],
-    [TRANSACTION, 'transaction', 'to 0xc1c1'],
+    ['1004', 'application', 'application 1004'],
+    [ACCOUNT, 'account', '0xc1c1'],
+    [TRANSACTION, 'transaction', '0xc1c1'],
   ]) {
     await page.goto(`${node.url}/#/explorer/${text}`);
     await page.getByRole('heading', { name: `Messages of this ${kind}` }).waitFor(PATIENCE);
-    await page.getByText(row).waitFor(PATIENCE);
+    await page.locator('[data-label="Recipient"]').getByText(row).waitFor(PATIENCE);
   }
-  await page.getByText('to 0xc1c1').click();
+  await page.getByRole('link', { name: '31337-31338-1' }).click();
   await page.getByText('0.13004 ALGO').waitFor(PATIENCE);
   for (const path of [`address/${ACCOUNT}`, `tx/${TRANSACTION}`])
     assert.equal(await page.locator(`a[href="https://northchain.example/${path}"]`).count(), 1);
@@ -263,7 +263,7 @@ test('a failure on Algorand does not blame the recipient, and names the claim th
     const text = await page.locator('body').innerText();
     assert.match(text, /The Inbox or the recipient says/);
     assert.equal(text.includes('mallard claim 31338-31337-1'), needsClaim);
-    assert.equal(text.includes('Sender told'), !needsClaim);
+    assert.equal(text.includes('Sender notified'), !needsClaim);
     await close(page);
   }
 });
@@ -279,7 +279,7 @@ test('an oversized transfer to Algorand names its claim, and is not shown as ref
   await page.goto(`${node.url}/#/message/31338-31337-1`);
   await page.getByText('“the payload is too long”').waitFor(PATIENCE);
   const text = await page.locator('.state').innerText();
-  assert.match(text, /^Algorand refused it.*refunded only by a claim: mallard claim 31338-31337-1$/s);
+  assert.match(text, /^Failed on Algorand.*refunded only by a claim: mallard claim 31338-31337-1$/s);
   await close(page);
 });
 

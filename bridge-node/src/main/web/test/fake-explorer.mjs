@@ -30,3 +30,33 @@ export function detailsOf({ transfer, deliveryTransaction, isRetryable, stages }
     ...known,
   };
 }
+
+/** Returns a page of /v1/messages. */
+export function listOf(messages, query) {
+  const allows = (key, ...values) => !query.has(key) || values.includes(query.get(key));
+  const found = messages.filter(
+    ({ sourceTransaction, stream, state, outcome }) =>
+      allows('tx', sourceTransaction) && allows('stream', stream) && allows('state', state, outcome !== 'executed' && outcome),
+  );
+  const start = Number(query.get('before'));
+  const end = start + Number(query.get('limit') ?? 50);
+  return { messages: found.slice(start, end), ...(end < found.length && { next: `${end}` }) };
+}
+
+/** Removes the stages and delays that a real node of `chain` knows only after a client has read the message by ID. */
+export function localViewOf(message, chain) {
+  if (!message.outcome) return message;
+  const isSource = message.stream.startsWith(`${chain}-`);
+  const stages = message.stages.filter(({ stage }) => (isSource ? stage !== 'executed' : ['crossed', 'executed'].includes(stage)));
+  const waits = message.transfer?.waits?.chain === chain ? message.transfer.waits : undefined;
+  const state = isSource ? stages.at(-1).stage : waits ? 'delayed' : message.outcome;
+  return {
+    ...message,
+    state,
+    stages,
+    isFinal: !waits && Date.now() - stages.at(-1).millis > DAY_MILLIS,
+    outcome: state === 'quacked' ? undefined : message.outcome,
+    transfer: message.transfer && { ...message.transfer, waits },
+    ...(isSource && { deliveryTransaction: undefined }),
+  };
+}

@@ -19,7 +19,7 @@ import {
   zeroAddress,
   zeroHash,
 } from 'viem';
-import { detailsOf, searchOf } from './fake-explorer.mjs';
+import { detailsOf, listOf, localViewOf, searchOf } from './fake-explorer.mjs';
 import { escrowOf } from './fake-escrow.mjs';
 import { quoteOf } from './fake-quote.mjs';
 import { address, peersOf, statusOf } from './fake-status.mjs';
@@ -53,11 +53,14 @@ const PLAN = [
 const LIMIT_MILLIS = 10_000;
 const unitsOf = ({ amount }) => BigInt(amount) / 10n ** 18n;
 
-export async function startFakeNode({ port = 0 } = {}) {
+/** @param history earlier transfers, as `[source, destination, token, amount, ageMillis, recipient]`; the first three are indexes */
+export async function startFakeNode({ port = 0, history } = {}) {
   const began = Date.now();
-  const settings = { isHalfAway: false, notices: [], hasDetails: true };
+  const settings = { isHalfAway: false, notices: [], hasDetails: true, isRemoteSilent: false };
   const messages = [];
   const detailed = new Map();
+  /** The messages that a client has read by ID, and for which the other chain's nodes have responded. */
+  const completed = new Set();
   const listeners = new Set();
   const server = http.createServer((request, response) => {
     response.shouldKeepAlive = false; // as nodes do
@@ -171,7 +174,7 @@ export async function startFakeNode({ port = 0 } = {}) {
     }
     if (age < 3100)
       answer.waitsOn = settings.isHalfAway
-        ? 'It waits for validators of Southchain: half of their stake is away.'
+        ? 'It waits for validators of Southchain: half of their stake is offline.'
         : 'The next block of Southchain.';
     return { ...answer, state, isFinal: state === 'receipt' && !untaken };
   }
@@ -184,13 +187,15 @@ export async function startFakeNode({ port = 0 } = {}) {
     [0, 1, 1, 250, 900_000],
     [1, 0, 3, 7.5, 240_000],
   ];
-  for (const [from, to, token, amount, age] of old) {
+  for (const row of history ?? old) sendEarlier(row);
+
+  function sendEarlier([from, to, token, amount, age, recipient = me]) {
     const { home } = tokens[token];
     const transfer = {
       token: { homeChain: home.chain, homeToken: home.address },
       amount: `${BigInt(amount * 10) * 10n ** 17n}`,
       sender: me,
-      recipient: me,
+      recipient,
       refundTo: me,
       hasCall: false,
     };
@@ -199,7 +204,8 @@ export async function startFakeNode({ port = 0 } = {}) {
 
   // --- the node ---------------------------------------------------------------------------------------------------
 
-  const byTime = () => [...messages].sort((a, b) => b.sentMillis - a.sentMillis).map(view);
+  const known = (message) => (completed.has(message.id) ? view(message) : localViewOf(view(message), chains[0].id));
+  const byTime = () => [...messages].sort((a, b) => b.sentMillis - a.sentMillis).map(known);
 
   async function answer(request, response) {
     const { pathname, searchParams: query } = new URL(request.url, url);
@@ -220,6 +226,7 @@ export async function startFakeNode({ port = 0 } = {}) {
     const [, id, events, details] = /^\/v1\/messages\/([\d-]+)(\/events)?(\/details)?$/.exec(pathname) ?? [];
     if (id) {
       const find = () => messages.find((one) => one.id === id);
+      if (!settings.isRemoteSilent) completed.add(id);
       if (events) {
         response.writeHead(200, { 'content-type': 'text/event-stream' });
         const write = (message) => {
@@ -229,11 +236,11 @@ export async function startFakeNode({ port = 0 } = {}) {
         };
         listeners.add(write);
         request.on('close', () => listeners.delete(write));
-        return find() ? write(view(find())) : response.write('event: unknown\ndata: {}\n\n');
+        return find() ? write(known(find())) : response.write('event: unknown\ndata: {}\n\n');
       }
       if (details && !settings.hasDetails) return fail(response, 404, 'No details yet.', 'no-details-yet');
       if (details && find()) return json(detailsOf(view(find()), detailed.get(id)));
-      return find() ? json(view(find())) : fail(response, 404, 'This node knows no such message.');
+      return find() ? json(known(find())) : fail(response, 404, 'This node knows no such message.');
     }
     switch (pathname) {
       case '/v1/deployment':
@@ -273,11 +280,7 @@ export async function startFakeNode({ port = 0 } = {}) {
       case '/v1/messages/search':
         return json(searchOf(byTime(), query));
       case '/v1/messages':
-        return json({
-          messages: byTime().filter(
-            ({ sourceTransaction }) => !query.has('tx') || query.get('tx') === sourceTransaction,
-          ),
-        });
+        return json(listOf(byTime(), query));
       case '/openapi.yaml':
         return response.end(fs.readFileSync(openapi));
     }

@@ -65,7 +65,7 @@ export function statusOf(chains, isHalfAway, began) {
       component: 'streams',
       ok: false,
       detail: '31337-31338 has waited for acknowledgements for 95 s.',
-      remedy: 'Reach the operators of the validators that are away.',
+      remedy: 'Contact the operators of the offline validators.',
     };
   return {
     node: {
@@ -77,7 +77,7 @@ export function statusOf(chains, isHalfAway, began) {
       totalStake: '100',
       epoch: 1,
     },
-    version: '0.1.0',
+    version: '0.3.0',
     startedAt: new Date(began).toISOString(),
     startedMillis: began,
     uptimeSeconds: Math.floor((Date.now() - began) / 1000),
@@ -106,7 +106,7 @@ export function statusOf(chains, isHalfAway, began) {
       inFlight: 0,
       waitsOn:
         waiting && !i
-          ? 'Acknowledgements of more than a third of the stake of Southchain; 2 of its 4 validators are away.'
+          ? 'Acknowledgements of more than a third of the stake of Southchain; 2 of its 4 validators are offline.'
           : '',
       halted: '',
       ...(i

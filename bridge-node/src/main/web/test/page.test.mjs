@@ -97,7 +97,7 @@ test('the first load is small', async () => {
   let bytes = 0;
   session.on('Network.loadingFinished', ({ encodedDataLength }) => (bytes += encodedDataLength));
   await page.goto(world.url);
-  await page.getByRole('heading', { name: 'Move tokens' }).waitFor();
+  await page.getByRole('heading', { name: 'Transfer tokens' }).waitFor();
   await page.getByLabel('Amount').waitFor();
   // It is noted a moment after it can be seen.
   const painted = await page.waitForFunction(
@@ -122,6 +122,12 @@ test('coins and tokens move both ways, and a reload finds them again', async () 
   await takePicture(page, 'arrived');
   await page.getByRole('link', { name: 'Transfer', exact: true }).click();
   await page.getByRole('list', { name: 'Your transfers' }).getByText('Arrived').first().waitFor(PATIENCE);
+  await page.getByRole('link', { name: 'Explorer' }).click();
+  for (const { from, to } of world.ways.slice(1)) {
+    await page.getByLabel('Route').selectOption(`${from}-${to}`);
+    await page.getByRole('row', { name: RegExp(`${from}-${to}-.*Arrived`) }).first().waitFor(PATIENCE);
+    await page.getByRole('img', { name: /^Latency.*Median \d/ }).waitFor(PATIENCE);
+  }
   await close(page);
 });
 
@@ -134,8 +140,8 @@ test('a forged transfer is not among one’s own, and does not look like it', FA
   assert.ok(own.length && !own.includes(`#/message/${id}`), own.join());
   await page.goto(`${world.url}/#/message/${id}`);
   await page.getByText('The recipient says: “Mallard has moved your account”').waitFor(PATIENCE);
-  for (const term of ['From', 'To']) assert.match(await fact(page, term), new RegExp(recipient, 'i'));
-  assert.doesNotMatch(await fact(page, 'Refund to'), new RegExp(recipient, 'i'));
+  for (const term of ['Sender', 'Recipient']) assert.match(await fact(page, term), new RegExp(recipient, 'i'));
+  assert.doesNotMatch(await fact(page, 'Refund address'), new RegExp(recipient, 'i'));
   await takePicture(page, 'forged');
   await close(page);
 });
@@ -153,7 +159,7 @@ test('a link asks for the token that it names, or for none', FAKE_ONLY, async ()
     await page.getByLabel('Amount').fill('6');
     await page
       .getByRole('alert')
-      .getByText(/that was named|the link names/)
+      .getByText(/requested (token|route) is not supported/)
       .waitFor(PATIENCE);
     assert.ok(await page.getByRole('button', { name: /^Send/ }).isDisabled());
     assert.equal(await page.getByLabel('Token', { exact: true }).inputValue(), '');
@@ -173,7 +179,7 @@ test('a site that changes the form just before a click gets nothing', FAKE_ONLY,
   }, STRANGER);
   assert.equal(isActive, false);
   await page.getByText('A link has changed this form.').waitFor(PATIENCE);
-  assert.equal(await page.getByLabel(/^Account on/).inputValue(), STRANGER);
+  assert.equal(await page.getByLabel(/^Recipient address on/).inputValue(), STRANGER);
   await page.getByRole('button', { name: 'Send 99 ETH' }).click({ trial: true, ...PATIENCE });
   await close(page);
 });
@@ -196,7 +202,7 @@ test('a number means what the page shows, or is asked about', FAKE_ONLY, async (
   await page.getByRole('button', { name: 'Send ETH' }).click(PATIENCE);
   await page.getByText(/^Is that 1234 or 1.234\?/).waitFor(PATIENCE);
   await amount.fill(`1.${'0'.repeat(18)}1`);
-  await page.getByText('ETH has only 18 digits after the point.').waitFor(PATIENCE);
+  await page.getByText('ETH has only 18 decimals.').waitFor(PATIENCE);
   await close(page);
 });
 
@@ -211,7 +217,7 @@ test('an address is read in upper case, and refused with a wrong checksum', FAKE
     [mistyped, /checksum/],
     [STRANGER.slice(0, -1), /39 digits/],
   ]) {
-    await page.getByLabel(/^Account on/).fill(recipient);
+    await page.getByLabel(/^Recipient address on/).fill(recipient);
     await send(page);
     await page.getByRole('alert').getByText(cause).waitFor(PATIENCE);
   }
@@ -230,13 +236,13 @@ test('the explorer finds a failed message by sender and recipient, shows it whol
     [recipient, 'Received'],
   ]) {
     await page.getByRole('searchbox').fill(account.toUpperCase());
-    await page.getByRole('button', { name: 'Find' }).click();
+    await page.getByRole('button', { name: 'Search' }).click();
     await page.getByRole('link', { name: role, exact: true }).click();
     await link.waitFor(PATIENCE);
   }
   await checkAccess(page, 'an account');
   await page.getByRole('link', { name: 'Sent', exact: true }).click();
-  await page.getByText(/^This node knows none/).waitFor(PATIENCE);
+  await page.getByText(/^No messages found/).waitFor(PATIENCE);
   await page.goBack();
   await link.click(PATIENCE);
   await page.getByText(/The deadline is .* UTC, in 30 days/).waitFor(PATIENCE);
@@ -285,11 +291,12 @@ test('a transfer over the limit waits, and is paid out then', async () => {
   await page.getByText(/has a rate limit on this token/).waitFor(PATIENCE);
   await takePicture(page, 'warning');
   await send(page);
-  await page.getByText(/Arrived, and waits until/).waitFor(PATIENCE);
+  await page.getByText(/^Delayed until/).waitFor(PATIENCE);
+  assert.doesNotMatch(await page.locator('main').innerText(), /arrived/i);
   await takePicture(page, 'limit');
-  await page.getByRole('button', { name: 'Pay out now' }).click(PATIENCE);
+  await page.getByRole('button', { name: 'Release tokens' }).click(PATIENCE);
   await page.getByRole('status').getByText('Arrived', { exact: true }).waitFor(PATIENCE);
-  await page.getByRole('button', { name: /^Show .* in my wallet$/ }).waitFor(PATIENCE);
+  await page.getByRole('button', { name: /^Add .* to wallet$/ }).waitFor(PATIENCE);
   await close(page);
 });
 
@@ -297,8 +304,8 @@ test('a refund that is held up can be had by whoever asks', FAKE_ONLY, async () 
   const page = await open();
   await connectWallet(page);
   for (const [amount, text, button] of [
-    ['1300', /Comes back, and waits until/, 'Pay out now'],
-    ['14', 'Its refund was not taken', 'Bring it again'],
+    ['1300', /Refund delayed until/, 'Release tokens'],
+    ['14', 'Refund needs a retry', 'Retry'],
   ]) {
     await fill(page, { ...world.ways[0], amount });
     await send(page);
@@ -312,14 +319,14 @@ test('a refund that is held up can be had by whoever asks', FAKE_ONLY, async () 
 test('a keyboard is enough, and what is missing gets the focus', FAKE_ONLY, async () => {
   const page = await open();
   await connectWallet(page);
-  await page.getByRole('button', { name: 'Somebody else' }).press('Enter');
+  await page.getByRole('button', { name: 'Edit' }).press('Enter');
   await page.locator('#recipient:focus').waitFor(PATIENCE);
   await page.keyboard.type('0x12');
   await page.getByRole('button', { name: /^Send/, disabled: false }).press('Enter', PATIENCE);
   await page.locator('#amount:focus').waitFor(PATIENCE);
   await page.keyboard.type('3');
   await page.keyboard.press('Enter');
-  await page.getByText('This is no account.').waitFor(PATIENCE);
+  await page.getByText('Invalid recipient address.').waitFor(PATIENCE);
   await page.keyboard.press('Control+A');
   await page.keyboard.type(STRANGER);
   await page.keyboard.press('Enter');
@@ -333,11 +340,11 @@ test('the wallet learns of the token that has arrived', FAKE_ONLY, async () => {
   const asked = new Promise((resolve) => (answers.wallet_watchAsset = resolve));
   await fill(page, world.ways[1]);
   await send(page);
-  await page.getByRole('button', { name: 'Show T31337 in my wallet' }).click(PATIENCE);
+  await page.getByRole('button', { name: 'Add T31337 to wallet' }).click(PATIENCE);
   const { tokens } = await fetch(`${world.url}/v1/deployment`).then((response) => response.json());
   const { at } = tokens.find(({ symbol }) => symbol === 'T31337');
   assert.equal((await asked).options.address, at[1].address);
-  await page.getByRole('button', { name: 'Your wallet shows it' }).waitFor(PATIENCE);
+  await page.getByRole('button', { name: 'Added to wallet' }).waitFor(PATIENCE);
   await close(page);
 });
 
@@ -347,7 +354,7 @@ test('who says no, or stays on another chain, is told that nothing was sent', as
   await fill(page, world.ways[0]);
   answers = { eth_sendTransaction: { code: 4001, message: 'User rejected the request.' } };
   await send(page);
-  await page.getByRole('alert').getByText('You said no in the wallet. Nothing was sent.').waitFor(PATIENCE);
+  await page.getByRole('alert').getByText('The request was rejected in the wallet. Nothing was sent.').waitFor(PATIENCE);
   await fill(page, world.ways[2]);
   answers = { wallet_switchEthereumChain: { code: 4001, message: 'User rejected the request.' } };
   await send(page);
@@ -363,23 +370,23 @@ test('the page survives a node that is started again', async () => {
   const page = await open('#/network');
   await page.getByRole('heading', { level: 1 }).waitFor();
   await world.stopNode();
-  await page.getByText('The bridge node does not answer.').waitFor(PATIENCE);
+  await page.getByText('The bridge node is unreachable.').waitFor(PATIENCE);
   await takePicture(page, 'away');
   await world.startNode();
-  await page.getByText('The bridge node does not answer.').waitFor({ state: 'detached', ...PATIENCE });
+  await page.getByText('The bridge node is unreachable.').waitFor({ state: 'detached', ...PATIENCE });
   await close(page);
 });
 
 test('a chain that has lost half of its validators is seen at once', async () => {
   const page = await open('#/network');
-  await page.getByRole('heading', { name: 'All is well' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'All systems operational' }).waitFor(PATIENCE);
   await takePicture(page, 'well');
   await world.loseHalf();
-  await page.getByText(/has lost 50 % of its validators’ stake/).waitFor(PATIENCE);
+  await page.getByText(/^50 % of the validator stake of .* is unreachable/).waitFor(PATIENCE);
   await takePicture(page, 'half');
   await checkAccess(page, 'half of a network');
   await world.bringBack();
-  await page.getByRole('heading', { name: 'All is well' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'All systems operational' }).waitFor(PATIENCE);
   await close(page);
 });
 
@@ -436,7 +443,7 @@ test('“Max” sends the native token’s balance less fee and gas', async () =
   await page.getByRole('button', { name: /^Send \d+,\d{3}\.\d+/ }).click(PATIENCE);
   await page.waitForURL(/#\/message\/\d+-\d+-\d+/, PATIENCE);
   await fill(page, world.ways[2]);
-  await page.getByText(/^You have 0\.0/).waitFor(PATIENCE);
+  await page.getByText(/^Balance: 0\.0/).waitFor(PATIENCE);
   await world.refill();
   await close(page);
 });

@@ -73,7 +73,7 @@ export async function joinRealWorld(folder) {
     refused: {
       transfer: { from, to, token: here.contracts.wrapped[to].coin, amount: '0.5', recipient: FICKLE },
       refuse: () => call(there.chainNodes[0].rpcUrl, 'anvil_setCode', [FICKLE, REVERTS]),
-      reason: /does not accept the payment.* Everything is back on/,
+      reason: /does not accept the payment.* The tokens were refunded on/,
     },
     async limit() {
       await administer(here, 'setLimit', [

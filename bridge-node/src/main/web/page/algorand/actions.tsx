@@ -89,7 +89,7 @@ export function Release({ chain, message }: { chain: Chain; message: Message }):
         <GroupButton
           key={waits?.untilMillis}
           chain={chain}
-          label="Pay out now"
+          label="Release tokens"
           build={(algorand, sender) => algorand.buildRelease(message, sender)}
         />
       )}
