@@ -22,6 +22,7 @@ import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Families;
+import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.RsmId;
@@ -30,6 +31,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.stream.Stream;
@@ -110,6 +112,22 @@ final class AlgorandDeployTest {
         "/ok=true",
         "/family='algorand'",
         "/profile/v42-features/value='true'");
+  }
+
+  @Test
+  void aWebRootGetsNoToken(@TempDir Path web, @TempDir Path home) throws IOException {
+    file = web.resolve("a.toml");
+    String realHome = System.setProperty("user.home", home.toString());
+    try {
+      assertContains(TestCli.run(deploy("")), "the symbol ALGO", "/a.toml#" + Fingerprint.of(file));
+      try (Stream<Path> published = Files.list(web)) {
+        assertEquals(List.of(file), published.toList());
+      }
+      Path copy = Files.copy(file, home.resolve("copy.toml"));
+      assertEquals(TokenUrl.with(algod.url(), algod.token()), Families.read(copy).rpc());
+    } finally {
+      System.setProperty("user.home", realHome);
+    }
   }
 
   @Test
