@@ -3,7 +3,6 @@ package dev.mallard.app;
 import dev.mallard.app.cli.ChainArguments;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.CompletionCommand;
-import dev.mallard.app.cli.EnumValues;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.HelpCommand;

@@ -40,18 +40,18 @@ public final class ChainArguments {
 
   /** Replaces each URL with the path of its stored file, and then each chain name with its id. */
   public void resolve() throws IOException {
-    for (ArgSpec argument : matched(ChainSource.class)) {
+    for (ArgSpec argument : matched(command, ChainSource.class)) {
       replace(argument, text -> remember(file(argument, text, folder())));
     }
-    for (ArgSpec argument : matched(ChainSource.Successor.class)) {
+    for (ArgSpec argument : matched(command, ChainSource.Successor.class)) {
       replace(argument, text -> file(argument, text, folder().resolve(SUCCESSOR_FOLDER)));
     }
-    for (ArgSpec argument : matched(ChainSource.OrText.class)) {
+    for (ArgSpec argument : matched(command, ChainSource.OrText.class)) {
       replace(
           argument,
           text -> ChainFileUrl.isUrl(text) ? file(argument, text, folder()).toString() : text);
     }
-    for (ArgSpec argument : matched(ChainName.class)) {
+    for (ArgSpec argument : matched(command, ChainName.class)) {
       replace(argument, text -> id(argument, text));
     }
   }
@@ -66,6 +66,14 @@ public final class ChainArguments {
     });
   }
 
+  /** Returns whether the command was given a chain or ledger file by URL. */
+  static boolean hasUrl(CommandLine command) {
+    return Stream.of(ChainSource.class, ChainSource.Successor.class, ChainSource.OrText.class)
+        .flatMap(converter -> matched(command, converter).stream())
+        .flatMap(argument -> argument.stringValues().stream())
+        .anyMatch(ChainFileUrl::isUrl);
+  }
+
   private interface Resolver {
     Object resolve(String text) throws IOException;
   }
@@ -78,7 +86,7 @@ public final class ChainArguments {
     argument.setValue(argument.isMultiValue() ? values : values.getLast());
   }
 
-  private List<ArgSpec> matched(Class<?> converter) {
+  private static List<ArgSpec> matched(CommandLine command, Class<?> converter) {
     return command.getParseResult().matchedArgs().stream()
         .distinct()
         .filter(argument -> Stream.of(argument.converters()).anyMatch(converter::isInstance))

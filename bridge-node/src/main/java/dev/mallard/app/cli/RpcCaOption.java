@@ -26,7 +26,6 @@ public final class RpcCaOption {
       Set.of(
           "key new",
           "key import",
-          "doctor",
           "fingerprint",
           "ledger status",
           "ledger describe",
@@ -38,6 +37,9 @@ public final class RpcCaOption {
           "reconcile",
           "help",
           "completion");
+
+  /** The commands that need the CAs only for a download, and otherwise do not read the CA file. */
+  private static final Set<String> DOWNLOAD_ONLY = Set.of("mallard doctor", "mallard ledger init");
 
   private RpcCaOption() {}
 
@@ -73,6 +75,10 @@ public final class RpcCaOption {
   public static void apply(CommandLine command, Map<String, String> environment) {
     Optional<String> named = named(command, environment);
     if (named.isEmpty() || command.getCommandSpec().findOption(NAME) == null) {
+      return;
+    }
+    if (DOWNLOAD_ONLY.contains(command.getCommandSpec().qualifiedName())
+        && !ChainArguments.hasUrl(command)) {
       return;
     }
     try {

@@ -166,6 +166,9 @@ final class ChainArgumentsTest {
         "ledger", "members", ledger, "--id=9", "--member=0x" + "11".repeat(20) + "@" + endpoint);
     String url = publish("/l", TestCli.run("ledger", "describe", ledger));
     String init = "ledger init " + ledger + " --id 1 --endpoint " + endpoint;
+    assertContains(
+        TestCli.output(words(init + " --rpc-ca-file=none.pem --remote " + url)),
+        "none.pem does not exist");
     assertEquals(
         List.of(folder.resolve("chain-9.toml").toString(), "2@" + endpoint),
         resolve(init + " --remote " + url + " --remote 2@" + endpoint)

@@ -1,4 +1,4 @@
-package dev.mallard.app.cli;
+package dev.mallard.app;
 
 import java.util.List;
 import java.util.Locale;
@@ -11,11 +11,11 @@ import picocli.CommandLine.TypeConversionException;
  * Converts enum arguments. Like picocli, it accepts a constant's name or its text in any case, but
  * its error lists each value only once.
  */
-public final class EnumValues {
+final class EnumValues {
   private EnumValues() {}
 
   /** Registers a converter for each enum type that a command or its subcommands take. */
-  public static void register(CommandLine command) {
+  static void register(CommandLine command) {
     command.getCommandSpec().args().stream()
         .flatMap(argument -> Stream.of(argument.auxiliaryTypes()))
         .filter(Class::isEnum)
