@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class StatementsByCount {
   /**
    * The maximum number of attestations kept per signer for equivocation detection. It bounds the
-   * memory that a Byzantine replica can consume.
+   * memory that a Byzantine replica can consume. Older attestations are not compared, so one entry
+   * count that is signed under two distant bundle numbers can go undetected ([CERT-3]).
    */
   static final int STATEMENTS_MAX = 16;
 

@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a replica's main queues and in-memory collections stay within their limits ([G-4],
- * docs/LIMITS.md), even when Byzantine replicas flood a node. It covers the event loops' tasks, the
- * commits that wait for the disk, the bundles that wait to be sent or verified, and the
- * attestations collected for certificates.
+ * Checks that a replica's main queues and in-memory collections stay within their limits ([G-4]),
+ * even when Byzantine replicas flood a node. It covers the event loops' tasks, the commits that
+ * wait for the disk, the bundles that wait to be sent or verified, and the attestations collected
+ * for certificates.
  */
 final class QueueCheck extends PairCheck {
   /**
