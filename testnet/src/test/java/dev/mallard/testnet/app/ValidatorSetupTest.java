@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.utils.Numeric;
 import picocli.CommandLine;
 
 /** Tests {@code mallard validator setup} on two anvil chains. */
@@ -221,6 +223,33 @@ final class ValidatorSetupTest {
       }
       assertContains(
           TestCli.run(new Home(one, other).setup("--bond=1")), "in a later epoch", "pending peer");
+    }
+  }
+
+  @Test
+  void aChainsOwnValidatorJoinsWithAnAuthorizationAndNoBond(@TempDir Path own) throws IOException {
+    try (SetupChain sonic = new SetupChain(own, 31456, 0)) {
+      installSonic(sonic, Duration.ofDays(21));
+      TestCli.run(sonic.deployCommand("--stake=chain"));
+      Path file = own.resolve("authorization.json");
+      String hex =
+          Numeric.toHexStringNoPrefixZeroPadded(
+              StakeStubs.VALIDATORS.getFirst().getPrivateKey(), 64);
+      TestCli.run(
+          "validator",
+          "authorize",
+          sonic.path.toString(),
+          "--owner=" + sonic.admin().address(),
+          "--key=" + Files.writeString(own.resolve("nodekey"), hex),
+          "--out=" + file);
+      String[] withBond = new Home(sonic, beta).setup("--authorization=" + file);
+      assertContains(TestCli.runFailing(withBond), "omit --bond");
+      String[] corrected =
+          Stream.of(withBond).filter(word -> !word.startsWith("--bond")).toArray(String[]::new);
+      assertContains(TestCli.run(corrected), "done: become the owner", "Next: mallard run");
+      BigInteger nonce = sonic.admin().nonce();
+      TestCli.run(corrected);
+      assertEquals(nonce, sonic.admin().nonce());
     }
   }
 
