@@ -104,7 +104,7 @@ public final class FeeSource implements AutoCloseable {
         OutboxTerms.bounds(chain, BigInteger.valueOf(other.value()))
             .map(bounds -> bounds.range().centre().weiPerGas())
             .orElse(BigInteger.ZERO);
-    return new LossNote.ChainInputs(chain.version(), centre);
+    return new LossNote.ChainInputs(chain.version(), centre, chain.currency());
   }
 
   @Override

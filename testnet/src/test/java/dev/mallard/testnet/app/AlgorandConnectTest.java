@@ -416,7 +416,7 @@ final class AlgorandConnectTest {
     TestCli.run(connect(RATE));
     assertContains(
         check(onAlgorand),
-        "with stake 2 ALGO",
+        "with 100 % of the stake",
         "account " + BridgeKeyAccount.address(validator.address()) + " has 0 ALGO");
     BridgeApps apps = algorand.chain.apps();
     String[] compared = {

@@ -345,8 +345,8 @@ final class AlgorandValidatorCommandsTest {
       Plan stale =
           registry
               .membership(open("owner"), key.address())
-              .planJoin(
-                  open("node"), new Endpoint("127.0.0.1", 7001), BigInteger.valueOf(5 * ALGO));
+              .planJoin(open("node"), new Endpoint("127.0.0.1", 7001), BigInteger.valueOf(5 * ALGO))
+              .remaining();
       run("join --bond 5");
 
       long round = bridge.round();

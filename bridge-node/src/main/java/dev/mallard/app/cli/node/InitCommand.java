@@ -60,6 +60,7 @@ public final class InitCommand extends BaseCommand {
       warnOfUnused("on an existing node.toml: set chain.rpc-ca-file there", "--rpc-ca-file");
       warnOfUnused(
           "on an existing node.toml: set chain." + setup.urlsKey() + " there", "--rpc-token-file");
+      warnOfUnused("on an existing node.toml: set remote.rpc-urls there", "--remote-rpc");
       printMissingRemotes(node, files.remotes());
     }
     setup.keyWarning().ifPresent(this::println);
