@@ -280,7 +280,8 @@
                   <name>packages.skip</name>
                   <value>goals=${session.goals} skipITs=${skipITs}</value>
                   <regex>^goals=\[(clean, )?verify\] skipITs=true$</regex>
-                  <replacement>true</replacement>
+                  <!-- In capitals, because the next goal refuses an "else" that equals its "value". -->
+                  <replacement>TRUE</replacement>
                   <failIfNoMatch>false</failIfNoMatch>
                 </configuration>
               </execution>
