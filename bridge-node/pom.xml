@@ -419,13 +419,13 @@
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
+                <!-- Never skipped: the nodes in testnet's tests load these libraries too. -->
                 <id>native-libraries</id>
                 <phase>prepare-package</phase>
                 <goals>
                   <goal>unpack-dependencies</goal>
                 </goals>
                 <configuration>
-                  <skip>${packages.skip}</skip>
                   <includeArtifactIds>rocksdbjni,secp256k1-kmp-jni-jvm-linux,netty-tcnative-boringssl-static,netty-transport-native-epoll</includeArtifactIds>
                   <markersDirectory>${project.build.directory}/native-is-there</markersDirectory>
                   <includes>**/librocksdbjni-linux64.so,**/linux-x86_64/*.so,**/*_x86_64.so</includes>
