@@ -120,10 +120,11 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
     return claimant.plan(
         List.of(
             step(
-                "cancel",
-                payout,
-                receiver(payout, Optional.empty()),
-                () -> claimant.execute(List.of(call)))));
+                    "cancel",
+                    payout,
+                    receiver(payout, Optional.empty()),
+                    () -> claimant.execute(List.of(call)))
+                .permanent("a cancelled payout cannot be released")));
   }
 
   /** The step is never skipped: a payout that is gone may have been paid as well as cancelled. */

@@ -9,10 +9,10 @@ import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.family.quote.Inbound;
 import dev.mallard.family.quote.LimitBucket;
 import dev.mallard.family.quote.PendingRead;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.guide.QuoteRequest.OfTransfer;
 import dev.mallard.guide.StreamWarning;
@@ -23,6 +23,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
@@ -44,7 +45,11 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
     int dropped = route.token().droppedDecimals();
     return dropped == 0
         ? Optional.empty()
-        : Optional.of(new Precision(route.asset().map(Asset::decimals).orElse(0), dropped));
+        : Optional.of(
+            new Precision(
+                route.asset().map(Asset::decimals).orElse(0),
+                dropped,
+                route.asset().map(Asset::symbol).orElse("")));
   }
 
   @Override
@@ -107,11 +112,15 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
   }
 
   private Warning aboveReserve() {
-    int decimals = route.asset().map(Asset::decimals).orElse(0);
+    TokenMetadata unit =
+        route
+            .asset()
+            .map(asset -> new TokenMetadata("", asset.symbol(), OptionalInt.of(asset.decimals())))
+            .orElse(TokenMetadata.UNKNOWN);
     return new Warning(
         "amount-too-large",
         "The amount exceeds the unissued supply of asset " + route.token().asset() + ".",
-        "Send at most " + Amounts.format(route.traffic().available(), decimals) + ".",
+        "Send at most " + unit.format(route.traffic().available()) + ".",
         true);
   }
 

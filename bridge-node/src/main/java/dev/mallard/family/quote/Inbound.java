@@ -38,7 +38,7 @@ public interface Inbound {
   PendingRead<Payment> payment(OfTransfer transfer, BigInteger amount);
 
   /** The decimals of a wrapped token, and how many more it has on its origin chain. */
-  record Precision(int decimals, int dropped) {}
+  record Precision(int decimals, int dropped, String symbol) {}
 
   /** The recipient's present balance, and the obstacles to paying it. */
   record Payment(Optional<BigInteger> balance, List<Warning> warnings) {}

@@ -1,6 +1,6 @@
 package dev.mallard.family.quote;
 
-import dev.mallard.config.input.Amounts;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.guide.QuoteRequest.OfTransfer;
@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Joins the terms of two chains of any families into the quote of one transfer. */
 public final class TransferQuote {
@@ -121,21 +122,25 @@ public final class TransferQuote {
   }
 
   private void warnOfDust(Inbound.Precision precision, BigInteger sent, BigInteger dust) {
-    int decimals = precision.decimals() + precision.dropped();
+    TokenMetadata unit =
+        new TokenMetadata(
+            "", precision.symbol(), OptionalInt.of(precision.decimals() + precision.dropped()));
     String text =
         ("On chain " + request.to() + " the token has " + precision.decimals() + " decimals")
-            + (", so the amount is rounded down to " + Amounts.format(sent, decimals) + ".");
+            + (", so the amount is rounded down to " + unit.format(sent) + ".");
     warnings.add(
         sent.signum() == 0
             ? new Warning(
                 "amount-too-small",
                 text,
-                "Send at least " + Amounts.format(BigInteger.ONE, precision.decimals()) + ".",
+                "Send at least "
+                    + unit.dropDecimals(precision.dropped()).format(BigInteger.ONE)
+                    + ".",
                 true)
             : new Warning(
                 "amount-rounded",
                 text,
-                "The remaining " + Amounts.format(dust, decimals) + " stays in your account.",
+                "The remaining " + unit.format(dust) + " stays in your account.",
                 false));
   }
 

@@ -44,6 +44,7 @@ import dev.mallard.chain.algorand.internal.send.AlgorandSubmitter;
 import dev.mallard.chain.algorand.internal.send.GroupSender;
 import dev.mallard.chain.algorand.internal.send.Settler;
 import dev.mallard.chain.algorand.internal.send.Settlers;
+import dev.mallard.chain.algorand.internal.tx.Fees;
 import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -330,8 +331,8 @@ public final class AlgorandConnector implements ChainConnector {
             + " for chain "
             + remote
             + " from any account, with "
-            + Deposits.KEPT_ENTRY
-            + " microALGO for each entry");
+            + Fees.format(Deposits.KEPT_ENTRY)
+            + " for each entry");
   }
 
   private static BigInteger units(long microAlgos) {

@@ -71,8 +71,8 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
         asUser(
             1,
             IN + "--amount 1.000000019 --wait --timeout 1",
-            "rounded down to 1.00000001.",
-            "0.000000009 stays",
+            "rounded down to 1.00000001 ETH.",
+            "0.000000009 ETH stays",
             "it is not lost");
     assertFalse(sent.contains("not checked"), sent);
     follow(0, sent, "executed");

@@ -420,6 +420,10 @@ public final class TransferCommand extends BaseCommand {
     try (TokenView source = Families.of(chains.getFirst()).tokens().open(chains.getFirst())) {
       sent = token(chains, source);
       units = units(amount, decimals(chains, source, sent));
+      if (!sent.equals(BridgeAddress.ZERO)) {
+        // The plan shows only the symbol, which any token can copy.
+        options.progressWriter().println("The transfer uses " + source.label(sent) + ".");
+      }
     }
     require(
         gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),

@@ -230,7 +230,7 @@ public final class GroupPlanner {
     long fee = Math.max(pooled, draft.congestionFee(group));
     if (fee > FEE_MAX) {
       throw new AlgodException.Rejected(
-          "the fee of " + fee + " microALGO exceeds the limit of 1 ALGO");
+          "the fee of " + Fees.format(fee) + " exceeds the limit of 1 ALGO");
     }
     return fee;
   }

@@ -4,6 +4,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.tx.Fees;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
             <= allowed * ready.group().params().minFee()
         ? ready
         : new Plan.Failed(
-            "the fee of " + ready.fee() + " microALGO is more than the gas limit pays for");
+            "the fee of " + Fees.format(ready.fee()) + " is more than the gas limit pays for");
   }
 
   Plan planGivingUp(Candidate candidate) throws ChainUnavailableException {

@@ -8,6 +8,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.read.AlgodPool;
+import dev.mallard.chain.algorand.internal.tx.Fees;
 import dev.mallard.chain.algorand.internal.tx.Group;
 import dev.mallard.chain.algorand.internal.tx.SignedGroup;
 import dev.mallard.chain.algorand.internal.tx.Signer;
@@ -100,7 +101,10 @@ public final class GroupSender {
       case Plan.Failed(String reason) -> new Plan.Failed(apps.explain(reason));
       case Plan.Ready ready when ready.fee() > GROUP_FEE_MAX ->
           new Plan.Failed(
-              "the fee of " + ready.fee() + " microALGO exceeds the limit of " + GROUP_FEE_MAX);
+              "the fee of "
+                  + Fees.format(ready.fee())
+                  + " exceeds the limit of "
+                  + Fees.format(GROUP_FEE_MAX));
       case Plan.Ready ready -> ready;
     };
   }

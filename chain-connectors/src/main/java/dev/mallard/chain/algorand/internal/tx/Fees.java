@@ -2,6 +2,7 @@ package dev.mallard.chain.algorand.internal.tx;
 
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
+import java.math.BigDecimal;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -17,6 +18,11 @@ public final class Fees {
   private static final int FREE_PROGRAM_BYTES = 8_192;
 
   private Fees() {}
+
+  /** Formats an amount without rounding, as in "0.001 ALGO". */
+  public static String format(long microAlgos) {
+    return BigDecimal.valueOf(microAlgos, 6).stripTrailingZeros().toPlainString() + " ALGO";
+  }
 
   /** Returns the usage of a top-level or inner transaction that has these fields. */
   public static long usage(MsgpackMap transaction) {
