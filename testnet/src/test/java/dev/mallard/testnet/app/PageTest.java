@@ -45,6 +45,11 @@ final class PageTest {
     assertTrue(output.contains("# skipped 0"), output);
   }
 
+  @Test
+  void theExplorerPassesAgainstAFakeNode() throws Exception {
+    new BrowserTests(temp).run(Map.of(), "npm", "run", "test:explorer");
+  }
+
   private String network() {
     return temp.resolve("network").toString();
   }
