@@ -8,6 +8,7 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.Candidates.Candidate;
 import dev.mallard.family.register.PermanentEffects;
@@ -32,10 +33,10 @@ public final class FirstEpoch {
   private final StakeRegistry registry;
   private final Candidates candidates;
 
-  private FirstEpoch(WritableChain deployment, List<Candidate> candidates) {
+  private FirstEpoch(WritableChain deployment, List<Candidate> candidates) throws IOException {
     this.deployment = deployment;
     this.registry = deployment.registry();
-    this.candidates = new Candidates(deployment.id(), deployment.currency(), candidates);
+    this.candidates = new Candidates(deployment.id(), stakeUnit(deployment), candidates);
   }
 
   /**
@@ -63,6 +64,18 @@ public final class FirstEpoch {
               : BigInteger.ZERO);
     }
     return epoch;
+  }
+
+  /** Returns the native token's unit, unless the validators' weights are not amounts of it. */
+  private static Currency stakeUnit(WritableChain deployment) throws IOException {
+    Optional<StakeModule> module = StakeModule.of(deployment.chain(), deployment.registry());
+    if (module.isEmpty()) {
+      return deployment.currency();
+    }
+    return switch (module.get().source().kind()) {
+      case BONDS, COSMOS_STAKING, SONIC_SFC -> deployment.currency();
+      case QBFT_CONTRACT, QBFT_HEADERS, CUSTOM -> Currency.EVM.withSymbol("(weight)");
+    };
   }
 
   /** Returns the registered validators; none if the first epoch has already begun. */

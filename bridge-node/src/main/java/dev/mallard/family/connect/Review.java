@@ -1,6 +1,7 @@
 package dev.mallard.family.connect;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.register.LimitSetup;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -58,7 +59,7 @@ final class Review {
     for (ConnectionSide side : List.of(one, other)) {
       ChainView remote = (side.equals(one) ? other : one).view();
       Candidates current = current(side);
-      Candidates first = unregisteredFirstSet(side, remote).orElse(current);
+      Candidates first = unregisteredFirstSet(side, remote, current.currency()).orElse(current);
       requireChosen(side, remote, first);
       BigInteger weiPerGas = pricing.on(side, price);
       read.put(side.id(), new Shown(current, first, weiPerGas));
@@ -70,7 +71,7 @@ final class Review {
       }
       if (side.isAdmin() && !side.view().hasPrice(remote.id()) && terms.weiPerGas().isEmpty()) {
         lines.add(
-            ("At current gas prices, a message from chain " + side.id() + " will cost at least ")
+            ("At current gas prices, a message from chain " + side.id() + " will cost about ")
                 + (fee(side, weiPerGas) + ". This command stops if that more than doubles."));
       }
     }
@@ -116,7 +117,7 @@ final class Review {
     BigInteger before = of(side.id()).weiPerGas();
     if (weiPerGas.compareTo(before.multiply(PRICE_RISE_MAX)) > 0) {
       throw new Refusal(
-          ("gas prices have risen: a message from chain " + side.id() + " would cost at least ")
+          ("gas prices have risen: a message from chain " + side.id() + " would cost about ")
               + (fee(side, weiPerGas) + " instead of " + fee(side, before))
               + ". Repeat this command to accept that, or choose a price with --wei-per-gas");
     }
@@ -152,21 +153,22 @@ final class Review {
     Candidates candidates = side.candidates(terms);
     // The epoch is read second, because it may begin while the candidates are read.
     BigInteger epoch = side.view().epoch();
-    return epoch.signum() == 0 ? candidates : setOf(side, epoch);
+    return epoch.signum() == 0 ? candidates : setOf(side, epoch, candidates.currency());
   }
 
-  private static Optional<Candidates> unregisteredFirstSet(ConnectionSide side, ChainView remote)
-      throws IOException {
+  private static Optional<Candidates> unregisteredFirstSet(
+      ConnectionSide side, ChainView remote, Currency unit) throws IOException {
     TrustedSet set = TrustedSet.read(side.view(), remote);
     return set.needsRegistration() && set.firstEpoch().signum() > 0
-        ? Optional.of(setOf(side, set.firstEpoch()))
+        ? Optional.of(setOf(side, set.firstEpoch(), unit))
         : Optional.empty();
   }
 
-  private static Candidates setOf(ConnectionSide side, BigInteger epoch) throws IOException {
+  private static Candidates setOf(ConnectionSide side, BigInteger epoch, Currency unit)
+      throws IOException {
     String missing = "the registry of chain " + side.id() + " has no valid validator set";
     NamedTable set = side.view().validatorSet(epoch).orElseThrow(() -> new IOException(missing));
-    return Candidates.of(set.table(), side.currency());
+    return Candidates.of(set.table(), unit);
   }
 
   private static void requireSame(Candidates shown, Candidates found) throws Refusal {

@@ -42,6 +42,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
@@ -144,6 +147,23 @@ final class AlgorandConnectTest {
     assertContains(TestCli.run(other), CONNECTED);
     assertComplete(new EvmChainView(evm.deployed()));
     assertEquals(BigInteger.ONE, algorand.view.heldSet(EVM).orElseThrow().epoch());
+  }
+
+  @Test
+  void twoWaitingAdministratorsFinishInOneRunEach() throws Exception {
+    evm.deploy(2);
+    algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 1);
+    algorand.register(3);
+    String[] options = {
+      RATE, "--wait", "--timeout=180", "--admit=" + algorand.register(2).address().toHex()
+    };
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      Future<String> onEvm = thread.submit(() -> TestCli.run(connect(options)));
+      assertContains(
+          TestCli.run(connect(evm.path, algorand.path, algorand.key, options)), CONNECTED);
+      assertContains(onEvm.get(), "2 ALGO", CONNECTED);
+    }
+    assertComplete(new EvmChainView(evm.deployed()));
   }
 
   @Test

@@ -1,0 +1,130 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.family.connect.Severity;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests {@code mallard connect --wait} as run by two administrators on two anvils. */
+@Tag("system")
+final class ConnectWaitTest {
+  @ParameterizedTest
+  @CsvSource({"2, 2", "1, 1", "1, 2"})
+  void bothAdministratorsFinishInOneRun(int versionA, int versionB, @TempDir Path folder)
+      throws Exception {
+    try (SetupChain a = new SetupChain(folder, 31441, 0);
+        SetupChain b = new SetupChain(folder, 31442, 1);
+        ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      a.reset();
+      b.reset();
+      a.deploy(versionA);
+      b.deploy(versionB);
+      if (versionA != versionB) {
+        previewAndTimeOut(a, b);
+      }
+
+      Future<String> first =
+          thread.submit(() -> TestCli.run(connect(a, b, a, "--timeout=180", "--hand-over")));
+      String second =
+          versionA == 2 ? runThroughErrors(a, b) : TestCli.run(connect(a, b, b, "--timeout=180"));
+
+      for (String output : List.of(first.get(), second)) {
+
+        TestCli.assertContains(
+            output,
+            "validators on chain 31441",
+            "validators on chain 31442",
+            "The chains are connected");
+        assertFalse(output.contains("Still to do") || output.contains("is not linked yet"), output);
+      }
+      TestCli.assertContains(first.get(), "Permanent: this account gives up its role");
+      assertFalse(a.chainEnd().isAdmin());
+      assertEquals(
+          List.of(),
+          ConnectionComparison.compare(a.deployed(), b.deployed()).stream()
+              .filter(finding -> finding.severity().compareTo(Severity.WARNING) > 0)
+              .toList());
+    }
+  }
+
+  /** Runs chain B's administrator with an RPC that fails between two batches, and within one. */
+  private static String runThroughErrors(SetupChain a, SetupChain b) throws Exception {
+    try (DialectProxy proxy = new DialectProxy(b.file().rpc())) {
+      AtomicInteger sent = new AtomicInteger();
+      // The RPC client itself tries each request six times.
+      AtomicInteger refusals = new AtomicInteger(6);
+      AtomicInteger errors = new AtomicInteger(6);
+      proxy.setRules(
+          List.of(call -> {
+            if (call.is("eth_sendRawTransaction")) {
+              sent.incrementAndGet();
+            }
+            if (sent.get() == 2 && call.is("eth_call") && refusals.getAndDecrement() > 0) {
+              throw new DialectProxy.HttpRefusal(502, "bad gateway");
+            }
+            return sent.get() == 7 && call.is("eth_estimateGas") && errors.getAndDecrement() > 0
+                ? DialectProxy.error(-32603, "internal error")
+                : call.forward();
+          }));
+      Path file = b.path.resolveSibling("proxied.toml");
+      Files.writeString(
+          file, Files.readString(b.path).replace(b.file().rpc().toString(), proxy.url()));
+      String output =
+          TestCli.run(
+              "connect",
+              a.path.toString(),
+              file.toString(),
+              "--key",
+              b.key,
+              "--yes",
+              "--wait",
+              "--timeout=180");
+      TestCli.assertContains(
+          output, "Retrying after an error", "done: limit returns", "done: limit arrivals");
+      assertTrue(refusals.get() < 0 && errors.get() < 0, "both faults occurred");
+      return output;
+    }
+  }
+
+  private static void previewAndTimeOut(SetupChain a, SetupChain b) throws Exception {
+    long block = a.client.latestBlock();
+    assertEquals(2, TestCli.execute(connect(a, b, a, "--timeout=0")));
+    assertEquals(2, TestCli.execute(connect(a, b, a, "--timeout=604801")));
+    TestCli.assertContains(
+        TestCli.run(connect(a, b, a, "--dry-run", "--hand-over")),
+        "validators on chain 31442",
+        "--hand-over permanently");
+    assertEquals(block, a.client.latestBlock());
+    TestCli.assertContains(
+        TestCli.runFailing(connect(a, b, a, "--timeout=1", "--hand-over")),
+        "timed out after 1 s while waiting for the administrator of chain 31442");
+  }
+
+  private static String[] connect(SetupChain a, SetupChain b, SetupChain admin, String... options) {
+    return Stream.concat(
+            Stream.of(
+                "connect",
+                a.path.toString(),
+                b.path.toString(),
+                "--key",
+                admin.key,
+                "--yes",
+                "--wait"),
+            Stream.of(options))
+        .toArray(String[]::new);
+  }
+}
