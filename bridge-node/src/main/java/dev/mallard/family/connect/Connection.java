@@ -351,7 +351,8 @@ public final class Connection {
               + ". Next: the administrator there runs this command, then you run it again.");
     } else if (isConnectedThere
         && findings.stream().noneMatch(finding -> finding.severity() == Severity.INCOMPLETE)) {
-      dialog.println("The chains are connected. Next, at each validator: mallard check --live");
+      dialog.println(
+          "The chains are connected. Next, at each validator: mallard check --live, then mallard run");
     } else {
       dialog.println(
           ("Chain " + here.id() + " has registered the other chain.")
@@ -377,10 +378,10 @@ public final class Connection {
   private void printRemainingPowers(boolean isHandedOver) {
     List<ConnectionSide> councils = withCouncil();
     if (!isHandedOver && !councils.isEmpty()) {
-      String all = councils.size() == 1 ? "it" : "them";
+      String chains = councils.size() == 1 ? "chain " + councils.getFirst().id() : "both chains";
       dialog.println(
           "Your key still administers "
-              + (councils.size() == administered.size() ? all : "chain " + councils.getFirst().id())
+              + chains
               + " alone: once all chains are connected, run this again with --hand-over.");
     }
     for (ConnectionSide side : administered) {

@@ -71,7 +71,7 @@ final class Review {
       }
       if (side.isAdmin() && !side.view().hasPrice(remote.id()) && terms.weiPerGas().isEmpty()) {
         lines.add(
-            ("At current gas prices, a message from chain " + side.id() + " will cost about ")
+            ("At current gas prices, a message from chain " + side.id() + " will cost at least ")
                 + (fee(side, weiPerGas) + ". This command stops if that more than doubles."));
       }
     }
@@ -117,7 +117,7 @@ final class Review {
     BigInteger before = of(side.id()).weiPerGas();
     if (weiPerGas.compareTo(before.multiply(PRICE_RISE_MAX)) > 0) {
       throw new Refusal(
-          ("gas prices have risen: a message from chain " + side.id() + " would cost about ")
+          ("gas prices have risen: a message from chain " + side.id() + " would cost at least ")
               + (fee(side, weiPerGas) + " instead of " + fee(side, before))
               + ". Repeat this command to accept that, or choose a price with --wei-per-gas");
     }
