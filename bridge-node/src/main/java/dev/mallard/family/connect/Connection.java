@@ -5,6 +5,7 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Dialog.Result;
 import dev.mallard.family.register.LimitChoices;
 import dev.mallard.family.register.TokenLink;
+import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,14 +129,25 @@ public final class Connection {
     if (!linked.isDone()) {
       return new Outcome.Ended(linked);
     }
-    if (!Stages.isConnected(there, here.view()) || !tokens.missingLimits().isEmpty()) {
+    if (!Stages.isConnected(there, here.view())) {
       return new Outcome.Waiting(Awaited.administrator(there, Awaited.LAST_STAGE));
     }
+    if (!tokens.missingLimits().isEmpty()) {
+      return awaitOptionalStep(there, Awaited.LAST_STAGE);
+    }
     if (gateways.isPresent() && gateways.get().awaitsOtherAdministrator()) {
-      return new Outcome.Waiting(Awaited.administrator(there, "link its gateway"));
+      return awaitOptionalStep(there, "link its gateway");
     }
     verifyValidators(review);
     return new Outcome.Ended(finish(tokens));
+  }
+
+  /** Waits for a step that the other administrator plans only with the same files and options. */
+  private Outcome awaitOptionalStep(ChainView there, String step) {
+    dialog.println(
+        "If the next wait does not end, compare your chain files and --limit options with the other"
+            + " administrator's. --dry-run without --wait lists what is missing.");
+    return new Outcome.Waiting(Awaited.administrator(there, step));
   }
 
   private void describeStake() throws IOException {
@@ -296,10 +308,26 @@ public final class Connection {
         set -> {
           if (review.isPresent()) {
             review.get().verifyRegistration(set.validators().table());
+          } else {
+            showRegistration(side, set.validators().table());
           }
           return side.planRegistration(remote, set);
         },
         () -> planLastStage(side, price, tokens));
+  }
+
+  /** Shows the remote validators that a side is about to trust. */
+  private void showRegistration(ConnectionSide side, StakeTable table) throws IOException {
+    Candidates members = Candidates.of(table, otherThan(side).candidates(terms).currency());
+    dialog.println(
+        "Chain " + side.id() + " will trust these validators of chain " + table.rsm() + ":");
+    members.lines().forEach(line -> dialog.println("  " + line));
+    for (Candidates.Candidate member : members.all()) {
+      if (terms.excluded().contains(member.key())) {
+        dialog.println(
+            "Warning: --leave-out does not remove " + member.key().toHex() + " from this set.");
+      }
+    }
   }
 
   /** Compares the chains again first, because the other administrator may have acted meanwhile. */

@@ -157,7 +157,8 @@ public final class WaitingConnection {
       try {
         plan.run(progress);
       } catch (IOException failure) {
-        // The transaction may still be mined, so a retry could send it twice.
+        // An unconfirmed EVM transaction may still be mined, so a retry could pay for it twice.
+        // Algorand rejects a repeated step at no cost, except a rate limit, which is set again.
         throw plan.blocksPayer(failure) ? new Refusal(failure) : failure;
       }
       failures = 0;

@@ -58,6 +58,30 @@ final class ConnectionTest {
   }
 
   @Test
+  void theSetOfTheStreamsFirstEpochIsShownBeforeItIsRegistered() throws IOException {
+    BridgeAddress former = BridgeAddress.fromHex("0x" + "ee".repeat(20));
+    algorand.bonds.put(former, BigInteger.valueOf(3_000_000));
+    assertThrows(IOException.class, () -> runAs(algorand, USUAL));
+    algorand.bonds.remove(former);
+    algorand.beginEpoch();
+    algorand.isAdmin = false;
+    evm.isAdmin = true;
+    evm.beginEpoch();
+    ConnectionTerms terms =
+        new ConnectionTerms(
+            RATE, Optional.empty(), Set.of(former), Set.of(), Optional.empty(), false);
+
+    StringBuilder before = new StringBuilder();
+    Dialog dialog = Dialog.unattended(line -> before.append(evm.held.isEmpty() ? line : ""));
+    assertEquals(Dialog.Result.DONE, new Connection(evm, algorand, terms, dialog).run());
+
+    String shown = before.toString();
+    assertTrue(shown.matches(".*validators of chain 102.*" + former.toHex() + " +3 ALGO.*"), shown);
+    assertTrue(shown.contains("--leave-out does not remove " + former.toHex()), shown);
+    assertTrue(evm.held.isPresent());
+  }
+
+  @Test
   void chainsThatCarryOnlyMessagesGetTheirTokens() throws IOException {
     run(USUAL);
     algorand.tokens.peer = Optional.empty();

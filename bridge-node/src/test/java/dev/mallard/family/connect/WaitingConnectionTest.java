@@ -240,6 +240,21 @@ final class WaitingConnectionTest {
   }
 
   @Test
+  void aWaitForALimitThatTheOtherAdministratorNeverSetsIsExplained() throws IOException {
+    assertBothFinish(1);
+    a.isAdmin = true;
+    b.tokens.limits.clear();
+    adminA = administer(a);
+    adminA.advance(3);
+    assertEquals(1, adminA.count("compare your chain files"), adminA.lines::toString);
+
+    adminA.now = Instant.ofEpochSecond(7_200);
+    adminA.advance(1);
+    assertEnds("timed out");
+    assertTrue(a.isAdmin);
+  }
+
+  @Test
   void theChainsAreComparedAgainAfterAPrompt() {
     adminA.advance(1);
     b.tokens.peer = Optional.of(NEWCOMER);
