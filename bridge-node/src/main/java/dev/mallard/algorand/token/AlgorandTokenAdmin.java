@@ -156,11 +156,12 @@ public record AlgorandTokenAdmin(AlgorandTokenView view, AlgorandWallet wallet)
 
   @Override
   public Change setLimit(LocalToken token, RsmId from, Rate rate, String description) {
-    return byAdmin(
+    AlgorandPlan.Step step =
         step(
             description,
             () -> rate.matches(view.limit(token.address(), from)),
-            limitCalls(token.id(), from, rate)));
+            limitCalls(token.id(), from, rate));
+    return byAdmin(rate.isNone() ? step.permanent(PermanentEffects.LIMIT_REMOVAL) : step);
   }
 
   @Override

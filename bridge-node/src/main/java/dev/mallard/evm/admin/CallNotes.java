@@ -3,6 +3,7 @@ package dev.mallard.evm.admin;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -27,24 +28,23 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
     }
     CouncilCall call = invocation.get().call();
     List<String> arguments = invocation.get().arguments();
-    String amounts =
-        switch (call.name()) {
-          case "TokenBridge.setLimit" -> " (" + limit(chain, arguments) + ")";
-          case "Outbox.setPrice" ->
-              " (" + Amounts.gwei(new BigInteger(arguments.get(1))) + " per gas)";
-          default -> "";
-        };
-    return new CallNotes(
-        amounts,
+    List<String> effects =
         call.isPermanent()
             ? List.of("once executed, " + call.name() + " cannot be undone")
-            : List.of());
+            : List.of();
+    return switch (call.name()) {
+      case "TokenBridge.setLimit" -> ofLimit(chain, arguments);
+      case "Outbox.setPrice" ->
+          new CallNotes(
+              " (" + Amounts.gwei(new BigInteger(arguments.get(1))) + " per gas)", effects);
+      default -> new CallNotes("", effects);
+    };
   }
 
-  private static String limit(DeployedChain chain, List<String> arguments) {
+  private static CallNotes ofLimit(DeployedChain chain, List<String> arguments) {
     BigInteger capacity = new BigInteger(arguments.get(2));
     if (capacity.signum() == 0) {
-      return "no limit";
+      return new CallNotes(" (no limit)", List.of(PermanentEffects.LIMIT_REMOVAL));
     }
     TokenMetadata token;
     try {
@@ -53,9 +53,8 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
       // The proposer chooses the token, so its failure must not hide the proposal.
       token = TokenMetadata.UNKNOWN;
     }
-    return token.format(capacity)
-        + " at once, then "
-        + token.format(new BigInteger(arguments.get(3)))
-        + " a second";
+    String refill = token.format(new BigInteger(arguments.get(3)));
+    return new CallNotes(
+        " (" + token.format(capacity) + " at once, then " + refill + " a second)", List.of());
   }
 }

@@ -126,14 +126,16 @@ public record EvmTokenAdmin(WritableChain chain) implements TokenAdmin {
 
   @Override
   public Change setLimit(LocalToken token, RsmId from, Rate rate, String description) {
-    return new AdminChange(
-        chain,
-        chain
-            .bridge()
-            .setLimit(token.address().toHex(), number(from), rate.capacity(), rate.perSecond()),
-        description,
-        CALL_GAS,
-        () -> rate.matches(view().limit(token.address(), from)));
+    AdminChange change =
+        new AdminChange(
+            chain,
+            chain
+                .bridge()
+                .setLimit(token.address().toHex(), number(from), rate.capacity(), rate.perSecond()),
+            description,
+            CALL_GAS,
+            () -> rate.matches(view().limit(token.address(), from)));
+    return rate.isNone() ? change.permanent(PermanentEffects.LIMIT_REMOVAL) : change;
   }
 
   @Override

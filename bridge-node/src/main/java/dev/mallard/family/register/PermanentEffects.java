@@ -13,6 +13,8 @@ public final class PermanentEffects {
       "a wrapped token's name, symbol and decimals cannot be changed";
   public static final String DEPOSITS = "a registered token cannot be removed from the bridge";
   public static final String SLOTS = "the payment for slots is never refunded";
+  public static final String LIMIT_REMOVAL =
+      "any payouts that the limit has delayed become releasable at once, including forged ones, and a released payout cannot be cancelled; run `mallard audit` first";
 
   private PermanentEffects() {}
 }

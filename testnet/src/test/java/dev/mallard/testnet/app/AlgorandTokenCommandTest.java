@@ -130,7 +130,10 @@ final class AlgorandTokenCommandTest {
 
     new TestAsset(issuer.algod(), issuer.signer(), asset).destroy();
     assertContains(run("token list"), "PB: ", "its manager has destroyed it");
-    assertContains(run("token limit PB --from 31461 --none" + admin), "done: remove the limit");
+    assertContains(
+        run("token limit PB --from 31461 --none" + admin),
+        "releasable at once, including forged ones",
+        "done: remove the limit");
   }
 
   @Test

@@ -52,6 +52,7 @@ import org.web3j.utils.Numeric;
 @SuppressWarnings("NullAway.Init")
 final class TokenCommandTest {
   private static final String TETHER = "name \"Tether USD\", symbol \"USDT\", 6 decimals";
+  private static final String RELEASES = "releasable at once, including forged ones";
   private static final List<Integer> VALIDATORS = List.of(3, 4);
 
   private Path folder;
@@ -374,6 +375,10 @@ final class TokenCommandTest {
     assertRefused(2, "token limit USDT --capacity 1e40", b.key, "exceeds the maximum rate limit");
     assertRefused(2, "token limit USDT --none --from 61 --to 61", b.key, "is not bridged");
     assertRefused(2, "token limit USDC --none", b.key, "is not a token of this bridge");
+    assertFalse(run("token limit USDT --capacity 9 --dry-run", b.key).contains(RELEASES));
+    assertContains(run("token limit USDT --none --dry-run", b.key), RELEASES);
+    String call = "council call TokenBridge.setLimit " + usdt + " 62 0 0 --dry-run";
+    assertContains(run(call, a.key), RELEASES);
     run("token limit " + usdt + " --none", b.key);
     assertLimit(b, wrapped(usdt), a, 0, 0);
   }
@@ -410,8 +415,8 @@ final class TokenCommandTest {
   void aKeyWithoutAnEvmAccountLeavesAReadyProposalToOthers() throws Exception {
     handOver();
     String limit = "token limit MKR --none";
-    run(limit, first);
-    run(limit, second);
+    assertContains(run(limit, first), RELEASES);
+    assertContains(run(limit, second), RELEASES);
     b.advanceTime(Duration.ofDays(1));
 
     assertRefused(
