@@ -219,7 +219,7 @@ public record AlgorandChainFile(
             family = "%s"
             id = %d
             # The URL of an algod that you trust. If it needs an API token, put http://token:TOKEN@HOST:PORT into a
-            # file beside this one, with the same name and the ending .rpc: commands then use that.
+            # file beside this one, with the same name and the ending .rpc, but never in a published folder.
             rpc = "%s"
             genesis-hash = "%s"
             outbox-app = %d

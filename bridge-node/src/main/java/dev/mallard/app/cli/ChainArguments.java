@@ -6,6 +6,7 @@ import dev.mallard.family.chain.ChainFileUrl;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.setup.LedgerFile;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,6 +43,9 @@ public final class ChainArguments {
   public void resolve() throws IOException {
     for (ArgSpec argument : matched(command, ChainSource.class)) {
       replace(argument, text -> remember(file(argument, text, folder())));
+    }
+    for (ArgSpec argument : matched(command, ChainSource.Rewritten.class)) {
+      remember(argument.getValue());
     }
     for (ArgSpec argument : matched(command, ChainSource.Successor.class)) {
       replace(argument, text -> file(argument, text, folder().resolve(SUCCESSOR_FOLDER)));
@@ -120,8 +124,12 @@ public final class ChainArguments {
     }
     Path file = store.add(url.download(expected), url.toString());
     note(url + " matches its fingerprint, and is stored as " + file + ".");
+    Optional<URI> rpc = chainIn(file).map(ChainDescriptor::publicRpc);
+    if (rpc.isPresent()) {
+      note("Commands that run in that folder without --chain will use it too.");
+    }
     if (!ChainFileUrl.isLoopback(url.location())
-        && chainIn(file).filter(chain -> ChainFileUrl.isLoopback(chain.rpc())).isPresent()) {
+        && rpc.filter(ChainFileUrl::isLoopback).isPresent()) {
       note(
           ("warning: " + file + " names a loopback RPC URL, which refers to this machine. The")
               + " chain's administrator sets another with `mallard deploy --public-rpc`");

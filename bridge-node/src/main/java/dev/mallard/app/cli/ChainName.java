@@ -38,6 +38,7 @@ public final class ChainName implements ITypeConverter<Long> {
 
   /**
    * Returns the id that the text gives, or that of the only chain with this name, ignoring case.
+   * Every chain also has the name "chain ID", so that no other chain can be selected by it.
    *
    * @throws IllegalArgumentException if the name is unknown or ambiguous
    */
@@ -48,7 +49,8 @@ public final class ChainName implements ITypeConverter<Long> {
   private static long lookUp(String name, List<? extends ChainDescriptor> known) {
     List<Long> matches =
         known.stream()
-            .filter(chain -> chain.name().equalsIgnoreCase(name))
+            .filter(chain ->
+                chain.name().equalsIgnoreCase(name) || name.equalsIgnoreCase("chain " + chain.id()))
             .map(chain -> chain.id().value())
             .distinct()
             .toList();

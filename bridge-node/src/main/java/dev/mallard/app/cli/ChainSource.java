@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.family.chain.ChainFileUrl;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * The converter of every argument that names a chain or ledger file, by path or by URL. A download
@@ -25,6 +26,18 @@ public final class ChainSource implements ITypeConverter<Path> {
     @Override
     public Path convert(String text) {
       return new ChainSource().convert(text);
+    }
+  }
+
+  /** For a file that the command rewrites. A download would then differ from the published file. */
+  public static final class Rewritten implements ITypeConverter<Path> {
+    @Override
+    public Path convert(String text) {
+      if (ChainFileUrl.isUrl(text)) {
+        throw new TypeConversionException(
+            "this command rewrites the file, so give the path of the original, not a URL");
+      }
+      return new UserPath().convert(text);
     }
   }
 

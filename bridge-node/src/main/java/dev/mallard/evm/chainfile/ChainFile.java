@@ -260,7 +260,7 @@ public record ChainFile(
             id = %d
 
             # The RPC URL of a chain node that you trust. Put a URL with a password or an access key into a file
-            # beside this one, with the same name and the ending .rpc: commands then use that.
+            # beside this one, with the same name and the ending .rpc, but never in a published folder.
             rpc = "%s"
 
             outbox = "%s"

@@ -6,6 +6,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -80,10 +81,15 @@ public interface ChainDescriptor {
 
   /**
    * Replaces a chain file atomically. If {@link #rpc} differs from the public URL, it is written to
-   * its {@link PrivateRpcFile}; otherwise that private file is deleted.
+   * the {@link PrivateRpcFile} beside the chain file; otherwise that private file is deleted.
    */
   default void write(Path file) throws IOException {
-    PrivateRpcFile.update(file, this);
+    PrivateRpcFile secret = PrivateRpcFile.beside(file);
+    if (rpc().equals(publicRpc())) {
+      Files.deleteIfExists(secret.path());
+    } else {
+      secret.write(rpc());
+    }
     AtomicFile.write(file, toToml());
   }
 

@@ -8,6 +8,7 @@ import dev.mallard.config.TomlText;
 import dev.mallard.config.input.Urls;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class ChainFileReader {
   }
 
   /**
-   * Reads a chain file, and its {@link PrivateRpcFile} if there is one.
+   * Reads a chain file, and the {@link PrivateRpcFile} beside it if there is one.
    *
    * @throws IOException if the file is unreadable or invalid; the message lists all errors
    */
@@ -59,7 +60,22 @@ public final class ChainFileReader {
           file + ": " + errors.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
     ChainDescriptor chain = read.get();
-    return PrivateRpcFile.of(file, chain.id()).read().map(chain::withPrivateRpc).orElse(chain);
+    return PrivateRpcFile.beside(file).read().map(chain::withPrivateRpc).orElse(chain);
+  }
+
+  /**
+   * Returns whether the file's own {@code rpc} has a password, path or query, and is not declared
+   * as its {@code public-rpc}. Release 0.1.0 wrote such files. A pipe is left unread.
+   */
+  public static boolean mayHoldSecret(Path file) throws IOException {
+    List<Mistake> ignored = new ArrayList<>();
+    return Files.isRegularFile(file)
+        && TomlText.parse(TextFile.read(file), ignored, TomlText::redactQuotes)
+            .map(toml -> new TomlFields(toml, "", ignored))
+            .filter(fields -> !rpc(fields).equals(ChainListing.read(fields).publicRpc()))
+            .flatMap(ChainFileReader::rpc)
+            .filter(url -> !url.equals(Urls.withoutSecrets(url)))
+            .isPresent();
   }
 
   /** Reads the required key {@code rpc}. */

@@ -115,19 +115,17 @@ final class AlgorandDeployTest {
   }
 
   @Test
-  void aWebRootGetsNoToken(@TempDir Path web, @TempDir Path home) throws IOException {
-    file = web.resolve("a.toml");
-    String realHome = System.setProperty("user.home", home.toString());
-    try {
-      assertContains(TestCli.run(deploy("")), "the symbol ALGO", "/a.toml#" + Fingerprint.of(file));
-      try (Stream<Path> published = Files.list(web)) {
-        assertEquals(List.of(file), published.toList());
-      }
-      Path copy = Files.copy(file, home.resolve("copy.toml"));
-      assertEquals(TokenUrl.with(algod.url(), algod.token()), Families.read(copy).rpc());
-    } finally {
-      System.setProperty("user.home", realHome);
+  void aWebRootGetsNoToken(@TempDir Path web) throws IOException {
+    Path copy = web.resolve(file.getFileName());
+    assertContains(
+        TestCli.run(deploy("--publish " + web)),
+        "the symbol ALGO",
+        ".toml#" + Fingerprint.of(copy));
+    try (Stream<Path> published = Files.list(web)) {
+      assertEquals(List.of(copy), published.toList());
     }
+    assertFalse(Files.readString(copy).contains(algod.token()));
+    assertEquals(TokenUrl.with(algod.url(), algod.token()), Families.read(file).rpc());
   }
 
   @Test

@@ -86,6 +86,15 @@ final class ChainArgumentsTest {
   }
 
   @Test
+  void theAdministratorsUrlSelectsTheOriginal() throws IOException {
+    Path original = Files.writeString(folder.resolve("a.toml"), chain(1, "Alpha"));
+    String url = publish("/a", chain(1, "Alpha"));
+    assertEquals(
+        List.of(original), resolve("pause --chain " + url).findOption("--chain").getValue());
+    assertEquals(List.of(), requests);
+  }
+
+  @Test
   void aSubstitutedFileIsRefusedBeforeAnyRpc() throws IOException {
     String url = publish("/a", chain(1, "Alpha"));
     String substitute = publish("/a", chain(1, "Other"));
@@ -154,7 +163,9 @@ final class ChainArgumentsTest {
       String trust = pin + " --rpc-ca-file=" + ca.file();
       assertContains(refused(base + "/plain" + trust), "from HTTPS to plain HTTP");
       assertContains(
-          TestCli.output(words("pause --chain " + base + "/moved" + trust)), "is stored as");
+          TestCli.output(words("pause --chain " + base + "/moved" + trust)),
+          "is stored as",
+          "without --chain");
     }
   }
 
@@ -193,6 +204,20 @@ final class ChainArgumentsTest {
     assertContains(usageError("pause --at Alpha"), "several chains", "ALPHA (chain 3)");
     Files.writeString(folder.resolve("c.toml"), chain(3, "1"));
     assertEquals(1L, resolve("pause --at 1").findOption("--at").<Long>getValue());
+  }
+
+  @Test
+  void aNameCannotImitateAnotherChainsId() throws IOException {
+    Files.writeString(folder.resolve("a.toml"), chain(1, "Alpha"));
+    Files.writeString(folder.resolve("b.toml"), chain(2, "Chain 1"));
+    assertContains(TestCli.output("pause", "--at=chain 1", "--dir=" + folder), "several chains");
+  }
+
+  @Test
+  void aCommandThatRewritesItsFileTakesNoUrl() {
+    String url = server.url() + "/a#" + "0".repeat(64);
+    assertContains(TestCli.output("gateway", "deploy", url), "give the path of the original");
+    assertEquals(List.of(), requests);
   }
 
   private String chain(long id, String name) {

@@ -18,7 +18,6 @@ import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
-import dev.mallard.family.Families;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
@@ -89,44 +88,76 @@ final class DeployCommandTest {
   }
 
   @Test
-  void aWebRootGetsNoSecretAndEveryRewritePrintsTheFingerprint(
-      @TempDir Path web, @TempDir Path home) throws IOException {
-    Path file = web.resolve("a.toml");
+  void aWebRootGetsNoSecretAndEveryRewritePrintsTheFingerprint(@TempDir Path web, @TempDir Path own)
+      throws IOException {
+    Path file = own.resolve("a.toml");
+    Path copy = web.resolve("a.toml");
     String rpc = "http://" + chain.endpoint() + "/?key=hunter2";
     String key = "--key=" + chain.key;
-    String realHome = System.setProperty("user.home", home.toString());
-    try {
-      String deployed = TestCli.run("deploy", "--rpc=" + rpc, "--out=" + file, key, "--yes");
-      TestCli.assertContains(deployed, "/a.toml#" + Fingerprint.of(file));
-      String renamed = TestCli.run("deploy", "--rpc=" + rpc, "--out=" + file, key, "--name=Alpha");
-      TestCli.assertContains(renamed, "has changed", "Fingerprint: " + Fingerprint.of(file));
-      String replaced =
-          TestCli.run("gateway", "deploy", file.toString(), "--replace", key, "--yes");
-      TestCli.assertContains(replaced, "new fingerprint: " + Fingerprint.of(file));
+    String publish = "--publish=" + web;
+    String deployed = TestCli.run("deploy", "--rpc=" + rpc, "--out=" + file, publish, key, "--yes");
+    TestCli.assertContains(deployed, "/a.toml#" + Fingerprint.of(copy));
+    String replaced = TestCli.run("gateway", "deploy", file.toString(), "--replace", key, "--yes");
+    TestCli.assertContains(replaced, "new fingerprint: " + Fingerprint.of(file));
+    String renamed =
+        TestCli.run("deploy", "--rpc=" + rpc, "--out=" + file, publish, key, "--name=Alpha");
+    TestCli.assertContains(renamed, "has changed", "Fingerprint: " + Fingerprint.of(copy));
 
-      try (Stream<Path> published = Files.list(web)) {
-        assertEquals(List.of(file), published.toList());
-      }
-      String text = Files.readString(file);
-      assertFalse((deployed + renamed + replaced + text).contains("hunter2"));
-      Path copy = Files.copy(file, home.resolve("copy.toml"));
-      assertEquals(rpc, Families.read(copy).rpc().toString(), "an exact copy");
-      Files.writeString(copy, text + "# edited");
-      assertFalse(Families.read(copy).rpc().toString().contains("hunter2"), "any other file");
-      Files.writeString(file, text + "# edited");
-      assertEquals(rpc, Families.read(file).rpc().toString(), "the original, after an edit");
-    } finally {
-      System.setProperty("user.home", realHome);
+    try (Stream<Path> published = Files.list(web)) {
+      assertEquals(List.of(copy), published.toList());
     }
+    assertFalse((deployed + renamed + replaced + Files.readString(copy)).contains("hunter2"));
+    assertEquals(rpc + "\n", Files.readString(own.resolve("a.rpc")));
+    TestCli.assertContains(
+        TestCli.runFailing("deploy", "--rpc=" + rpc, "--out=" + copy, publish, key),
+        "holds " + copy);
   }
 
   @Test
-  void thePrivateRpcStaysBesideAFileInTheKeystoresFolder() {
+  void anUnsafeWebRootIsRefusedBeforeTheDeployment(@TempDir Path web) throws IOException {
+    Path link = Files.createSymbolicLink(web.resolve("link"), chain.path.resolveSibling("."));
+    TestCli.assertContains(
+        TestCli.runFailing(chain.deployCommand("--publish=" + link)), "in a private folder");
+    Files.delete(link);
+    TestCli.assertContains(
+        TestCli.runFailing(chain.deployCommand("--publish=" + link)), "not a writable folder");
+    Path other = Files.writeString(web.resolve(chain.path.getFileName()), "other");
+    TestCli.assertContains(
+        TestCli.runFailing(chain.deployCommand("--publish=" + web)), "move it away");
+    assertEquals("other", Files.readString(other));
+    assertFalse(Files.exists(chain.path));
+  }
+
+  /** Release 0.1.0 wrote the whole URL into the chain file. */
+  @Test
+  void aSecretInAnExistingFileIsMovedOutBeforeTheFileIsShared() throws IOException {
+    TestCli.run(chain.deployCommand());
+    String rpc = "http://" + chain.endpoint() + "?key=hunter2";
+    String text = Files.readString(chain.path);
+    Files.writeString(chain.path, text.replaceFirst("(?m)^rpc = .*", "rpc = '" + rpc + "'"));
+    String warning = TestCli.run("fingerprint", chain.path.toString());
+    assertFalse(TestCli.run(chain.deployCommand("--dry-run")).contains("publish the file"));
+
+    String output = TestCli.run(chain.deployCommand());
+    assertEquals(text, Files.readString(chain.path));
+    assertEquals(rpc, chain.file().rpc().toString());
+    TestCli.assertContains(warning, "may be secret");
+    TestCli.assertContains(output, "replace any password or access key");
+    assertFalse((warning + output).contains("hunter2"));
+
+    TestCli.run(chain.deployCommand("--public-rpc=" + rpc));
+    assertEquals(
+        Fingerprint.of(chain.path) + "\n", TestCli.run("fingerprint", chain.path.toString()));
+  }
+
+  @Test
+  void thePlanWarnsAgainstServingThePrivateRpc() {
     TestCli.assertContains(
         TestCli.run(
             chain.deployCommand(
                 "--dry-run", "--public-rpc=http://" + chain.endpoint() + "/public")),
-        "private URL in " + chain.path.resolveSibling("31421.rpc"));
+        "private URL in " + chain.path.resolveSibling("31421.rpc"),
+        "Never let a web server");
   }
 
   @Test

@@ -37,12 +37,11 @@ final class OwnBridgeTutorial {
   private static final Pattern ISOLATED_COMMAND =
       Pattern.compile("(cd ~/rehearsal/[\\w-]+(; )?)?(mallard (?!.*(\\.\\.|[ =]/|&&))[^~;|`(]+)?");
 
-  /** Records each command, and gives each organisation its own configuration folder. */
+  /** Records each command, and confirms its plan. */
   private static final String LAUNCHER =
       """
       #!/bin/sh
       echo "$1" >> "$HOME/commands"
-      export XDG_CONFIG_HOME="$PWD/.config"
       case $1 in deploy | validator | connect | transfer) set -- "$@" --yes ;; esac
       exec PROGRAM "$@"
       """;

@@ -11,6 +11,7 @@ import dev.mallard.family.Families;
 import dev.mallard.family.Family;
 import dev.mallard.family.FamilyDetection;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.DeployRequest;
@@ -64,8 +65,8 @@ public final class DeployCommand extends BaseCommand {
       required = true,
       description =
           "The URL of a node of the chain: EVM JSON-RPC, or algod's REST API. A password, path or"
-              + " query in it is kept out of the chain file and stored in a private .rpc file:"
-              + " beside it if that folder also holds --key, or else in ~/.config/mallard/rpc.")
+              + " query in it is kept out of the chain file and stored in a private .rpc file"
+              + " beside it.")
   private URI rpc = URI.create("");
 
   @Mixin private RpcTokenOption token = new RpcTokenOption();
@@ -74,8 +75,15 @@ public final class DeployCommand extends BaseCommand {
       names = "--out",
       paramLabel = "FILE",
       required = true,
-      description = "The public chain file to write, for example a.toml in a web root.")
+      description = "The public chain file to write, for example a.toml.")
   private Path file = Path.of("");
+
+  @Option(
+      names = "--publish",
+      paramLabel = "FOLDER",
+      description =
+          "A web server's folder, into which to copy the finished chain file. It must hold neither --out nor --key.")
+  private @Nullable Path webRoot;
 
   @Option(
       names = "--chain-id",
@@ -184,18 +192,23 @@ public final class DeployCommand extends BaseCommand {
 
   private int deploy(DeployTarget.Draft draft, DeployRequest request) throws IOException {
     Path keystore = command().getParseResult().matchedOption("--key").getValue();
-    Publication publication = new Publication(request, draft, keystore);
+    Publication publication = new Publication(request, draft, Optional.ofNullable(webRoot));
+    publication.requireSafeWebRoot(keystore);
     draft.permanent().forEach(line -> println("Permanent: " + line + "."));
     draft.safeguards().forEach(line -> println("Safeguard: " + line + "."));
     draft.notes().forEach(this::println);
-    publication.describeRpc().forEach(this::println);
-    if (!options.isDryRun()) {
-      publication.storePrivateRpc();
+    println(publication.describeRpc());
+    publication.privateRpcNote().ifPresent(this::println);
+    boolean mayHoldSecret = ChainFileReader.mayHoldSecret(file);
+    if (mayHoldSecret) {
+      warn(
+          ("the RPC URL in " + file + " has a password, path or query, so this command rewrites")
+              + " the file. If you have shared it, replace any password or access key in that URL");
     }
     // The file is written before the first transaction, so that an interrupted run can resume.
     if (!options.isDryRun()
         && draft.file().isPresent()
-        && !draft.file().equals(request.existing())) {
+        && (mayHoldSecret || !draft.file().equals(request.existing()))) {
       Optional<Fingerprint> before =
           request.existing().isPresent() ? Optional.of(Fingerprint.of(file)) : Optional.empty();
       draft.file().get().write(file);
@@ -210,7 +223,11 @@ public final class DeployCommand extends BaseCommand {
     if (end.isDone()) {
       println(
           "The contracts are on chain " + draft.chain() + "; " + file + " lists their addresses.");
-      publication.describeSharing().forEach(this::println);
+      // A dry run has not written the file that its options describe.
+      if (!options.isDryRun()) {
+        publication.publish();
+        publication.describeSharing().forEach(this::println);
+      }
     }
     return end.exitCode();
   }

@@ -3,6 +3,7 @@ package dev.mallard.app.cli.admin;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
+import dev.mallard.family.chain.ChainFileReader;
 import dev.mallard.family.chain.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,11 @@ public final class FingerprintCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     Fingerprint fingerprint = Fingerprint.of(file);
+    if (ChainFileReader.mayHoldSecret(file)) {
+      warn(
+          ("the RPC URL in " + file + " has a password, path or query, which may be secret.")
+              + " Before you publish the file, repeat `mallard deploy`, which moves that URL out");
+    }
     json.printText(fingerprint.toString());
     json.print(Map.of("sha256", fingerprint.hex()));
     return ExitCode.OK;

@@ -99,8 +99,8 @@ public final class GatewayCommand extends CommandGroup {
   int deploy(
       @Parameters(
               paramLabel = "FILE",
-              converter = ChainSource.class,
-              description = "The chain file written by `mallard deploy`." + ChainSource.HELP)
+              converter = ChainSource.Rewritten.class,
+              description = "The chain file written by `mallard deploy`.")
           Path path,
       @Option(
               names = "--replace",

@@ -1,6 +1,7 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.config.input.Urls;
+import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainFileUrl;
 import dev.mallard.family.chain.Fingerprint;
@@ -11,20 +12,28 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 
-/** Prepares a deployment's chain file for a web server, and explains how to share it. */
+/**
+ * Copies a deployment's chain file to a web server, and explains how to share it. The fingerprint
+ * is always that of the original, which the server cannot change.
+ */
 final class Publication {
   private final Path file;
+  private final Optional<ChainDescriptor> existing;
+  private final Optional<Path> copy;
   private final URI rpc;
   private final URI publicRpc;
-  private final Optional<PrivateRpcFile> secret;
 
-  Publication(DeployRequest request, DeployTarget.Draft draft, Path keystore) throws IOException {
+  Publication(DeployRequest request, DeployTarget.Draft draft, Optional<Path> webRoot) {
     this.file = request.file();
+    this.existing = request.existing();
+    this.copy = webRoot.map(folder -> folder.resolve(request.file().getFileName()));
     this.rpc = draft.file().map(ChainDescriptor::rpc).orElse(request.rpc());
     this.publicRpc =
         draft
@@ -32,37 +41,78 @@ final class Publication {
             .map(ChainDescriptor::publicRpc)
             .or(request.listing()::publicRpc)
             .orElse(Urls.withoutSecrets(rpc));
-    this.secret =
-        rpc.equals(publicRpc)
-            ? Optional.empty()
-            : Optional.of(PrivateRpcFile.forDeployment(file, draft.chain(), keystore));
   }
 
-  /** Describes the published RPC URL, and where the private one is kept. */
-  List<String> describeRpc() {
-    List<String> lines = new ArrayList<>();
+  /** Refuses a web root that is not writable, would serve a secret, or would lose another file. */
+  void requireSafeWebRoot(Path keystore) throws IOException {
+    if (copy.isEmpty()) {
+      return;
+    }
+    Path root = folderOf(copy.get());
+    if (!Files.isDirectory(root) || !Files.isWritable(root)) {
+      throw new IOException("--publish " + root + " is not a writable folder");
+    }
+    for (Path kept : List.of(file, keystore)) {
+      if (folderOf(kept).startsWith(root)) {
+        throw new IOException(
+            "--publish " + root + " holds " + kept + ": keep --out and --key in a private folder");
+      }
+    }
+    if (Files.exists(copy.get()) && !isSameDeployment(copy.get())) {
+      throw new IOException(
+          copy.get() + " exists and does not describe this deployment: move it away");
+    }
+  }
+
+  private boolean isSameDeployment(Path published) {
+    try {
+      ChainDescriptor other = Families.read(published);
+      return existing
+          .filter(own -> own.id().equals(other.id()) && own.outbox().equals(other.outbox()))
+          .isPresent();
+    } catch (IOException unrelatedFile) {
+      return false;
+    }
+  }
+
+  private static Path folderOf(Path path) throws IOException {
+    Path folder = path.toAbsolutePath().resolveSibling(".");
+    return Files.exists(folder) ? folder.toRealPath() : folder.normalize();
+  }
+
+  /** Describes the published RPC URL. */
+  String describeRpc() {
     String names = "Note: " + file + " names the RPC " + publicRpc;
     String remedy = " To publish another, repeat this command with --public-rpc URL.";
     if (ChainFileUrl.isLoopback(publicRpc)) {
-      lines.add(names + ", which other machines cannot reach." + remedy);
-    } else if (secret.isPresent() && publicRpc.equals(Urls.withoutSecrets(rpc))) {
-      lines.add(
-          names + " without its credentials, path and query, so it may refuse others." + remedy);
-    } else {
-      lines.add(names + ". The other chain's operators and all users must reach it." + remedy);
+      return names + ", which other machines cannot reach." + remedy;
     }
-    secret.ifPresent(kept ->
-        lines.add(
-            "Your commands use the private URL in "
-                + kept.path()
-                + ". Do not publish its folder."));
-    return lines;
+    if (!rpc.equals(publicRpc) && publicRpc.equals(Urls.withoutSecrets(rpc))) {
+      return names + " without its credentials, path and query, so it may refuse others." + remedy;
+    }
+    return names + ". The other chain's operators and all users must reach it." + remedy;
   }
 
-  /** Stores the private URL. Later writes of the chain file keep it in the same place. */
-  void storePrivateRpc() throws IOException {
-    if (secret.isPresent()) {
-      secret.get().write(rpc);
+  /** Says where the private RPC URL is kept, if there is one. */
+  Optional<String> privateRpcNote() {
+    if (rpc.equals(publicRpc)) {
+      return Optional.empty();
+    }
+    String note =
+        "Commands here use the private URL in " + PrivateRpcFile.beside(file).path() + ".";
+    return Optional.of(
+        copy.isPresent()
+            ? note
+            : note + " Never let a web server serve that folder: use --publish FOLDER instead.");
+  }
+
+  /** Replaces the copy in the web root atomically, if there is a web root. */
+  void publish() throws IOException {
+    if (copy.isPresent()) {
+      Path next = copy.get().resolveSibling(file.getFileName() + ".new");
+      Files.deleteIfExists(next);
+      Files.write(next, Files.readAllBytes(file), StandardOpenOption.CREATE_NEW);
+      Files.move(next, copy.get(), StandardCopyOption.ATOMIC_MOVE);
     }
   }
 
@@ -72,10 +122,13 @@ final class Publication {
     String name =
         URLEncoder.encode(String.valueOf(file.getFileName()), StandardCharsets.UTF_8)
             .replace("+", "%20");
+    String next =
+        copy.map(published -> "send the URL of " + published)
+            .orElse("publish the file on your web server, and send its URL");
     return List.of(
         "Fingerprint: " + fingerprint,
-        "Next: publish the file on your web server, and send its URL to both chains' validators and",
-        "the other administrator, over a channel that they trust and that does not depend on that server:",
+        "Next: " + next + " to both chains' validators and",
+        "the other administrator, over a channel that they trust and that does not depend on the web server:",
         "  https://YOUR-HOST/" + name + "#" + fingerprint,
         "They pass it, or a copy of the file, to `mallard validator setup` and `mallard connect`.");
   }
