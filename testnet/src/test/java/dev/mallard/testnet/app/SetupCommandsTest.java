@@ -34,11 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Bridges two existing chains with chain files, {@code init} and {@code validator join}, and checks
  * that a transfer arrives. One folder stands in for the machines of all administrators and
- * validators. Each chain's only validator keeps its bridge key in a remote signer.
+ * validators. One validator of each chain keeps its bridge key in a remote signer. The first chain
+ * has a second validator with a keystore, and its certificates need both signatures.
  */
 @Tag("system")
 final class SetupCommandsTest {
-  private static final int VALIDATORS = 1;
+  private static final int NODES = 3;
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir private Path folder = Path.of("");
@@ -57,7 +58,7 @@ final class SetupCommandsTest {
 
   @Test
   void twoChainsAreBridgedByAHandfulOfCommands() throws Exception {
-    List<Integer> ports = FreePorts.pick(2 + 4 * VALIDATORS);
+    List<Integer> ports = FreePorts.pick(2 + 2 * NODES);
     chains.add(chain(31401, ports.get(0)));
     chains.add(chain(31402, ports.get(1)));
     String admin = TestCli.account(folder, "admin", 0);
@@ -68,7 +69,7 @@ final class SetupCommandsTest {
       TestCli.run("deploy", "--rpc", rpc, "--key", admin, "--out", files.get(side), "--yes");
     }
     List<Path> configs = new ArrayList<>();
-    for (int node = 0; node < 2 * VALIDATORS; node++) {
+    for (int node = 0; node < NODES; node++) {
       int side = node % 2;
       Path home = home(node);
       Path config = home.resolve("node.toml");
@@ -83,11 +84,13 @@ final class SetupCommandsTest {
           "--listen-host",
           "127.0.0.1",
           "--api-port",
-          ports.get(2 + 2 * VALIDATORS + node).toString(),
+          ports.get(2 + NODES + node).toString(),
           "--dir",
           home.toString());
       String address = address(home);
-      moveKeyToSigner(home, config);
+      if (node < 2) {
+        moveKeyToSigner(home, config);
+      }
       String join = config.toString();
       String output =
           TestCli.run(
@@ -103,7 +106,7 @@ final class SetupCommandsTest {
     String connected =
         TestCli.run(
             "connect", files.get(0), files.get(1), "--coin-value", "2", "--key", admin, "--yes");
-    assertTrue(connected.contains("100 %  127.0.0.1:" + ports.get(2)), connected);
+    assertTrue(connected.contains("50 %  127.0.0.1:" + ports.get(2)), connected);
     assertTrue(connected.contains("set the price of messages to chain 31402: 0.0"), connected);
     handOver(files, admin);
     for (Path config : configs) {
@@ -126,7 +129,7 @@ final class SetupCommandsTest {
             "--wait");
     assertTrue(sent.contains("executed"), sent);
     assertTransferIsReported(files, configs.getFirst());
-    int apiPort = ports.get(2 + 2 * VALIDATORS);
+    int apiPort = ports.get(2 + NODES);
     new DocExamples(folder.resolve("my-dapp"), files, "http://127.0.0.1:" + apiPort).runAll();
     assertRecoversFromSignerOutage(apiPort, files, owner);
   }
