@@ -2,6 +2,7 @@ package dev.mallard.setup;
 
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.TextFile;
+import dev.mallard.config.SecretFile;
 import dev.mallard.config.TomlText;
 import dev.mallard.config.input.UserPaths;
 import dev.mallard.stake.RsmId;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries chosen settings from a newly generated configuration into an existing {@code node.toml},
- * and keeps all its other lines. It works in memory. Its messages quote no values, because URLs may
- * hold secrets.
+ * and keeps all its other lines. It works in memory until {@link #save}. Its messages quote no
+ * values, because URLs may hold secrets.
  */
 public final class ConfigUpdate {
   /** The keys of a chain's table that identify a deployment. */
@@ -38,6 +39,7 @@ public final class ConfigUpdate {
           "registry-app");
 
   private final Path file;
+  private final String original;
   private final TomlTable wanted;
   private final List<String> changes = new ArrayList<>();
   private String text;
@@ -45,7 +47,8 @@ public final class ConfigUpdate {
   /** Reads the file, and fails unless it names all deployments that the generated text names. */
   public ConfigUpdate(Path file, String generated) throws IOException {
     this.file = file;
-    this.text = TextFile.read(file);
+    this.original = TextFile.read(file);
+    this.text = original;
     this.wanted = parse(generated);
     TomlTable present = parse(text);
     requireSameDeployment("chain", table(present, "chain"), table(wanted, "chain"));
@@ -57,6 +60,16 @@ public final class ConfigUpdate {
   /** Returns the updated text. */
   public String text() {
     return text;
+  }
+
+  /** Writes the changes, if there are any. Fails if the file was edited since it was read. */
+  public void save() throws IOException {
+    if (!TextFile.read(file).equals(original)) {
+      throw new IOException(file + " has changed meanwhile: repeat the command");
+    }
+    if (!changes.isEmpty()) {
+      SecretFile.replace(file, text);
+    }
   }
 
   /** Describes each change, as in "net.endpoint from --endpoint". */

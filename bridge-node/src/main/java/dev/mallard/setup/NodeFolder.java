@@ -30,7 +30,7 @@ import org.apache.tuweni.toml.TomlTable;
 
 /**
  * The folder with the files that a validator's node needs to run: its key, the key's password and
- * {@code node.toml}. Existing files are never overwritten.
+ * {@code node.toml}. Only {@link #updatePrivateRpc} overwrites a file.
  */
 public final class NodeFolder {
   private static final String BRIDGE_KEY = "bridge-key.json";
@@ -59,6 +59,11 @@ public final class NodeFolder {
   public BridgeKey makeKey(SignatureScheme scheme, int work) throws IOException {
     createKey(scheme, work);
     return BridgeKeystore.load(folder.resolve(BRIDGE_KEY), folder.resolve(BRIDGE_PASSWORD), scheme);
+  }
+
+  /** Returns whether the folder has a bridge keystore. */
+  public boolean hasKey() {
+    return Files.exists(folder.resolve(BRIDGE_KEY));
   }
 
   /** Like {@link #makeKey}, without decrypting the key. */
@@ -253,6 +258,13 @@ public final class NodeFolder {
     Path copy = folder.resolve(nameOf(chain));
     if (!chain.rpc().equals(chain.publicRpc()) && differingCopy(chain).isEmpty()) {
       PrivateRpcFile.beside(copy).write(chain.rpc());
+    }
+  }
+
+  /** Like {@link #updatePrivateRpc}, but keeps an existing private RPC file. */
+  public void addPrivateRpc(ChainDescriptor chain) throws IOException {
+    if (Files.notExists(PrivateRpcFile.beside(folder.resolve(nameOf(chain))).path())) {
+      updatePrivateRpc(chain);
     }
   }
 

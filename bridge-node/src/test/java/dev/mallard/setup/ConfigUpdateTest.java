@@ -49,6 +49,15 @@ final class ConfigUpdateTest {
     assertEquals("[net]\nendpoint = \"b:2\"\nport = 9\n", update.text());
   }
 
+  @Test
+  void anEditMadeMeanwhileIsKept() throws IOException {
+    ConfigUpdate update = update("[chain]\nid = 1\n");
+    update.adopt("--rpc", "chain", "rpc-urls");
+    Path file = Files.writeString(folder.resolve("node.toml"), "# Edited.");
+    assertThrows(IOException.class, update::save);
+    assertEquals("# Edited.", Files.readString(file));
+  }
+
   private ConfigUpdate update(String text) throws IOException {
     return new ConfigUpdate(Files.writeString(folder.resolve("node.toml"), text), GENERATED);
   }

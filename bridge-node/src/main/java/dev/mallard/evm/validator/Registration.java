@@ -90,7 +90,8 @@ public final class Registration implements Membership {
                       paid,
                       registry.register(key.toHex(), endpoint.toString(), proof, paid),
                       this::isRegistered)
-                  .unlessPreempted(this::isRegistered));
+                  .unlessPreempted(() ->
+                      isRegistered() && bonded().compareTo(paid) >= 0 && hasEndpoint(endpoint)));
       return plan(paid, after(planRefresh(), register));
     }
     if (isReplaced()) {
@@ -380,8 +381,7 @@ public final class Registration implements Membership {
   @Override
   public TransactionPlan planFunding(BigInteger wei) throws IOException {
     String account = key.toHex();
-    BigInteger before = chain.balance(account);
-    BigInteger missing = wei.subtract(before).max(BigInteger.ZERO);
+    BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
     Step fund =
         new Step(
             "send "
@@ -391,8 +391,26 @@ public final class Registration implements Membership {
                 + ", which pays for deliveries",
             21_000,
             () -> chain.balance(account).compareTo(wei) >= 0,
-            payment(account, missing, "0x", () -> chain.balance(account).compareTo(before) > 0));
+            () -> fund(wei, missing));
     return new TransactionPlan(owner, missing, List.of(fund));
+  }
+
+  /**
+   * Tops up the key's account. Another command's payment may have arrived since planning, or may
+   * take this payment's nonce.
+   */
+  private void fund(BigInteger target, BigInteger paymentMax) throws IOException {
+    String account = key.toHex();
+    BigInteger before = chain.balance(account);
+    BigInteger missing = target.subtract(before).min(paymentMax);
+    if (missing.signum() <= 0) {
+      return;
+    }
+    Step.Check hasRisen = () -> chain.balance(account).compareTo(before) > 0;
+    boolean isSent = chain.transactUnless(hasRisen, owner, account, missing, "0x").isPresent();
+    if (!isSent && chain.balance(account).compareTo(target) < 0) {
+      throw new IOException("the balance has changed meanwhile: repeat the command");
+    }
   }
 
   private String describeBond(BigInteger wei) {
@@ -402,19 +420,21 @@ public final class Registration implements Membership {
   /**
    * Returns a call of the registry that may post a bond. An owner that posts one always calls the
    * registry directly.
+   *
+   * @param hasRisen whether another command has bonded since planning; the call then fails without
+   *     paying
    */
-  private Step.Task bonding(BigInteger wei, RemoteFunctionCall<?> call, Step.Check isPaid) {
-    return wei.signum() == 0
-        ? transaction(wei, call)
-        : payment(registry.getContractAddress(), wei, call.encodeFunctionCall(), isPaid);
-  }
-
-  /**
-   * Returns a payment that is not repeated if an interrupted command's payment, which the RPC did
-   * not report as pending, takes its nonce.
-   */
-  private Step.Task payment(String to, BigInteger wei, String data, Step.Check isPaid) {
-    return () -> chain.transactUnless(isPaid, owner, to, wei, data);
+  private Step.Task bonding(BigInteger wei, RemoteFunctionCall<?> call, Step.Check hasRisen) {
+    if (wei.signum() == 0) {
+      return transaction(wei, call);
+    }
+    String to = registry.getContractAddress();
+    return () -> {
+      if (hasRisen.holds()
+          || chain.transactUnless(hasRisen, owner, to, wei, call.encodeFunctionCall()).isEmpty()) {
+        throw new IOException("the bond has changed meanwhile: repeat the command");
+      }
+    };
   }
 
   private Step.Task transaction(BigInteger value, RemoteFunctionCall<?> call) {

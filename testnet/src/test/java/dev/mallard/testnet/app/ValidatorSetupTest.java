@@ -5,6 +5,7 @@ import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
@@ -96,6 +97,7 @@ final class ValidatorSetupTest {
         TestCli.run(home.setup()),
         "pending registry",
         "pending chain 31452",
+        "repeat the pending checks",
         "your bridge key: " + home.key.address().toHex(),
         "Next: mallard run --config");
     assertContains(TestCli.run(home.setup("--json")), "\"joined\"");
@@ -174,6 +176,70 @@ final class ValidatorSetupTest {
     registration(key).planFunding(TOKEN).run(_ -> {});
     stale.run(_ -> {});
     assertEquals(TOKEN, alpha.client.balance(key.address().toHex()));
+  }
+
+  @Test
+  void aStalePlanOfTwoPaymentsRepeatsNeither() throws IOException {
+    BridgeKey key = new Home(alpha, beta).key;
+    registration(key).planJoin(key, alpha.endpoint(), TOKEN).run(_ -> {});
+    BigInteger bond = TOKEN.shiftLeft(1);
+    Registration stale = registration(key);
+    Plan topUp = stale.planJoin(key, alpha.endpoint(), bond).remaining();
+    Plan funding = stale.planFunding(TOKEN).remaining();
+    registration(key).planFunding(TOKEN).run(_ -> {});
+    registration(key).planJoin(key, alpha.endpoint(), bond).remaining().run(_ -> {});
+
+    topUp.run(_ -> {});
+    funding.run(_ -> {});
+
+    assertEquals(bond, stale.bonded());
+    assertEquals(TOKEN, alpha.client.balance(key.address().toHex()));
+  }
+
+  @Test
+  void aSmallerPaymentByAnotherCommandDoesNotCompleteAStep() throws IOException {
+    BridgeKey key = new Home(alpha, beta).key;
+    BigInteger wanted = TOKEN.shiftLeft(2);
+    for (BigInteger smaller : List.of(TOKEN, TOKEN.shiftLeft(1))) {
+      Plan stale = registration(key).planJoin(key, alpha.endpoint(), wanted).remaining();
+      registration(key).planJoin(key, alpha.endpoint(), smaller).remaining().run(_ -> {});
+      assertContains(
+          assertThrows(IOException.class, () -> stale.run(_ -> {})).toString(),
+          "repeat the command");
+      assertEquals(smaller, registration(key).bonded());
+    }
+    Plan stale = registration(key).planFunding(wanted);
+    registration(key).planFunding(TOKEN).run(_ -> {});
+    stale.run(_ -> {});
+    assertEquals(wanted, alpha.client.balance(key.address().toHex()));
+  }
+
+  @Test
+  void anUnreachableRemoteRegistryIsNotPending() throws IOException {
+    Home home = new Home(alpha, beta);
+    TestCli.run(home.init("--remote-rpc=31452=http://127.0.0.1:" + FreePorts.pick(1).getFirst()));
+    assertContains(
+        TestCli.runFailing(home.setup()), "FAIL  registry of chain 31452", "Nothing was sent");
+  }
+
+  @Test
+  void aDryRunInAnEmptyFolderAnnouncesItsKeyAndReportsTheRpcChecks(@TempDir Path empty)
+      throws IOException {
+    Home home = new Home(alpha, beta);
+    assertContains(
+        TestCli.run(home.setup("--dry-run", "--dir=" + empty)),
+        "Creating a new bridge key in " + empty);
+    assertContains(TestCli.run(home.setup("--dry-run", "--json")), "passes the probe");
+  }
+
+  @Test
+  void initKeepsAnExistingPrivateRpcFile() throws IOException {
+    Home home = new Home(alpha, beta);
+    home.node.writeChain(beta.file());
+    String kept = beta.file().rpc() + "/?key=kept\n";
+    Path file = Files.writeString(home.node.config().resolveSibling("chain-31452.rpc"), kept);
+    TestCli.run(home.init("--remote-rpc=31452=" + beta.file().rpc() + "/?key=new"));
+    assertEquals(kept, Files.readString(file));
   }
 
   @Test
@@ -301,6 +367,14 @@ final class ValidatorSetupTest {
       Stream.concat(defaults.stream(), Stream.of(options))
           .forEach(option -> byName.put(option.split("=", 2)[0], option));
       return byName.values().toArray(String[]::new);
+    }
+
+    /** Returns the {@code init} command for the same node. */
+    String[] init(String... options) {
+      Stream<String> shared =
+          Stream.of(setup(options))
+              .filter(word -> word.matches("--(dir|chain|remote|remote-rpc|endpoint)=.*"));
+      return Stream.concat(Stream.of("init"), shared).toArray(String[]::new);
     }
 
     MallardNode start() throws IOException {

@@ -56,10 +56,12 @@ record InboxChecks(
     String part = "chain " + source;
     StreamId incoming = new StreamId(source, config.chain().id());
     List<CheckRow> rows = new ArrayList<>();
+    boolean areAddressesChecked = false;
     try {
       for (Mistake error : chain.mistakes(incoming.reverse())) {
         rows.add(CheckRow.fail("chain." + error.key(), error.value(), error.remedy()));
       }
+      areAddressesChecked = true;
       InboxState state = chain.inbox(incoming, chain.heads().finalized().ref());
       rows.add(
           CheckRow.ok(
@@ -71,8 +73,9 @@ record InboxChecks(
                   state.epoch().number(),
                   state.count())));
     } catch (IOException unknown) {
-      if (stage.unconnected().contains(source)
-          || (stage.isSetup() && awaitsFinality(chain, incoming))) {
+      if (areAddressesChecked
+          && (stage.unconnected().contains(source)
+              || (stage.isSetup() && awaitsFinality(chain, incoming)))) {
         rows.add(CheckRow.pending(part, SetupStage.AWAITS_CONNECT));
         return rows;
       }

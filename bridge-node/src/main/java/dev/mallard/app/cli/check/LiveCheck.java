@@ -241,7 +241,7 @@ final class LiveCheck {
       return Optional.of(registry);
     } catch (IOException unreadable) {
       rows.add(
-          stage.withoutEpoch().contains(config.chain().id())
+          stage.awaitsEpoch(config.chain().id(), unreadable.toString())
               ? CheckRow.pending("registry", SetupStage.AWAITS_EPOCH)
               : CheckRow.fail(
                   "registry",
@@ -280,7 +280,7 @@ final class LiveCheck {
       return Optional.of(dependencies.remoteRegistry(remote.id(), registry));
     } catch (IOException unreadable) {
       rows.add(
-          stage.withoutEpoch().contains(remote.id())
+          stage.awaitsEpoch(remote.id(), unreadable.toString())
               ? CheckRow.pending("registry of chain " + remote.id(), SetupStage.AWAITS_EPOCH)
               : CheckRow.fail(
                   "registry of chain " + remote.id(),

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Runs the checks of {@code mallard check --live} for a node that is being set up.
@@ -37,8 +38,10 @@ public record SetupChecks(
     if (endpoints.stream().anyMatch(CheckRow::fails)) {
       return endpoints;
     }
-    return new LiveCheck(config, dependencies, readStage())
-        .beforeJoining(key.address(), files, Amounts.toWei(fund));
+    List<CheckRow> contracts =
+        new LiveCheck(config, dependencies, readStage())
+            .beforeJoining(key.address(), files, Amounts.toWei(fund));
+    return Stream.concat(endpoints.stream(), contracts.stream()).toList();
   }
 
   /** Runs all checks. The key must be registered. */

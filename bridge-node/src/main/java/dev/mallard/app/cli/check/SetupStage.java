@@ -2,6 +2,7 @@ package dev.mallard.app.cli.check;
 
 import dev.mallard.stake.RsmId;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The steps of a bridge's set-up that the chains show to be outstanding. A check that needs such a
@@ -16,9 +17,26 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
   static final String AWAITS_EPOCH = "the first epoch begins with `mallard connect`";
   static final String AWAITS_CONNECT = "`mallard connect` has not finished";
 
+  /**
+   * Matches the errors of a registry without a final epoch. A running node reports them only as
+   * text.
+   */
+  private static final Pattern NO_EPOCH =
+      Pattern.compile(
+          "has no epoch yet|has no validators yet|no contract at \\S+ in the finalized block");
+
+  /**
+   * Returns whether an error in reading a chain's registry only means that its first epoch is
+   * outstanding.
+   */
+  boolean awaitsEpoch(RsmId chain, String error) {
+    return withoutEpoch.contains(chain) && NO_EPOCH.matcher(error).find();
+  }
+
   /** Returns whether a failing health check of the running node only waits for a later step. */
   boolean explains(RsmId local, String component, String detail) {
-    return (component.equals("start") && withoutEpoch.contains(local))
+    return (component.equals("start")
+            && (awaitsEpoch(local, detail) || (isSetup && detail.equals("starting"))))
         || unconnected.stream().anyMatch(remote -> component.equals("chain " + remote))
         || (isSetup && component.startsWith("peers ") && detail.startsWith("connected stake"));
   }

@@ -39,7 +39,7 @@ public final class InitCommand extends BaseCommand {
     for (ChainDescriptor chain : files.chains()) {
       node.writeChain(chain);
       if (Files.notExists(node.config())) {
-        node.updatePrivateRpc(chain);
+        node.addPrivateRpc(chain);
       }
     }
     boolean isNew = node.writeConfig(files.config());

@@ -139,6 +139,12 @@ final class ValidatorSetupCommand extends BaseCommand {
         warn(
             "without --rpc, the node trusts the RPC endpoint in the chain file, whose operator could get this validator slashed: give your own chain node");
       }
+      if (!files.folder().hasKey()) {
+        say(
+            "Creating a new bridge key in "
+                + path.toAbsolutePath().normalize().getParent()
+                + ". To continue an earlier set-up instead, give its folder with --dir.");
+      }
       files.folder().createKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
     } else if (!update.get().changes().isEmpty()) {
       say(
@@ -171,8 +177,8 @@ final class ValidatorSetupCommand extends BaseCommand {
     }
     if (update.isEmpty()) {
       SecretFile.write(folder.config(), files.config());
-    } else if (!update.get().changes().isEmpty()) {
-      SecretFile.replace(folder.config(), update.get().text());
+    } else {
+      update.get().save();
     }
     NodeConfig _ = load(folder.config());
     isSaved = true;
@@ -195,6 +201,10 @@ final class ValidatorSetupCommand extends BaseCommand {
     show(checks);
     boolean isOk =
         checks.stream().noneMatch(CheckRow::fails) && !context.membership().hasUnrecordedLoss();
+    if (checks.stream().anyMatch(row -> row.result() == CheckRow.Result.PENDING)) {
+      say(
+          "Once the bridge and this node run, repeat the pending checks with `mallard check --live`.");
+    }
     say("");
     context.advice(context.outlook()).forEach(this::say);
     say(context.describeBalance());
