@@ -118,7 +118,7 @@ final class CommandTreeTest {
                     ? one.mentions(
                         "CHAIN|^--(chain|remote) |(chain|ledger)('s)? file|file of .*chain")
                     : one.label().equals("--remote"))
-            .filter(one -> !one.uses(ChainSource.class) && !one.mentions("^--(out|dir) "))
+            .filter(one -> !one.uses(ChainSource.class) && !one.mentions("^--(out|dir|publish) "))
             .map(Argument::toString)
             .toList();
     assertEquals(List.of(), lacking, "add converter = ChainSource.class");
