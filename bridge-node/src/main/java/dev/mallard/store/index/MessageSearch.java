@@ -331,10 +331,7 @@ final class MessageSearch {
     Optional<TransferDelay> delay =
         stored.transfer().isEmpty()
             ? Optional.empty()
-            : stages
-                .find(stream, StageTable.DELAY, index)
-                .or(() -> payer)
-                .flatMap(StageRange::delay);
+            : localDelay(stream, index, stages).or(() -> payer.flatMap(StageRange::delay));
     return stored
         .withTransfer(stored.transfer(), stages.accounts(stored))
         .with(
@@ -347,6 +344,21 @@ final class MessageSearch {
                 delay,
                 receipt.isEmpty() ? Optional.empty() : unhandledResponse(stream, index, stages),
                 stages.times(stream, index)));
+  }
+
+  /**
+   * Returns a transfer's delay on the local chain. The read of the latest blocks can miss a delay
+   * or its release, which the finalized blocks then supply.
+   */
+  private static Optional<TransferDelay> localDelay(StreamId stream, long index, StageTable stages)
+      throws StoreException {
+    Optional<TransferDelay> latest =
+        stages.find(stream, StageTable.DELAY, index).flatMap(StageRange::delay);
+    return stages
+        .find(stream, StageTable.FINAL_DELAY, index)
+        .flatMap(StageRange::delay)
+        .filter(finalized -> latest.isEmpty() || finalized.state() == TransferDelay.State.RELEASED)
+        .or(() -> latest);
   }
 
   private static Optional<MessageId> unhandledResponse(

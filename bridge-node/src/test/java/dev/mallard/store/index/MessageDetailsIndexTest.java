@@ -347,6 +347,23 @@ class MessageDetailsIndexTest {
     assertEquals(Optional.of(other), find(IN, 2).status().delay());
   }
 
+  /** The read of the latest blocks can miss events, because of a reorg or an RPC that lags. */
+  @Test
+  void finalizedBlocksSupplyAMissedDelayOrRelease() throws Exception {
+    addTransfer(IN, 1, BOB, ALICE);
+    addTransfer(IN, 2, BOB, ALICE);
+    TransferDelay missed = new TransferDelay(11, TransferDelay.State.PAUSE, 0);
+    TransferDelay seen = new TransferDelay(12, TransferDelay.State.LIMIT, 60_000);
+    index.onDelay(IN, 1, missed, true);
+    index.onDelay(IN, 2, seen, false);
+    index.onDelay(IN, 2, seen.ended(TransferDelay.State.RELEASED), true);
+    List<Outcome> outcomes = List.of(Outcome.EXECUTED, Outcome.EXECUTED);
+    index.onOutcomes(IN, 1, outcomes, MessageStage.EXECUTED, hash(70), 9_000);
+    waitFor("they are executed", () -> has(IN, message -> message.status().isExecuted()));
+    assertEquals(Optional.of(IN.destination()), find(IN, 1).delayedOn());
+    assertEquals(Optional.empty(), find(IN, 2).delayedOn());
+  }
+
   /**
    * The destination reports a delayed payout to the source's nodes as delayed until the block that
    * releases the payout is finalized.
