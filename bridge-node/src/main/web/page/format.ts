@@ -59,12 +59,13 @@ export function clock(millis: number): string {
   return isToday ? hours : `${time.toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}, ${hours}`;
 }
 
-/** Formats a share of 1 as the command line does: rounded down, but never onto the wrong side of 1/3 or 2/3. */
-export function percent(share: number): string {
-  const least = share > 2 / 3 ? 667 : share > 1 / 3 ? 334 : 0;
-  // The addend absorbs floating-point error, as in 1 - 0.9.
-  const perMille = Math.max(least, Math.floor(1000 * share + 1e-9));
-  return share > 0 && perMille === 0 ? '<0.1 %' : `${perMille / 10} %`;
+/** Formats a share of stake as the command line does: rounded down, but never onto the wrong side of 1/3 or 2/3. */
+export function percent(stake: bigint | string, totalStake: string): string {
+  const [part, total] = [BigInt(stake), BigInt(totalStake)];
+  if (part <= 0n || total <= 0n) return '0 %';
+  const least = 3n * part > 2n * total ? 667 : 3n * part > total ? 334 : 0;
+  const perMille = Math.max(least, Number((1000n * part) / total));
+  return perMille === 0 ? '<0.1 %' : `${perMille / 10} %`;
 }
 
 export function chainOf({ chains }: Deployment, id: number): Chain | undefined {

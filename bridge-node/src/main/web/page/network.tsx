@@ -77,10 +77,12 @@ export function Network() {
 function findProblems(deployment: Deployment, { health }: Status, { sides }: Peers): Health[] {
   const missing = sides
     .filter(({ isEnough }) => !isEnough)
-    .map(({ rsm, connectedShare }) => ({
+    .map(({ rsm, stake, connectedStake }) => ({
       component: 'validators',
       ok: false,
-      detail: `${percent(1 - connectedShare)} of the validator stake of ${nameOf(deployment, rsm)} is unreachable.`,
+      detail:
+        `${percent(BigInt(stake) - BigInt(connectedStake), stake)} of the validator stake ` +
+        `of ${nameOf(deployment, rsm)} is unreachable.`,
       remedy:
         'Messages are queued until a quorum reconnects. Start the offline nodes, or contact their operators.',
     }));
@@ -89,6 +91,7 @@ function findProblems(deployment: Deployment, { health }: Status, { sides }: Pee
 
 interface Validator {
   id: string;
+  stake: string;
   share: number;
   isConnected: boolean;
   note: string;
@@ -97,8 +100,9 @@ interface Validator {
 function validatorsOf(rsm: number, { node }: Status, { peers }: Peers, now: number): Validator[] {
   const others = peers
     .filter((peer) => peer.rsm === rsm)
-    .map(({ id, share, connected, lastSeenMillis, lastError, faultsTotal }) => ({
+    .map(({ id, stake, share, connected, lastSeenMillis, lastError, faultsTotal }) => ({
       id,
+      stake,
       share,
       isConnected: connected,
       note: connected
@@ -111,6 +115,7 @@ function validatorsOf(rsm: number, { node }: Status, { peers }: Peers, now: numb
     }));
   const own = {
     id: node.id,
+    stake: node.stake,
     share: Number(node.stake) / Number(node.totalStake) || 0,
     isConnected: true,
     note: 'this node',
@@ -139,7 +144,7 @@ function ChainPanel(props: { side: Peers['sides'][number]; status: Status; peers
           : `Chain ID ${side.rsm}`}
       </p>
       <p class={`share ${side.isEnough ? 'good' : 'bad'}`}>
-        <b>{percent(side.connectedShare)}</b> of the stake is connected
+        <b>{percent(side.connectedStake, side.stake)}</b> of the stake is connected
       </p>
       <div class="stake" aria-hidden="true">
         {validators.map(({ id, share, isConnected }) => (
@@ -147,11 +152,11 @@ function ChainPanel(props: { side: Peers['sides'][number]; status: Status; peers
         ))}
       </div>
       <ul class="validators">
-        {(validators.length > VALIDATORS_SHOWN ? shown : validators).map(({ id, share, isConnected, note }) => (
+        {(validators.length > VALIDATORS_SHOWN ? shown : validators).map(({ id, stake, isConnected, note }) => (
           <li key={id} class={isConnected ? 'on' : 'off'}>
             <span>{`Validator ${id.split('/')[1] ?? id}`}</span>
             <span class="soft">{note || 'connected'}</span>
-            <span>{percent(share)}</span>
+            <span>{percent(stake, side.stake)}</span>
           </li>
         ))}
       </ul>

@@ -3,7 +3,7 @@ import type { Message } from '../client/index.js';
 import { sleep } from '../client/message.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
-import { isPayoutUnconfirmed, timeOf } from './words.js';
+import { isPayoutUnconfirmed, isRefundUnconfirmed, timeOf } from './words.js';
 
 /** A node sends 8 status requests a second for all its clients, so one tab takes less than a third of them. */
 const PAUSE_MILLIS = 400;
@@ -23,7 +23,8 @@ function awaitTurn(): Promise<void> {
 
 function needsRead(message: Message, reads: number): boolean {
   if (!message.isFinal) return true;
-  return reads < FINAL_READS_MAX && (isPayoutUnconfirmed(message) || !timeOf(message, 'sent'));
+  const isIncomplete = isPayoutUnconfirmed(message) || isRefundUnconfirmed(message) || !timeOf(message, 'sent');
+  return isIncomplete && reads < FINAL_READS_MAX;
 }
 
 /**

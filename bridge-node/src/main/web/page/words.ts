@@ -48,6 +48,12 @@ export function outcomeOf(message: Message): 'executed' | 'failed' | 'expired' |
   return known === 'executed' && (transfer?.waits || isPayoutUnconfirmed(message)) ? undefined : known;
 }
 
+/** Whether a failed transfer's refund has not been reported. A destination node learns of it from the source's nodes. */
+export function isRefundUnconfirmed(message: Message): boolean {
+  const { transfer, outcome } = message;
+  return !!transfer && (outcome === 'failed' || outcome === 'expired') && timeOf(message, 'receipt') === undefined;
+}
+
 export function categoryOf(message: Shown): Category {
   if (message.transfer?.waits || message.untakenAnswer) return 'delayed';
   const outcome = outcomeOf(message);
@@ -101,7 +107,7 @@ function tell(
   if (isPayoutUnconfirmed(message)) {
     const text = `${destination} has accepted the transfer. Its nodes have not confirmed whether it was paid out or delayed.`;
     if (message.isFinal) return { mood: 'waits', headline: 'Payout unconfirmed', text: `${text} Check the recipient’s balance.` };
-    return { mood: 'busy', headline: 'Confirming payout', text };
+    return { mood: 'busy', headline: 'Confirming payout', text: `${text} If this persists, check the recipient’s balance.` };
   }
   if (untakenAnswer) {
     const [what, who] = transfer ? ['refund', 'bridge'] : ['response', 'application'];
@@ -125,6 +131,10 @@ function tell(
   }
   if (isBad && isReported)
     return { mood: 'bad', headline: 'Refunded', text: `${why} The tokens were refunded on ${source}.` };
+  if (isBad && message.isFinal) {
+    const text = `${why} The nodes of ${source} have not confirmed the refund. Check the balance of the refund address.`;
+    return { mood: 'bad', headline: 'Refund unconfirmed', text };
+  }
   if (isBad) return { mood: 'bad', headline: 'Refund pending', text: `${why} The tokens will be refunded on ${source}.` };
   if (state === 'sent')
     return { mood: 'busy', headline: 'Sent', text: `Waiting for finality on ${source}.` };
@@ -146,9 +156,10 @@ function tellWaiting({ why, untilMillis, isUnpayable }: Waits, chain: string, re
     const text = `${refusal} The delay has ended. Any account can release the tokens to their owner on ${chain}.`;
     return { mood, headline: 'Ready to release', text };
   }
+  // A node reports "pause" until the release, even after the pause, and also for a refund that its owner rejected.
   const cause =
     why === 'pause'
-      ? `Payouts on ${chain} are paused.`
+      ? `Payouts on ${chain} were paused${refusal && ', or the refund address could not receive the tokens'}.`
       : `This token’s rate limit on ${chain} has been reached.`;
   return {
     mood,

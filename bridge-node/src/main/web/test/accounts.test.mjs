@@ -77,7 +77,7 @@ describe('tokens, one of which needs its allowance reset', { concurrency: true }
       await sendChecked(wallet, transfer, 0n);
       assert.equal(await accounts.allowanceOf(wallet.account), 0n);
       const failing = mallard.withWallet(Object.assign(wallet, { isFailing: true }));
-      await assert.rejects(failing.transfer({ ...transfer, token: world.ways[0].token }), { message: /failed/ });
+      await assert.rejects(failing.transfer({ ...transfer, token: world.ways[0].token }), { message: /transaction.* failed/ });
     });
 
     test(`${kind} sends the native token, and receives it back`, async () => {

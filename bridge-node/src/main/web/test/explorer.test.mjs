@@ -30,6 +30,63 @@ async function open(t, hash, history, settings) {
   return { node, page };
 }
 
+/** Overrides fields of the node's only message. Returns a function that restores them, except in its events. */
+async function serveMessage({ node, page }, fieldsOf) {
+  const known = await (await fetch(`${node.url}/v1/messages/31337-31338-1`)).json();
+  const listed = { ...known, ...fieldsOf(known) };
+  let read = listed;
+  await page.route(/\/v1\/messages\?/, (route) => route.fulfill({ json: { messages: [read] } }));
+  await page.route(`**/${known.id}/events*`, (route) => route.fulfill({ body: `data: ${JSON.stringify(listed)}\n\n` }));
+  await page.route(RegExp(`/v1/messages/${known.id}\\??$`), (route) => route.fulfill({ json: read }));
+  await page.reload();
+  return () => (read = known);
+}
+
+const HELD = [
+  ['a paused payout', DELAYED, { chain: 31338 }, 'Delayed', /Payouts on Southchain were paused/],
+  // An EVM TokenBridge logs a refund that its owner rejects in the same way as a paused one.
+  ['a paused or rejected refund', REJECTED, { chain: 31337 }, 'Refund delayed', /paused, or the refund address/],
+  ['a refund that Algorand cannot pay', REJECTED, { chain: 31337, isUnpayable: true }, 'Refund on hold', /opted in/],
+];
+
+for (const [name, amount, waits, headline, cause] of HELD) {
+  test(`${name} is shown as delayed, with its cause`, async (t) => {
+    const { node, page } = await open(t, '#/explorer?state=delayed', [outgoing(amount, MINUTE)]);
+    await serveMessage({ node, page }, ({ transfer }) => ({
+      isFinal: false,
+      transfer: { ...transfer, waits: { why: 'pause', id: '7', ...waits } },
+    }));
+    assert.equal(await column(page, 'State').innerText(), headline);
+    await column(page, 'Message ID').getByRole('link').click();
+    assert.equal(await page.locator('.state strong').innerText(), headline);
+    const text = await page.locator('.message').innerText();
+    assert.match(text, cause);
+    assert.doesNotMatch(text, /arrived|refunded/i);
+  });
+}
+
+test('an old refund is read again, although the node calls it final without its receipt', async (t) => {
+  const { node, page } = await open(t, '#/message/31337-31338-1', [outgoing(REJECTED, 1500 * MINUTE)]);
+  const restore = await serveMessage({ node, page }, ({ stages }) => ({ state: 'failed', stages: stages.slice(0, -1) }));
+  assert.equal(await page.locator('.state strong').innerText(), 'Refund unconfirmed');
+  restore();
+  await page.getByText('The tokens were refunded').waitFor();
+});
+
+test('a share of stake is on the correct side of a quorum', async (t) => {
+  const { node, page } = await open(t, '#/network', []);
+  const peers = await (await fetch(`${node.url}/v1/peers`)).json();
+  const third = 10n ** 20n;
+  // The node rounds both shares to the same number.
+  const common = { stake: `${3n * third}`, connectedShare: 0.666666 };
+  Object.assign(peers.sides[0], common, { connectedStake: `${2n * third + 1n}` });
+  Object.assign(peers.sides[1], common, { connectedStake: `${2n * third}`, isEnough: false });
+  await page.route(/\/v1\/peers/, (route) => route.fulfill({ json: peers }));
+  await page.reload();
+  assert.match(await page.locator('.problems').innerText(), /^33\.3 % of the validator stake/);
+  assert.deepEqual(await page.locator('.share b').allInnerTexts(), ['66.7 %', '66.6 %']);
+});
+
 test('a delayed transfer reads “Arrived” in no view, even while the node has only its receipt', async (t) => {
   const { node, page } = await open(t, '#/transfer', [outgoing(DELAYED, MINUTE).slice(0, -1)], { isRemoteSilent: true });
   await page.getByRole('button', { name: 'Connect wallet' }).click();
