@@ -94,7 +94,6 @@ public record AlgorandPlan(String chain, AlgorandWallet payer, List<Step> steps)
 
   @Override
   public Estimate estimate() throws IOException {
-
     return new Estimate(
         chain,
         payer.address().toString(),

@@ -6,7 +6,6 @@ import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -46,13 +45,8 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
     if (capacity.signum() == 0) {
       return new CallNotes(" (no limit)", List.of(PermanentEffects.LIMIT_REMOVAL));
     }
-    TokenMetadata token;
-    try {
-      token = Erc20Metadata.read(chain, BridgeAddress.fromHex(arguments.getFirst()));
-    } catch (IOException unreadable) {
-      // The proposer chooses the token, so its failure must not hide the proposal.
-      token = TokenMetadata.UNKNOWN;
-    }
+    TokenMetadata token =
+        Erc20Metadata.readOrUnknown(chain, BridgeAddress.fromHex(arguments.getFirst()));
     String refill = token.format(new BigInteger(arguments.get(3)));
     return new CallNotes(
         " (" + token.format(capacity) + " at once, then " + refill + " a second)", List.of());

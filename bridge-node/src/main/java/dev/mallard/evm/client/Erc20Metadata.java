@@ -17,11 +17,19 @@ public final class Erc20Metadata {
   private Erc20Metadata() {}
 
   /** Formats an amount with its symbol and, unless it is the native token, its token's address. */
-  public static String describe(DeployedChain deployment, BridgeAddress token, BigInteger units)
-      throws IOException {
+  public static String describe(DeployedChain deployment, BridgeAddress token, BigInteger units) {
     return token.equals(BridgeAddress.ZERO)
         ? deployment.currency().exact(units)
-        : read(deployment, token).format(units, "token " + token.toHex());
+        : readOrUnknown(deployment, token).format(units, "token " + token.toHex());
+  }
+
+  /** Like {@link #read}, for display only: a faulty token must not block a payout or a recovery. */
+  public static TokenMetadata readOrUnknown(DeployedChain deployment, BridgeAddress address) {
+    try {
+      return read(deployment, address);
+    } catch (IOException unreadable) {
+      return TokenMetadata.UNKNOWN;
+    }
   }
 
   /**

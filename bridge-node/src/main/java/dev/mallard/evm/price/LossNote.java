@@ -28,12 +28,7 @@ public final class LossNote {
    * @param centreWei the centre of the Outbox's {@link PriceRange} for messages to the other chain,
    *     in wei per gas; zero if no price is set
    */
-  public record ChainInputs(ContractsVersion version, BigInteger centreWei, Currency currency) {
-    /** Creates the inputs of a chain whose native token has no known symbol. */
-    public ChainInputs(ContractsVersion version, BigInteger centreWei) {
-      this(version, centreWei, Currency.EVM);
-    }
-  }
+  public record ChainInputs(ContractsVersion version, BigInteger centreWei, Currency currency) {}
 
   /**
    * Returns a report that compares the deliveries' fees with their cost.

@@ -33,7 +33,6 @@ final class EvmTransferDraft implements TransferDraft {
   @Override
   public Optional<TransferDraft.Fee> fee() throws IOException {
     BigInteger wei = builder.fee();
-
     return Optional.of(
         new TransferDraft.Fee(
             wei,

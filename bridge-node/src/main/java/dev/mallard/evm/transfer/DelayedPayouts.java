@@ -128,7 +128,7 @@ public final class DelayedPayouts {
    * Returns the payout's amount and token as text. The amount is in whole tokens if the token
    * reports its decimals.
    */
-  public String describeAmount(Payout payout) throws IOException {
+  public String describeAmount(Payout payout) {
     return Erc20Metadata.describe(
         deployment, BridgeAddress.fromHex(payout.token()), payout.amount());
   }

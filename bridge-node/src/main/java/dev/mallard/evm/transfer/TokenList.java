@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -26,8 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * once.
  */
 public final class TokenList {
-  private static final TokenMetadata UNKNOWN = new TokenMetadata("", "", OptionalInt.empty());
-
   private final List<DeployedChain> chains;
   private final ExpiringCache<ChainAddress, TokenMetadata> names;
   private final Set<DeployedChain> unreachable = ConcurrentHashMap.newKeySet();
@@ -150,7 +147,7 @@ public final class TokenList {
 
   private TokenMetadata metadata(DeployedChain chain, ChainAddress place) {
     return tryRead(chain, () -> names.get(place, () -> Erc20Metadata.read(chain, place.address())))
-        .orElse(UNKNOWN);
+        .orElse(TokenMetadata.UNKNOWN);
   }
 
   /**

@@ -3,15 +3,12 @@ package dev.mallard.evm.transfer;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.BridgedToken;
-import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
-import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.quote.SetTrust;
 import dev.mallard.family.quote.TrustWarnings;
-import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.family.transfer.ContractCall;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
@@ -72,14 +69,10 @@ public record TransferCalls(
 
   /** Returns the calls, with descriptions that name the recipient by the given text. */
   public List<ContractCall> list(String recipientText) throws IOException {
-    TokenMetadata token =
+    String amount =
         request.isNativeToken()
-            ? new TokenMetadata(
-                "",
-                ChainText.nativeUnit(source.file()),
-                NativeToken.declared(source.file()).decimals())
-            : Erc20Metadata.read(source, request.token());
-    String amount = token.format(request.amount());
+            ? source.currency().exact(request.amount())
+            : Erc20Metadata.read(source, request.token()).format(request.amount());
     List<ContractCall> calls = new ArrayList<>();
     if (!request.isNativeToken() && isDeposit()) {
       calls.addAll(approvals(amount));

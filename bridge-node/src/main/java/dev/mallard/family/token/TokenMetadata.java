@@ -30,8 +30,10 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   private static final int TEXT_BYTES_MAX = 64;
 
   private static final int CODE_POINTS_MAX = 64;
+
+  /** A symbol that needs no quotes. Some other letters and signs look like spaces or digits. */
   private static final Pattern PLAIN_SYMBOL =
-      Pattern.compile("[0-9]?[\\p{L}\\p{S}][\\p{L}\\p{S}0-9._-]*");
+      Pattern.compile("[0-9]?[A-Za-z\\p{Sc}][A-Za-z\\p{Sc}0-9.+_-]*");
 
   /**
    * Matches control, format, private-use and unassigned characters, and line and paragraph

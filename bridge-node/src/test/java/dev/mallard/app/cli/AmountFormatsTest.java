@@ -106,6 +106,11 @@ final class AmountFormatsTest {
     "1INCH,1 1INCH",
     "000 USDT,1 \"000 USDT\"",
     "A\" (asset 7),1 \"A? (asset 7)\"",
+    "USD+,1 USD+",
+    "+1000,1 \"+1000\"",
+    // A blank Braille pattern and a Hangul filler, which look like spaces.
+    "A\u2800to,1 \"A\u2800to\"",
+    "\u3164000,1 \"\u3164000\"",
     "'',1 tokens"
   })
   void aSymbolCannotExtendTheAmountOrTheSentence(String symbol, String shown) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.price.DeliveryTotals;
 import dev.mallard.family.price.FeeShare;
 import dev.mallard.guide.FeeReport;
@@ -35,7 +36,7 @@ final class LossNoteTest {
   }
 
   private static LossNote.ChainInputs side(ContractsVersion version, long centre) {
-    return new LossNote.ChainInputs(version, BigInteger.valueOf(centre));
+    return new LossNote.ChainInputs(version, BigInteger.valueOf(centre), Currency.EVM);
   }
 
   private static FeeReport note(

@@ -199,7 +199,9 @@ final class AlgorandOptionsTest {
   void aPlanDoesNotRoundTheBalanceUpToItsCost() {
     balance = 4_430_100;
     assertContains(
-        TestCli.runFailing(deploy("--chain-id 7")), "it has 4.3301.", "has 4.3301 ALGO and needs");
+        TestCli.runFailing(deploy("--chain-id 7")),
+        "it has 4.3301 ALGO.",
+        "has 4.3301 ALGO and needs");
   }
 
   @Test

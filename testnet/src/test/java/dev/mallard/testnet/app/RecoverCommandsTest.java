@@ -264,7 +264,7 @@ final class RecoverCommandsTest {
     assertFalse(status.contains("refund"), status);
     String audit = runFailing("audit");
     assertContains(audit, "difference");
-    assertFalse(audit.lines().anyMatch(line -> line.matches(" +difference +.*[1-9].*")), audit);
+    assertFalse(audit.lines().anyMatch(line -> line.matches(" +difference +[-0.]*[1-9].*")), audit);
   }
 
   @Test
@@ -292,7 +292,7 @@ final class RecoverCommandsTest {
     run("recover report" + holder);
     assertContains(
         runFailing("recover status --from 94"),
-        "on chain 94, as a refund: forged payout 1: 3 native tokens",
+        "on chain 94, as a refund: forged payout 1: 3 C93 (token 0x",
         "`mallard council propose TokenBridge.cancel 1 --at 94`");
   }
 

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.app.HolderBridge.Side;
@@ -22,6 +23,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -165,6 +167,31 @@ final class TransferCommandTest extends HolderTestBase {
     assertContains(
         TestCli.runFailing(line(version(3 - major), "--follow " + hash).split(" ", -1)),
         "sent nothing over this bridge");
+  }
+
+  @Test
+  void aNativeTokenWithoutASymbolIsNamedInWords() {
+    v2.run("transfer --amount 1.5 --dry-run").expect(0, "send 1.5 native tokens to 0x");
+  }
+
+  @Test
+  void aPayoutIsReleasedEvenIfItsTokensMetadataCannotBeRead() throws Exception {
+    TokenBridge destination = v2.b.bridge();
+    chains.b.asAdmin(destination, destination.setPaused(chains.a.id, true));
+    v2.deliver(v2.transfer("--amount 2")).expect(0);
+    chains.b.asAdmin(destination, destination.setPaused(chains.a.id, false));
+    ChainFile file = ChainFile.read(v2.b.file());
+    String symbol = FunctionEncoder.encode(new Function("symbol", List.of(), List.of()));
+    JsonObject error = JsonObject.of("error", JsonObject.of("code", -32000, "message", "aborted"));
+    try (DialectProxy proxy = new DialectProxy(file.rpc())) {
+      proxy.setRules(List.of(call -> call.json().encode().contains(symbol) ? error : null));
+      Path proxied = chains.folder.resolve("proxied.toml");
+      Files.writeString(proxied, file.withRpc(URI.create(proxy.url())).toToml());
+      chains
+          .run("release", List.of("--chain=" + v2.a.file(), "--chain=" + proxied))
+          .expect(0, tokens(2) + " smallest units (token 0x");
+    }
+    assertEquals(tokens(2), wrappedBalance(v2));
   }
 
   @Test

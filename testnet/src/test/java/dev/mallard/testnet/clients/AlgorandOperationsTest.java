@@ -136,7 +136,12 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
           each.getJsonObject("current").getString("earnedWei"));
     }
 
-    cli.expect(0, "price --coin-value 0.1", "pays about 0.14 ALGO", "the price covers deliveries");
+    cli.expect(
+        0,
+        "price --coin-value 0.1",
+        "pays about 0.14 ALGO",
+        "gwei of that chain's native token",
+        "the price covers deliveries");
 
     String fees = "validator fees --bridge-key " + VALIDATOR.toHex();
     before = balance();

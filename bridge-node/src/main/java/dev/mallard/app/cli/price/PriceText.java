@@ -78,7 +78,12 @@ final class PriceText {
         ("  a message with " + MessagePrice.EXAMPLE_GAS + " gas pays about ")
             + MessagePrice.exampleFee(stream.price().weiPerGas(), stream.price().messageGas())
             + (" " + unit + "; a gwei is 10^-9 " + unit + ", or 10^9 wei"));
-    lines.add("  gas on " + destination + " now costs " + Amounts.gwei(stream.gasPrice()));
+    lines.add(
+        "  gas on "
+            + destination
+            + " now costs "
+            + Amounts.gwei(stream.gasPrice())
+            + " of that chain's native token");
     stream.notices().forEach(notice -> lines.add("  Warning: " + notice.text() + "."));
     if (stream.hasLowestPrice()) {
       lines.add(
