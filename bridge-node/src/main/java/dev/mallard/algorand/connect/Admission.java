@@ -114,14 +114,34 @@ record Admission(AlgorandConnectionSide side) {
           side.step("admit " + group.size() + " of the candidates", 0, this::hasEpoch, group));
     }
     int count = candidates.included().size();
-    steps.add(
+    AlgorandPlan.Step activation =
         side.step(
-                "begin the first epoch with " + Candidates.describe(count),
-                Deposits.table(count),
-                this::hasEpoch,
-                registry.activate(admin, count, candidates.totalStake().longValueExact()))
+            "begin the first epoch with " + Candidates.describe(count),
+            Deposits.table(count),
+            this::hasEpoch,
+            registry.activate(admin, count, candidates.totalStake().longValueExact()));
+    AlgorandPlan.Task verified =
+        () -> {
+          // A bond can be replaced until it is admitted. After that it can only grow or leave,
+          // which
+          // the registry detects from the count and the total stake.
+          candidates.requireUnchanged(admittedStakes());
+          activation.task().execute();
+        };
+    steps.add(
+        new AlgorandPlan.Step(
+                activation.description(), activation.microAlgos(), activation.isDone(), verified)
             .permanent(PermanentEffects.FIRST_EPOCH));
     return steps;
+  }
+
+  private Map<BridgeAddress, BigInteger> admittedStakes() throws IOException {
+    Map<BridgeAddress, BigInteger> stakes = new LinkedHashMap<>();
+    BridgeReader reader = side.view().chain().reader();
+    for (var row : reader.candidates().map(listed -> listed.value()).orElse(List.of())) {
+      stakes.put(row.key(), BigInteger.valueOf(row.stake()));
+    }
+    return stakes;
   }
 
   private Map<BridgeAddress, Bond> namedAndAdmittedBonds(Set<BridgeAddress> named)

@@ -206,7 +206,7 @@ public final class TransactionOptions extends CommandSupport {
   private boolean isConfirmed() throws IOException {
     return terminal
         .ask("Continue? [y/N] ")
-        .orElseThrow(() -> new IOException("there is no terminal to confirm on: add --yes"))
+        .orElseThrow(NoTerminalException::new)
         .strip()
         .toLowerCase(Locale.ROOT)
         .startsWith("y");

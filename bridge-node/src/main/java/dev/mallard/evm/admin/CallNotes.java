@@ -4,6 +4,7 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.family.register.PermanentEffects;
+import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
@@ -49,6 +50,12 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
         Erc20Metadata.readOrUnknown(chain, BridgeAddress.fromHex(arguments.getFirst()));
     String refill = token.format(new BigInteger(arguments.get(3)));
     return new CallNotes(
-        " (" + token.format(capacity) + " at once, then " + refill + " a second)", List.of());
+        " ("
+            + token.format(capacity)
+            + " at once, then "
+            + refill
+            + " a second); "
+            + TokenSetup.FULL_CAPACITY,
+        List.of());
   }
 }

@@ -4,13 +4,16 @@ import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.connect.Candidates;
 import dev.mallard.family.connect.Candidates.Candidate;
+import dev.mallard.family.connect.Refusal;
 import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -18,8 +21,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
@@ -29,6 +34,11 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * candidates.
  */
 public final class FirstEpoch {
+  /**
+   * How long registration must stay closed after the last check, for the activation to be mined.
+   */
+  private static final BigInteger CLOSED_SECONDS_MIN = BigInteger.valueOf(600);
+
   private final WritableChain deployment;
   private final StakeRegistry registry;
   private final Candidates candidates;
@@ -84,19 +94,13 @@ public final class FirstEpoch {
   }
 
   /**
-   * Plans the start of the first epoch. The last step fails if the number of included candidates or
-   * their total stake differs from what the administrator reviewed. The first step closes
-   * registration for an hour, so that candidates cannot make a retry fail too by joining, leaving
-   * or changing their stake.
+   * Plans the start of the first epoch. It closes registration for an hour, so that the candidates
+   * cannot change. The last step fails if their keys or stakes differ from those that the
+   * administrator reviewed.
    */
   public TransactionPlan plan() throws IOException {
     List<Step> steps = new ArrayList<>();
-    steps.add(
-        new Step(
-            "close registration for an hour",
-            60_000,
-            () -> !callView(registry.canClose()),
-            deployment.transaction(registry, registry.closeRegistration())));
+    steps.add(planClosing());
     for (Candidate candidate : candidates.all()) {
       if (candidate.isExcluded()) {
         steps.add(planExclusion(candidate.key().toHex()));
@@ -117,11 +121,67 @@ public final class FirstEpoch {
                 "begin the first epoch with " + Candidates.describe(count),
                 300_000 + 14_000L * count,
                 deployment::hasEpoch,
-                deployment.transaction(
-                    registry,
-                    registry.activate(BigInteger.valueOf(count), candidates.totalStake())))
+                this::activate)
             .permanent(PermanentEffects.FIRST_EPOCH));
     return deployment.plan(steps);
+  }
+
+  /**
+   * Returns the step that closes registration. If an earlier run has closed it, the step produces a
+   * block first: on an idle chain, the newest block does not show whether the hour has passed.
+   */
+  private Step planClosing() throws IOException {
+    Step.Task close = deployment.transaction(registry, registry.closeRegistration());
+    if (callView(registry.canClose())) {
+      return new Step(
+          "close registration for an hour", 60_000, () -> !callView(registry.canClose()), close);
+    }
+    Wallet admin = deployment.wallet();
+    return new Step(
+        "read the chain's time with an empty transfer, and close registration again if possible",
+        81_000,
+        deployment::hasEpoch,
+        () -> {
+          deployment.chain().transact(admin, admin.address(), BigInteger.ZERO, "0x");
+          if (callView(registry.canClose())) {
+            close.execute();
+          }
+        });
+  }
+
+  /**
+   * Begins the epoch with the reviewed candidates. The contract compares only their number and
+   * total stake, so this compares each key and stake while registration is closed. It compares the
+   * resulting set too, because the transaction has no deadline.
+   */
+  private void activate() throws IOException {
+    requireClosed();
+    candidates.requireUnchanged(stakes(callView(registry.candidates())));
+    BigInteger count = BigInteger.valueOf(candidates.included().size());
+    deployment.transaction(registry, registry.activate(count, candidates.totalStake())).execute();
+    candidates.requireUnchanged(
+        stakes(callView(registry.table(BigInteger.ONE)).component1()),
+        "The epoch has begun with the changed set: unless you trust it, deploy new contracts");
+  }
+
+  private void requireClosed() throws IOException {
+    BigInteger closedUntil = callView(registry.closedUntil());
+    BigInteger now = ChainTime.newest(deployment.chain());
+    if (now.add(CLOSED_SECONDS_MIN).compareTo(closedUntil) > 0) {
+      throw new Refusal(
+          ("registration on chain " + deployment.id() + " is open or about to reopen, so the")
+              + " candidates could still change. Repeat this command after "
+              + ChainTime.instant(closedUntil.add(callView(registry.CLOSED_SECONDS())).max(now))
+              + ", when it can be closed again");
+    }
+  }
+
+  private static Map<BridgeAddress, BigInteger> stakes(List<?> validators) {
+    return validators.stream()
+        .map(StakeRegistry.Validator.class::cast)
+        .collect(
+            Collectors.toMap(
+                row -> BridgeAddress.fromHex(row.bridgeKey), row -> row.stake, BigInteger::add));
   }
 
   /**

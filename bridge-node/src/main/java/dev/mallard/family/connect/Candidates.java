@@ -9,9 +9,12 @@ import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +26,8 @@ import java.util.stream.Collectors;
  */
 public record Candidates(
     RsmId chain, Currency currency, List<Candidate> all, boolean hasEndpoints) {
+  private static final int CHANGES_SHOWN_MAX = 5;
+
   /**
    * A registered validator.
    *
@@ -86,6 +91,40 @@ public record Candidates(
               + currency.exact(totalStake())
               + (", below its stake floor of " + currency.exact(floor))
               + ": they must bond more, or repeat `mallard deploy` with a lower --stake-floor");
+    }
+  }
+
+  /** Fails unless the keys and stakes that are about to be activated are the included ones. */
+  public void requireUnchanged(Map<BridgeAddress, BigInteger> after) throws Refusal {
+    requireUnchanged(after, "Review them with --dry-run, then repeat this command");
+  }
+
+  /**
+   * Fails unless the given keys and stakes are exactly those of the included candidates.
+   *
+   * @param advice the error's last sentence
+   */
+  public void requireUnchanged(Map<BridgeAddress, BigInteger> after, String advice) throws Refusal {
+    Map<BridgeAddress, BigInteger> before = stakes();
+    Set<BridgeAddress> keys = new TreeSet<>(before.keySet());
+    keys.addAll(after.keySet());
+    List<String> changes = new ArrayList<>();
+    for (BridgeAddress key : keys) {
+      BigInteger stake = after.get(key);
+      if (stake == null) {
+        changes.add(key.toHex() + " is no longer included");
+      } else if (!stake.equals(before.get(key))) {
+        String verb = before.containsKey(key) ? " now has " : " has joined with ";
+        changes.add(key.toHex() + verb + currency.exact(stake));
+      }
+    }
+    if (!changes.isEmpty()) {
+      int listed = Math.min(changes.size(), CHANGES_SHOWN_MAX);
+      throw new Refusal(
+          ("the validators of chain " + chain + " changed after they were shown: ")
+              + String.join("; ", changes.subList(0, listed))
+              + (listed < changes.size() ? "; and " + (changes.size() - listed) + " more" : "")
+              + (". " + advice));
     }
   }
 

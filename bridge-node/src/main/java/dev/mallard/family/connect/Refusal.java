@@ -3,14 +3,14 @@ package dev.mallard.family.connect;
 import java.io.IOException;
 
 /** Signals that a connection must stop until the administrator acts. It is never retried. */
-class Refusal extends IOException {
+public class Refusal extends IOException {
   private static final long serialVersionUID = 1L;
 
-  Refusal(String message) {
+  public Refusal(String message) {
     super(message);
   }
 
-  Refusal(IOException cause) {
+  public Refusal(IOException cause) {
     super(cause.getMessage(), cause);
   }
 }

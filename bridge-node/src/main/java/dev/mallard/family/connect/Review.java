@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -27,8 +26,6 @@ import java.util.function.Consumer;
 final class Review {
   /** How far the price may rise during the wait. Once set, it can be lowered only gradually. */
   private static final BigInteger PRICE_RISE_MAX = BigInteger.TWO;
-
-  private static final int CHANGES_SHOWN_MAX = 5;
 
   private final ConnectionTerms terms;
   private final Consumer<String> output;
@@ -172,27 +169,7 @@ final class Review {
   }
 
   private static void requireSame(Candidates shown, Candidates found) throws Refusal {
-    Map<BridgeAddress, BigInteger> before = shown.stakes();
-    Map<BridgeAddress, BigInteger> after = found.stakes();
-    Set<BridgeAddress> keys = new TreeSet<>(before.keySet());
-    keys.addAll(after.keySet());
-    List<String> changes = new ArrayList<>();
-    for (BridgeAddress key : keys) {
-      BigInteger stake = after.get(key);
-      if (stake == null) {
-        changes.add(key.toHex() + " is no longer included");
-      } else if (!stake.equals(before.get(key))) {
-        String verb = before.containsKey(key) ? " now has " : " has joined with ";
-        changes.add(key.toHex() + verb + found.currency().exact(stake));
-      }
-    }
-    if (!changes.isEmpty()) {
-      int listed = Math.min(changes.size(), CHANGES_SHOWN_MAX);
-      throw new Refusal(
-          ("the validators of chain " + found.chain() + " changed after they were shown: ")
-              + String.join("; ", changes.subList(0, listed))
-              + (listed < changes.size() ? "; and " + (changes.size() - listed) + " more" : "")
-              + ". Review them with --wait --dry-run, then repeat this command");
-    }
+    shown.requireUnchanged(
+        found.stakes(), "Review them with --wait --dry-run, then repeat this command");
   }
 }

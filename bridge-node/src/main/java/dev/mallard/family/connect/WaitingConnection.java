@@ -159,7 +159,8 @@ public final class WaitingConnection {
       } catch (IOException failure) {
         // An unconfirmed EVM transaction may still be mined, so a retry could pay for it twice.
         // Algorand rejects a repeated step at no cost, except a rate limit, which is set again.
-        throw plan.blocksPayer(failure) ? new Refusal(failure) : failure;
+        boolean isFinal = plan.blocksPayer(failure) || failure.getCause() instanceof Refusal;
+        throw isFinal ? new Refusal(failure) : failure;
       }
       failures = 0;
     }

@@ -21,6 +21,9 @@ import java.util.Optional;
 
 /** Builds the administrator's calls that register a token and set its rate limit. */
 public final class TokenSetup {
+  /** Describes a side effect of setting a limit: the contracts forget how much of it was used. */
+  public static final String FULL_CAPACITY = "setting a limit restores its full capacity";
+
   /** The seconds in a day. Refill rates are stored per second, and shown per day. */
   public static final BigInteger DAY_SECONDS = BigInteger.valueOf(Duration.ofDays(1).toSeconds());
 
@@ -120,7 +123,12 @@ public final class TokenSetup {
         rate,
         rate.isNone()
             ? "remove the limit on " + arrivals
-            : "limit " + arrivals + " to " + describe(unit, rate.capacity(), rate.perSecond()));
+            : "limit "
+                + arrivals
+                + " to "
+                + describe(unit, rate.capacity(), rate.perSecond())
+                + "; "
+                + FULL_CAPACITY);
   }
 
   /**

@@ -86,7 +86,10 @@ final class AlgorandSetupChain {
 
   /** Bonds whole ALGO for a new bridge key. */
   BridgeKey register(long stake) throws IOException {
-    BridgeKey validator = BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
+    return register(BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom()), stake);
+  }
+
+  BridgeKey register(BridgeKey validator, long stake) throws IOException {
     // A probe of algod's own port finds no bridge node.
     String endpoint = "127.0.0.1:" + chain.file().rpc().getPort();
     RegistryClient registry = chain.apps().registry();

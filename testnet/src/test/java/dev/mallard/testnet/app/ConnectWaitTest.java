@@ -8,6 +8,7 @@ import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.family.connect.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +61,32 @@ final class ConnectWaitTest {
               .filter(finding -> finding.severity().compareTo(Severity.WARNING) > 0)
               .toList());
     }
+  }
+
+  @Test
+  void errorsThatNeedTheAdministratorAreNotRetried(@TempDir Path folder) throws Exception {
+    try (SetupChain a = new SetupChain(folder, 31441, 0);
+        SetupChain b = new SetupChain(folder, 31442, 1)) {
+      a.deploy(2);
+      b.deploy(2);
+      a.send(a.registry(), a.registry().closeRegistration());
+      a.advanceTime(Duration.ofMinutes(61));
+      String[] command = connect(a, b, a, "--timeout=5");
+      assertFailsAtOnce(without("--yes", command), "no terminal to confirm on: add --yes");
+      assertFailsAtOnce(command, "is open or about to reopen");
+      assertFailsAtOnce(without("--wait", command), "is open or about to reopen");
+      assertFalse(a.chainEnd().hasEpoch());
+    }
+  }
+
+  private static String[] without(String option, String[] command) {
+    return Stream.of(command).filter(word -> !word.equals(option)).toArray(String[]::new);
+  }
+
+  private static void assertFailsAtOnce(String[] command, String reason) {
+    String output = TestCli.runFailing(command);
+    TestCli.assertContains(output, reason);
+    assertFalse(output.contains("Retrying") || output.contains("timed out"), output);
   }
 
   /** Runs chain B's administrator with an RPC that fails between two batches, and within one. */

@@ -357,7 +357,8 @@ final class TokenCommandTest {
     addUsdt();
     assertContains(
         run("token limit usdt --capacity 1000.5 --per-day 100", b.key),
-        "from Pond (chain 61) to 1000.5 USDT at once, refilled by 99.9648 USDT a day");
+        "from Pond (chain 61) to 1000.5 USDT at once, refilled by 99.9648 USDT a day",
+        "setting a limit restores its full capacity");
     run("token limit " + wrapped(usdt) + " --from 62 --capacity 8.64", a.key);
     run("token limit native --from 61 --capacity 0.864", b.key);
     assertLimit(b, wrapped(usdt), a, 1_000_500_000, 1_157);

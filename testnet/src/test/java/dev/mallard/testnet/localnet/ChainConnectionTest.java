@@ -57,7 +57,7 @@ final class ChainConnectionTest {
       TransactionPlan stalePlan = FirstEpoch.read(end, Set.of()).plan();
       register(end, keys.get(1));
       String refusal = refusalOf(stalePlan);
-      assertTrue(refusal.contains("there are now 2"), refusal);
+      assertTrue(refusal.contains(keys.get(1).bridge().address().toHex() + " has joined"), refusal);
       String closed = refusalOf(registration(end, keys.get(2)));
       assertTrue(closed.contains("about to begin"), closed);
       execute(FirstEpoch.read(end, Set.of()).plan());

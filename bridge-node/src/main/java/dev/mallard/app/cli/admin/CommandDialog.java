@@ -1,8 +1,10 @@
 package dev.mallard.app.cli.admin;
 
+import dev.mallard.app.cli.NoTerminalException;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Dialog;
+import dev.mallard.family.connect.Refusal;
 import java.io.IOException;
 import java.util.List;
 
@@ -15,10 +17,14 @@ record CommandDialog(TransactionOptions options) implements Dialog {
 
   @Override
   public Dialog.Result execute(List<? extends Plan> plans) throws IOException {
-    return switch (options.execute(plans)) {
-      case DONE -> Dialog.Result.DONE;
-      case ONLY_SHOWN -> Dialog.Result.ONLY_SHOWN;
-      case REFUSED -> Dialog.Result.REFUSED;
-    };
+    try {
+      return switch (options.execute(plans)) {
+        case DONE -> Dialog.Result.DONE;
+        case ONLY_SHOWN -> Dialog.Result.ONLY_SHOWN;
+        case REFUSED -> Dialog.Result.REFUSED;
+      };
+    } catch (NoTerminalException permanent) {
+      throw new Refusal(permanent);
+    }
   }
 }

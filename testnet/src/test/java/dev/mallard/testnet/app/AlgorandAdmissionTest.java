@@ -1,0 +1,59 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.mallard.app.cli.Terminal;
+import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.connect.ConnectionSide;
+import dev.mallard.family.connect.ConnectionTerms;
+import dev.mallard.keys.BridgeKey;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that an Algorand network's first epoch begins only with the reviewed stakes. */
+@Tag("clients")
+final class AlgorandAdmissionTest {
+  private static final ConnectionTerms TERMS =
+      new ConnectionTerms(
+          Optional.empty(), Optional.empty(), Set.of(), Set.of(), Optional.empty(), false);
+
+  @Test
+  void stakeMovedAfterTheReviewIsRefused(@TempDir Path folder) throws IOException {
+    try (DevAlgod algod = AlgorandSetupChain.startAlgod(folder.resolve("algod"))) {
+      AlgorandSetupChain algorand = new AlgorandSetupChain(algod, folder, 4_160, 0);
+      BridgeKey one = algorand.register(2);
+      BridgeKey other = algorand.register(2);
+      var file = algorand.chain.file();
+      var admin =
+          TransactionOptions.openKeystore(Terminal.ofProcess(), Path.of(algorand.key), null);
+      try (ConnectionSide side = Families.of(file).connections().open(file, admin)) {
+        Plan reviewed = side.planFirstEpoch(TERMS).plan();
+        var registry = algorand.chain.apps().registry();
+        for (BridgeKey key : List.of(one, other)) {
+          algorand.send(List.of(registry.withdraw(algorand.admin.signer(), key.address())));
+        }
+        algorand.register(one, 1);
+        algorand.register(other, 3);
+
+        assertContains(
+            assertThrows(IOException.class, () -> reviewed.run(_ -> {})).toString(),
+            other.address().toHex() + " now has 3 ALGO");
+        assertEquals(BigInteger.ZERO, algorand.view.epoch());
+        side.planFirstEpoch(TERMS).plan().run(_ -> {});
+        assertEquals(BigInteger.ONE, algorand.view.epoch());
+      }
+    }
+  }
+}
