@@ -38,12 +38,15 @@ record EvmRegistry(ChainClient chain, BridgeAddress address) implements Validato
     Optional<Authorization> read =
         authorization.isPresent() ? Optional.of(read(authorization.get())) : Optional.empty();
     Wallet wallet = Wallet.open(chain, owner);
-    awaitPending(wallet, progress);
-    return new Registration(address, AuthorizedOperator.resolve(address, wallet, key, read), key);
+    return new Registration(
+        address,
+        AuthorizedOperator.resolve(address, wallet, key, read),
+        key,
+        () -> awaitPending(wallet, progress));
   }
 
   /**
-   * Waits until all transactions before the wallet's next nonce are mined. Plans are made from the
+   * Waits until all transactions before the wallet's next nonce are mined. Payments depend on the
    * mined state, so they would repeat a payment that an interrupted command has left pending.
    */
   private void awaitPending(Wallet wallet, Consumer<String> progress) throws IOException {
@@ -58,7 +61,7 @@ record EvmRegistry(ChainClient chain, BridgeAddress address) implements Validato
         throw new IOException(
             "account "
                 + wallet.address()
-                + " still has a pending transaction, so nothing was sent: repeat the command once it is mined or replaced");
+                + " still has a pending transaction, so the payment was not sent: repeat the command once it is mined or replaced");
       }
     }
   }

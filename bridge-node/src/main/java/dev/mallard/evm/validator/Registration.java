@@ -42,6 +42,7 @@ public final class Registration implements Membership {
   private final Operator operator;
   private final Wallet owner;
   private final BridgeAddress key;
+  private final Step.Task awaitPending;
 
   /**
    * Creates a registration without sending a transaction.
@@ -56,6 +57,16 @@ public final class Registration implements Membership {
 
   /** Creates a registration whose calls reach the registry through the given operator. */
   public Registration(BridgeAddress registry, Operator operator, BridgeAddress key) {
+    this(registry, operator, key, () -> {});
+  }
+
+  /**
+   * Creates a registration that runs {@code awaitPending} before each payment. Other calls are safe
+   * to repeat, and never wait.
+   */
+  Registration(
+      BridgeAddress registry, Operator operator, BridgeAddress key, Step.Task awaitPending) {
+    this.awaitPending = awaitPending;
     this.operator = operator;
     this.owner = operator.wallet();
     this.chain = owner.chain();
@@ -140,7 +151,8 @@ public final class Registration implements Membership {
 
   @Override
   public Registration withKey(BridgeAddress other) {
-    return new Registration(BridgeAddress.fromHex(registry.getContractAddress()), operator, other);
+    return new Registration(
+        BridgeAddress.fromHex(registry.getContractAddress()), operator, other, awaitPending);
   }
 
   private static List<Step> after(List<Step> first, Step... steps) {
@@ -400,6 +412,7 @@ public final class Registration implements Membership {
    * take this payment's nonce.
    */
   private void fund(BigInteger target, BigInteger paymentMax) throws IOException {
+    awaitPending.execute();
     String account = key.toHex();
     BigInteger before = chain.balance(account);
     BigInteger missing = target.subtract(before).min(paymentMax);
@@ -430,6 +443,7 @@ public final class Registration implements Membership {
     }
     String to = registry.getContractAddress();
     return () -> {
+      awaitPending.execute();
       if (hasRisen.holds()
           || chain.transactUnless(hasRisen, owner, to, wei, call.encodeFunctionCall()).isEmpty()) {
         throw new IOException("the bond has changed meanwhile: repeat the command");

@@ -30,8 +30,8 @@ public interface ValidatorRegistry extends AutoCloseable {
   }
 
   /**
-   * Returns a membership whose owner may act for one of the chain's own validators. It may first
-   * wait for the owner's pending transactions, and reports that to {@code progress}.
+   * Returns a membership whose owner may act for one of the chain's own validators. Its payments
+   * may wait for the owner's pending transactions, and report that to {@code progress}.
    */
   Membership membership(
       AccountKey owner,
