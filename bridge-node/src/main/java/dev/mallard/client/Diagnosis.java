@@ -177,10 +177,9 @@ public final class Diagnosis {
         isOutgoing ? "To chain " + stream.destination() : "From chain " + stream.source();
     long oldest = overdue.map(OverdueJson::waitedSeconds).or(stream::oldestSeconds).orElse(0L);
     String cause = overdue.map(OverdueJson::summary).orElse(stream.waitsOn());
-    String idle =
-        isChainRead
-            ? "no message is pending"
-            : "messages that this node has not seen may be pending";
+    // A node learns of incoming messages only from the source's nodes, which may be down.
+    String none = isOutgoing ? "no message is pending" : "no pending message has reached this node";
+    String idle = isChainRead ? none : "messages that this node has not seen may be pending";
     String waits =
         oldest == 0
             ? idle

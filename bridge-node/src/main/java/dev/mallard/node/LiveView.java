@@ -238,7 +238,8 @@ final class LiveView implements NodeView {
   private static String waitsOn(MessageRecord message, ChainLink link) {
     MessageOutcome outcome = message.status();
     if (message.delayedOn().isPresent()) {
-      return outcome.delay().map(LiveView::waitsOn).orElse("");
+      boolean isRefund = message.delayedOn().get().equals(message.stream().source());
+      return outcome.delay().map(delay -> waitsOn(delay, isRefund)).orElse("");
     }
     if (outcome.has(MessageStage.RECEIPT)) {
       return "";
@@ -257,14 +258,16 @@ final class LiveView implements NodeView {
         : link.replica().source().status().waitsOn();
   }
 
-  private static String waitsOn(TransferDelay delay) {
+  private static String waitsOn(TransferDelay delay, boolean isRefund) {
     return switch (delay.state()) {
       case LIMIT ->
           "its payout is delayed by the rate limit until "
               + Instant.ofEpochMilli(delay.untilMillis())
               + "; then any account can release the tokens";
       case PAUSE ->
-          "its payout is delayed until a pause ends; then any account can release the tokens";
+          isRefund
+              ? "its refund is delayed by a pause, or because the refund address could not receive it; any account can release the tokens once they can be paid"
+              : "its payout is delayed until a pause ends; then any account can release the tokens";
       case RELEASED, CANCELLED -> "";
     };
   }

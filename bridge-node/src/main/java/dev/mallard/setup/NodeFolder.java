@@ -1,6 +1,7 @@
 package dev.mallard.setup;
 
 import dev.mallard.certify.Protection;
+import dev.mallard.chain.AtomicFile;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.SecretFile;
 import dev.mallard.config.TomlText;
@@ -234,6 +235,30 @@ public final class NodeFolder {
     Path copy = folder.resolve(nameOf(chain));
     if (Files.notExists(copy)) {
       chain.write(copy);
+    }
+  }
+
+  /**
+   * Like {@link #writeChain}, but keeps the source's text, and thus its fingerprint, unless the
+   * source is a pipe, has changed, or holds a private RPC URL.
+   */
+  public void copyChain(ChainDescriptor chain, Path source) throws IOException {
+    Path copy = folder.resolve(nameOf(chain));
+    if (Files.exists(copy)) {
+      return;
+    }
+    chain.write(copy);
+    if (!Files.isRegularFile(source)) {
+      return;
+    }
+    Path draft = Files.createTempFile(folder, ".copy-", "");
+    try {
+      ChainDescriptor read = Families.read(Files.write(draft, Files.readAllBytes(source)));
+      if (read.rpc().equals(read.publicRpc()) && publicText(read).equals(publicText(chain))) {
+        AtomicFile.write(copy, TextFile.read(draft));
+      }
+    } finally {
+      Files.deleteIfExists(draft);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.connect.AlgorandView;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.check.Checks;
@@ -12,6 +13,7 @@ import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,11 @@ public final class AlgorandChecks implements Checks {
   public String registryRemedy(IOException failure, String correction) {
     return correction
         + "; before the first epoch, wait until the administrators have run `mallard connect`";
+  }
+
+  @Override
+  public BigDecimal minimumBalance() {
+    return BigDecimal.valueOf(Deposits.ACCOUNT, AlgorandChain.ALGO.decimals());
   }
 
   @Override

@@ -234,11 +234,14 @@ public record AuditReport(
 
     /** Formats an amount in whole tokens, without rounding. */
     public String format(BigInteger amount) {
-      // The symbol and decimals are those of the wrapped token, so they are unknown without one.
-      return (wrapped.address().isEmpty()
-              ? TokenMetadata.UNKNOWN
-              : new TokenMetadata("", symbol, OptionalInt.of(decimals)))
-          .format(amount);
+      return metadata().format(amount);
+    }
+
+    /** Returns the wrapped token's symbol and decimals, which are unknown without one. */
+    public TokenMetadata metadata() {
+      return wrapped.address().isEmpty()
+          ? TokenMetadata.UNKNOWN
+          : new TokenMetadata("", symbol, OptionalInt.of(decimals));
     }
   }
 }

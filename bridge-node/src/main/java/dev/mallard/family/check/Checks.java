@@ -6,6 +6,7 @@ import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,11 @@ public interface Checks {
 
   /** Returns the advice for a failed read of a registry, given the advice for a wrong setting. */
   String registryRemedy(IOException failure, String correction);
+
+  /** Returns the native tokens that a new account must keep and cannot spend. */
+  default BigDecimal minimumBalance() {
+    return BigDecimal.ZERO;
+  }
 
   /** Returns the word with which the checks of the node's endpoints begin, such as "rpc". */
   String endpointName();

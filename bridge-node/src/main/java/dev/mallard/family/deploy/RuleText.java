@@ -13,8 +13,8 @@ public final class RuleText {
 
   public static List<String> roles(String administrator, String guardian) {
     return List.of(
-        "the administrator is " + administrator + " until it hands over",
-        "the guardian is " + guardian + " until the administrator names another");
+        "the administrator is " + administrator + ", and only that account can pass the role on",
+        "the guardian is " + guardian + ", and only the administrator can appoint another");
   }
 
   public static String validators(boolean usesBonds, String stakeMin, long validatorsMax) {

@@ -1,7 +1,9 @@
 package dev.mallard.family.token;
 
 import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.RsmId;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -153,6 +155,13 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
       return units + " smallest units" + (shown.isEmpty() ? "" : " of " + shown);
     }
     return Amounts.format(units, decimals.getAsInt()) + " " + (shown.isEmpty() ? "tokens" : shown);
+  }
+
+  /** Formats an amount that keeps changing, rounded down like a {@link Currency#balance}. */
+  public String brief(BigInteger units) {
+    int scale = decimals.orElse(0);
+    return format(
+        new BigDecimal(new Currency("", scale).brief(units)).movePointRight(scale).toBigInteger());
   }
 
   /**

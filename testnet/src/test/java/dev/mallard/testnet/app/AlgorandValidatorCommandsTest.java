@@ -47,6 +47,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -259,6 +260,10 @@ final class AlgorandValidatorCommandsTest {
       String own = "--chain=" + published + " --remote=" + evm.path + " --key=" + keystore("owner");
       String other = "--chain=" + evm.path + " --remote=" + published + " --key=" + evm.key;
       assertContains(TestCli.runFailing(setup("a", own)), "Nothing was sent");
+      // This covers two deliveries, but not the account's minimum balance too.
+      String[] tooLittle = setup("a", own + " --rpc=" + rpc);
+      Arrays.asList(tooLittle).replaceAll(word -> word.replace("--fund=1", "--fund=0.65"));
+      assertContains(TestCli.runFailing(tooLittle), "give a higher --fund", "Nothing was sent");
       assertContains(
           TestCli.run(setup("a", own + " --rpc=" + rpc)),
           "bond 40 ALGO",

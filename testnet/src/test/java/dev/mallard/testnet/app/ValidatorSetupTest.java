@@ -11,6 +11,7 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.family.Families;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
@@ -147,6 +148,7 @@ final class ValidatorSetupTest {
 
     try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
       alpha.client.send(alpha.admin(), account, TOKEN, "0x", 21_000);
+      assertContains(TestCli.run(home.setup("--dry-run")), "can be slashed");
       Future<Integer> exit = executor.submit(() -> command.execute(arguments));
       try {
         waitForProcess(
@@ -230,6 +232,18 @@ final class ValidatorSetupTest {
         TestCli.run(home.setup("--dry-run", "--dir=" + empty)),
         "Creating a new bridge key in " + empty);
     assertContains(TestCli.run(home.setup("--dry-run", "--json")), "passes the probe");
+  }
+
+  @Test
+  void initKeepsTheFingerprintOfAChainFile() throws IOException {
+    Home home = new Home(alpha, beta);
+    String text = "# A note.\nname = \"Beta\"\n" + Files.readString(beta.path);
+    Path source = Files.writeString(folder.resolve("noted.toml"), text);
+    String rpc = beta.file().rpc() + "/?key=1";
+    TestCli.run(home.init("--remote=" + source, "--remote-rpc=beta=" + rpc));
+    Path copy = home.node.config().resolveSibling("chain-31452.toml");
+    assertEquals(text, Files.readString(copy));
+    assertEquals(rpc, Families.read(copy).rpc().toString());
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.AuditReport.InFlight;
 import dev.mallard.family.audit.AuditReport.Token;
 import dev.mallard.family.audit.StreamProgress;
+import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.guide.Governance;
 import dev.mallard.stake.BridgeAddress;
@@ -165,11 +166,9 @@ final class AuditText {
             + ": "
             + limit
                 .map(set ->
-                    token.format(set.capacity())
-                        + " at once, then "
-                        + token.format(set.perSecond())
-                        + " a second; "
-                        + token.format(set.room())
+                    TokenSetup.describe(token.metadata(), set.capacity(), set.perSecond())
+                        + "; "
+                        + token.metadata().brief(set.room())
                         + " available")
                 .orElse("none"));
   }

@@ -56,7 +56,7 @@ final class EscrowCoverText {
     return switch (cover.basis()) {
       case BONDS ->
           amount(cover.slashableStake().orElseThrow(), remote)
-              + ", the smallest bonded stake of any quorum";
+              + ", a lower bound on the bonded stake of any quorum";
       case STAKING_MODULE -> "none, because the validators post no bonds";
       case LEDGER -> "none, because a ledger has no bonds";
       case NOT_REPORTABLE -> "none until the other chain has confirmed a validator set update";

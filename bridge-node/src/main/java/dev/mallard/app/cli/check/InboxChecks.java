@@ -68,10 +68,11 @@ record InboxChecks(
               part,
               String.format(
                   Locale.ROOT,
-                  "the Inbox knows its %d validators of epoch %d, and has accepted %d messages",
+                  "the Inbox knows its %d validators of epoch %d, and has accepted %d %s",
                   chain.remoteStakeTable(source, state.epoch()).size(),
                   state.epoch().number(),
-                  state.count())));
+                  state.count(),
+                  state.count() == 1 ? "message" : "messages")));
     } catch (IOException unknown) {
       if (areAddressesChecked
           && (stage.unconnected().contains(source)

@@ -186,6 +186,9 @@ final class LiveCheck {
     } catch (IOException noToken) {
       status = Optional.empty();
     }
+    if (status.isEmpty() && stage.isSetup()) {
+      return List.of(CheckRow.pending("node", "is not running here, or its status cannot be read"));
+    }
     if (status.isEmpty()) {
       return List.of(
           CheckRow.ok(

@@ -36,11 +36,19 @@ public record SetupChecks(
   public List<CheckRow> beforeJoining(BigDecimal fund) throws IOException {
     List<CheckRow> endpoints = new LiveCheck(config, dependencies).endpoints();
     if (endpoints.stream().anyMatch(CheckRow::fails)) {
-      return endpoints;
+      // On the wrong chain, the missing contracts are only a consequence.
+      List<CheckRow> wrongChain =
+          endpoints.stream()
+              .filter(row -> row.fails() && row.detail().contains("serves chain"))
+              .toList();
+      return wrongChain.isEmpty() ? endpoints : wrongChain;
     }
+    BigDecimal spendable =
+        fund.subtract(Families.require(config.chain()).checks().minimumBalance())
+            .max(BigDecimal.ZERO);
     List<CheckRow> contracts =
         new LiveCheck(config, dependencies, readStage())
-            .beforeJoining(key.address(), files, Amounts.toWei(fund));
+            .beforeJoining(key.address(), files, Amounts.toWei(spendable));
     return Stream.concat(endpoints.stream(), contracts.stream()).toList();
   }
 

@@ -36,8 +36,8 @@ public final class InitCommand extends BaseCommand {
     NodeFolder node = files.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
     files.conflicts().forEach(this::warn);
+    files.copyChains();
     for (ChainDescriptor chain : files.chains()) {
-      node.writeChain(chain);
       if (Files.notExists(node.config())) {
         node.addPrivateRpc(chain);
       }

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.node;
 
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.Converters;
@@ -90,9 +91,21 @@ public final class InitOptions extends CommandSupport {
    *
    * @param remotes the remote chains that have contracts
    * @param config the text of a new {@code node.toml}
+   * @param sources the given chain files, in the order of {@link #chains}
    */
   public record NodeFiles(
-      NodeFolder folder, ChainDescriptor local, List<ChainDescriptor> remotes, String config) {
+      NodeFolder folder,
+      ChainDescriptor local,
+      List<ChainDescriptor> remotes,
+      String config,
+      List<Path> sources) {
+    /** Copies each chain file that the folder lacks. */
+    public void copyChains() throws IOException {
+      for (int i = 0; i < sources.size(); i++) {
+        folder.copyChain(chains().get(i), sources.get(i));
+      }
+    }
+
     /** Returns the local chain, followed by the remote chains. */
     public List<ChainDescriptor> chains() {
       return Stream.concat(Stream.of(local), remotes.stream()).toList();
@@ -156,7 +169,8 @@ public final class InitOptions extends CommandSupport {
     // Commands that read the copy need the token too.
     ChainDescriptor copy =
         TokenUrl.token(ownRpc).isPresent() ? local.withPrivateRpc(ownRpc) : local;
-    return new NodeFiles(listen.folder(), copy, remoteChains, config + ledgers);
+    List<Path> sources = Stream.concat(Stream.of(chain), withContracts.stream()).toList();
+    return new NodeFiles(listen.folder(), copy, remoteChains, config + ledgers, sources);
   }
 
   /**
@@ -190,15 +204,11 @@ public final class InitOptions extends CommandSupport {
     Map<RsmId, URI> urls = new LinkedHashMap<>();
     for (String given : remoteRpcs) {
       String[] parts = given.split("=", 2);
-      List<ChainDescriptor> named =
-          chains.stream()
-              .filter(other ->
-                  other.id().toString().equals(parts[0]) || other.name().equalsIgnoreCase(parts[0]))
-              .toList();
+      // A bare URL may contain "=" and a secret, so it must not be quoted as a name.
       require(
-          parts.length == 2 && named.size() == 1,
+          parts.length == 2 && !parts[0].contains("://"),
           "--remote-rpc: write CHAIN=URL, with the id or name of one --remote chain");
-      RsmId id = named.getFirst().id();
+      RsmId id = remoteId(parts[0], chains);
       require(!urls.containsKey(id), "--remote-rpc names chain " + id + " twice");
       try {
         urls.put(id, Urls.parse(parts[1], Urls.HTTP));
@@ -207,6 +217,19 @@ public final class InitOptions extends CommandSupport {
       }
     }
     return urls;
+  }
+
+  private RsmId remoteId(String name, List<ChainDescriptor> chains) {
+    try {
+      long id = ChainName.resolve(name, chains);
+      return chains.stream()
+          .map(ChainDescriptor::id)
+          .filter(known -> known.value() == id)
+          .findFirst()
+          .orElseThrow(() -> usageError("--remote-rpc: chain " + id + " is not a --remote chain"));
+    } catch (IllegalArgumentException unknown) {
+      throw usageError("--remote-rpc: " + unknown.getMessage());
+    }
   }
 
   private static List<ChainDescriptor> readRemoteChains(ChainDescriptor local, List<Path> remotes)

@@ -63,6 +63,10 @@ final class JoinOptions extends CommandSupport {
                     config + ": set net.endpoint, the address at which peers reach this node"));
     BigInteger allowed = allowedBond(context, wantedBond(context), notes);
     context.requireUnused(context.key().address(), isUnused);
+    if (allowed.signum() > 0) {
+      notes.accept(
+          "A bond stays locked until the validator has left and its unbonding period has ended. Until then, it can be slashed if the bridge key signs a false or conflicting attestation.");
+    }
     return new JoinPlan(
         context.membership().planJoin(context.key(), endpoint, allowed),
         context.membership().planFunding(context.toUnits("--fund", fund)),

@@ -98,6 +98,7 @@ final class ValidatorSetupCommand extends BaseCommand {
       return ExitCode.CONFIG;
     }
     NodeConfig node = draft.get();
+    say("Checking the bridge key, the RPC endpoints and the contracts...");
     BridgeSigner key = dependencies.bridgeKey(node);
     List<CheckRow> checks =
         new SetupChecks(node, files.chains(), key, dependencies).beforeJoining(join.fund());
@@ -171,8 +172,8 @@ final class ValidatorSetupCommand extends BaseCommand {
       return;
     }
     NodeFolder folder = files.folder();
+    files.copyChains();
     for (ChainDescriptor chain : files.chains()) {
-      folder.writeChain(chain);
       folder.updatePrivateRpc(chain);
     }
     if (update.isEmpty()) {
@@ -203,7 +204,7 @@ final class ValidatorSetupCommand extends BaseCommand {
         checks.stream().noneMatch(CheckRow::fails) && !context.membership().hasUnrecordedLoss();
     if (checks.stream().anyMatch(row -> row.result() == CheckRow.Result.PENDING)) {
       say(
-          "Once the bridge and this node run, repeat the pending checks with `mallard check --live`.");
+          "The node can start before `mallard connect` has finished. Once both have happened, repeat the pending checks with `mallard check --live`.");
     }
     say("");
     context.advice(context.outlook()).forEach(this::say);
