@@ -239,4 +239,13 @@ public final class TransactionOptions extends CommandSupport {
               + ": fund it with `mallard key send`");
     }
   }
+
+  /** Signals that a plan needs a confirmation, and that there is no terminal to ask on. */
+  public static final class NoTerminalException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NoTerminalException() {
+      super("there is no terminal to confirm on: add --yes");
+    }
+  }
 }

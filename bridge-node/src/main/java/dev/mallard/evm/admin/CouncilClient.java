@@ -15,12 +15,14 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.client.WritableChain;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.deploy.RuleText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -133,6 +135,11 @@ public final class CouncilClient {
       }
     }
     String councilAddress = council.toHex();
+    Duration timelock =
+        Duration.ofSeconds(callView(deployment.registry().epochSecondsMin()).longValueExact());
+    String effect =
+        (HAND_OVER + " of " + RuleText.duration(timelock))
+            + ("; the TokenBridge's guardian remains " + callView(deployment.bridge().guardian()));
     Address registry = new Address(deployment.file().registry().toHex());
     List<Step> steps = new ArrayList<>();
     steps.add(
@@ -149,7 +156,7 @@ public final class CouncilClient {
                     50_000,
                     () -> isSame(callView(contract.admin()), councilAddress),
                     deployment.transaction(contract, contract.setAdmin(councilAddress)))
-                .permanent(HAND_OVER)));
+                .permanent(effect)));
     return deployment.plan(steps);
   }
 

@@ -227,11 +227,12 @@ public final class Comparison {
       return;
     }
     ChainView.Position sent = source.sent(destination.id());
-    String held = "the Inbox's accumulator after " + count + " entries";
+    String entries = count + (count.equals(BigInteger.ONE) ? " entry" : " entries");
+    String held = "the Inbox's accumulator after " + entries;
     if (count.compareTo(sent.count()) > 0) {
       add(
           Severity.ERROR,
-          "the Inbox accepted " + count + " entries, but the Outbox sent " + sent.count(),
+          "the Inbox accepted " + entries + ", but the Outbox sent " + sent.count(),
           FORGED);
       return;
     }

@@ -379,8 +379,7 @@ public final class Connection {
               + ". Next: the administrator there runs this command, then you run it again.");
     } else if (isConnectedThere
         && findings.stream().noneMatch(finding -> finding.severity() == Severity.INCOMPLETE)) {
-      dialog.println(
-          "The chains are connected. Next, at each validator: mallard check --live, then mallard run");
+      dialog.println("The chains are connected. Next, at each validator: mallard run");
     } else {
       dialog.println(
           ("Chain " + here.id() + " has registered the other chain.")

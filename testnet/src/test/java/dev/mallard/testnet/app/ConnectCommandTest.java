@@ -295,16 +295,16 @@ final class ConnectCommandTest {
     String beforeTheEntry = a.rpc.ask("evm_snapshot");
     a.endEpoch();
     a.deliverFirst(b);
-    assertHas(Severity.OK, "accumulator after 1 entries matches the source chain");
+    assertHas(Severity.OK, "accumulator after 1 entry matches the source chain");
     a.endEpoch();
-    assertHas(Severity.OK, "accumulator after 1 entries matches the source chain");
+    assertHas(Severity.OK, "accumulator after 1 entry matches the source chain");
 
     a.rpc.order("evm_revert", beforeTheEntry);
-    assertHas(Severity.ERROR, "the Inbox accepted 1 entries, but the Outbox sent 0");
+    assertHas(Severity.ERROR, "the Inbox accepted 1 entry, but the Outbox sent 0");
     assertHas(Severity.ERROR, "epoch 2 is not in the source's registry");
     a.advanceTime(Duration.ofHours(1));
     a.endEpoch();
-    assertHas(Severity.ERROR, "accumulator after 1 entries does not match the source chain");
+    assertHas(Severity.ERROR, "accumulator after 1 entry does not match the source chain");
   }
 
   @Test

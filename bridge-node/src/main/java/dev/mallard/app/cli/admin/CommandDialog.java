@@ -1,6 +1,5 @@
 package dev.mallard.app.cli.admin;
 
-import dev.mallard.app.cli.NoTerminalException;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Dialog;
@@ -23,7 +22,7 @@ record CommandDialog(TransactionOptions options) implements Dialog {
         case ONLY_SHOWN -> Dialog.Result.ONLY_SHOWN;
         case REFUSED -> Dialog.Result.REFUSED;
       };
-    } catch (NoTerminalException permanent) {
+    } catch (TransactionOptions.NoTerminalException permanent) {
       throw new Refusal(permanent);
     }
   }

@@ -168,6 +168,10 @@ public final class ConnectCommand extends BaseCommand {
       ChainDescriptor firstFile, ChainDescriptor secondFile, AccountKey key) throws IOException {
     Dialog dialog = new CommandDialog(options);
     if (wait) {
+      if (!options.isDryRun()) {
+        dialog.println(
+            "If this command is interrupted, repeat it: it skips the steps that are complete.");
+      }
       WaitingConnection connection =
           new WaitingConnection(
               () -> open(firstFile, key), () -> open(secondFile, key), terms(), dialog);

@@ -176,7 +176,7 @@ final class TokenListCommand extends BaseCommand {
         + limit
             .map(set ->
                 TokenSetup.describe(token, set.capacity(), set.perSecond())
-                    + ("; " + token.format(set.room()) + " available"))
+                    + ("; " + token.brief(set.room()) + " available"))
             .orElse("none");
   }
 
