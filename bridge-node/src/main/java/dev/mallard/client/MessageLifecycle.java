@@ -39,6 +39,10 @@ public final class MessageLifecycle {
           "bundle",
           "epoch");
 
+  /** The line that explains a system entry. */
+  public static final String SYSTEM_LINE =
+      "  a system entry: the bridge's own message, such as a validator set update or a response";
+
   private final String id;
   private final Map<Integer, Reached> stages = new TreeMap<>();
   private final Map<String, String> fields = new TreeMap<>();
@@ -51,6 +55,7 @@ public final class MessageLifecycle {
   private long payloadBytes;
   private boolean receiptWanted;
   private boolean isReportedDelayed;
+  private boolean isSystem;
   private boolean isPaid;
   private boolean isCancelled;
   private Optional<String> untakenAnswer = Optional.empty();
@@ -125,6 +130,7 @@ public final class MessageLifecycle {
   }
 
   void onMessage(String node, JsonNode message) {
+    isSystem |= message.path("isSystem").asBoolean(false);
     for (JsonNode stage : message.path("stages")) {
       int stageIndex = STAGES.indexOf(stage.path("stage").asString(""));
       if (stageIndex >= 0) {
@@ -255,6 +261,9 @@ public final class MessageLifecycle {
                 String.format(Locale.ROOT, "%.1f s", (reached.millis() - begin) / 1000.0),
                 reached.node())));
     lines.addAll(table.lines());
+    if (isSystem) {
+      lines.add(SYSTEM_LINE);
+    }
     fields.forEach(
         (name, value) -> lines.add("  " + name + ": " + display.getOrDefault(name, value)));
     untakenAnswer.ifPresent(answer ->

@@ -19,11 +19,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Collects the health checks of a node, both while it starts and while it runs. */
 final class NodeHealth {
   /** The wait reason that is reported until an attempt to start fails. */
   static final String STARTING = "starting";
+
+  /** Matches the errors that are expected until the chains are connected. */
+  private static final Pattern UNCONNECTED =
+      Pattern.compile(
+          "run `mallard connect`|has no epoch yet|has no validators yet|has no validator set of chain \\d+:");
 
   private final ChainStatus chainStatus;
   private final ServicesView services;
@@ -57,11 +63,17 @@ final class NodeHealth {
   }
 
   private static Health startHealth(String waitsFor) {
-    String remedy =
-        STARTING.equals(waitsFor)
-            ? "wait a moment"
-            : "fix the reported error; the node retries automatically";
+    String remedy = STARTING.equals(waitsFor) ? "wait a moment" : remedy(waitsFor);
     return Health.failing("start", waitsFor, remedy);
+  }
+
+  /** Returns the remedy for a failure to start or to serve a chain. */
+  static String remedy(String reason) {
+    // A wrong address or chain id looks the same as a connection that is not made yet.
+    return (UNCONNECTED.matcher(reason).find()
+            ? "wait until `mallard connect` has finished and its blocks are final; if this persists, run `mallard check --live`"
+            : "fix the reported error")
+        + "; the node retries automatically";
   }
 
   /**
@@ -72,10 +84,12 @@ final class NodeHealth {
   List<Health> health(RunningNode node, Map<RsmId, String> unconnected) {
     List<Health> health = new ArrayList<>(List.of(storeHealth()));
     health.addAll(checks(node));
-    String remedy =
-        "fix the reported error; the node retries automatically, and other chains are unaffected";
     unconnected.forEach((remote, reason) ->
-        health.add(Health.failing("chain " + remote, "not served yet: " + reason, remedy)));
+        health.add(
+            Health.failing(
+                "chain " + remote,
+                "not served yet: " + reason,
+                remedy(reason) + ", and other chains are unaffected")));
     governance.statuses().forEach(status -> health.add(GovernanceWatch.health(status)));
     governance.statuses().forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
     health.addAll(fees.health());

@@ -1,7 +1,6 @@
 package dev.mallard.setup;
 
 import dev.mallard.certify.Protection;
-import dev.mallard.chain.AtomicFile;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.SecretFile;
 import dev.mallard.config.TomlText;
@@ -244,19 +243,23 @@ public final class NodeFolder {
    */
   public void copyChain(ChainDescriptor chain, Path source) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
-    if (Files.exists(copy)) {
-      return;
+    if (!Files.exists(copy)) {
+      // A repeated run keeps an existing copy, so the first write must have the final text.
+      chain.write(copy, textToCopy(chain, source));
     }
-    chain.write(copy);
+  }
+
+  private String textToCopy(ChainDescriptor chain, Path source) throws IOException {
     if (!Files.isRegularFile(source)) {
-      return;
+      return chain.toToml();
     }
-    Path draft = Files.createTempFile(folder, ".copy-", "");
+    Path draft = Files.createTempFile(Files.createDirectories(folder), ".copy-", "");
     try {
       ChainDescriptor read = Families.read(Files.write(draft, Files.readAllBytes(source)));
       if (read.rpc().equals(read.publicRpc()) && publicText(read).equals(publicText(chain))) {
-        AtomicFile.write(copy, TextFile.read(draft));
+        return TextFile.read(draft);
       }
+      return chain.toToml();
     } finally {
       Files.deleteIfExists(draft);
     }

@@ -86,6 +86,15 @@ class LiveViewTest {
   }
 
   @Test
+  void aNodeThatStartsBeforeConnectIsToldToWait() {
+    String unknown = "the Inbox 0x12 has no validator set of chain 2";
+    assertTrue(NodeHealth.remedy("chain 1 has no epoch yet").startsWith("wait"));
+    assertTrue(NodeHealth.remedy(unknown + ": check its address").startsWith("wait"));
+    assertTrue(NodeHealth.remedy(unknown + " for epoch 3").startsWith("fix"));
+    assertTrue(NodeHealth.remedy("connection refused").startsWith("fix"));
+  }
+
+  @Test
   void aChainWithoutARegistryHasUnknownCoverage() {
     assertEquals(
         "the share of the chain's stake that runs a bridge node is unknown: the chain has no stake"

@@ -100,7 +100,8 @@ public record AlgorandPlan(String chain, AlgorandWallet payer, List<Step> steps)
         sum(Step::sent),
         sum(Step::microAlgos),
         BigInteger.valueOf(payer.spendable()),
-        AlgorandChain.ALGO);
+        AlgorandChain.ALGO,
+        /* mayIncludeDeposits= */ true);
   }
 
   private BigInteger sum(ToLongFunction<Step> amount) {

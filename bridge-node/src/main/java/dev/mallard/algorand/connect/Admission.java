@@ -123,8 +123,7 @@ record Admission(AlgorandConnectionSide side) {
     AlgorandPlan.Task verified =
         () -> {
           // A bond can be replaced until it is admitted. After that it can only grow or leave,
-          // which
-          // the registry detects from the count and the total stake.
+          // which the registry detects from the count and the total stake.
           candidates.requireUnchanged(admittedStakes());
           activation.task().execute();
         };

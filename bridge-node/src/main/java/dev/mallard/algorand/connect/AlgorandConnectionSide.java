@@ -95,6 +95,25 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
   }
 
   @Override
+  public BigInteger storedPrice(BigInteger weiPerGas) {
+    return weiPerGas.compareTo(weiPerGasMax()) > 0
+        ? weiPerGas
+        : AlgorandPrices.weiPerGas(AlgorandPrices.price(weiPerGas));
+  }
+
+  @Override
+  public long messageGas(ChainView remote, List<Candidates> sets) throws IOException {
+    return messageGas(remote);
+  }
+
+  private long messageGas(ChainView remote) throws IOException {
+    return AlgorandPrices.messageGas(
+        view.limitsTo(remote.id()).validatorsMax(),
+        remote.limitsTo(id()).validatorsMax(),
+        remote.gasCosts());
+  }
+
+  @Override
   public Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException {
     AlgorandPlan.Check isOpen = () -> view.opening(remote.id()).isPresent();
     if (isOpen.holds()) {
@@ -110,15 +129,15 @@ record AlgorandConnectionSide(AlgorandView view, AlgorandWallet wallet) implemen
             remote.descriptor().outbox(),
             remote.descriptor().inbox(),
             remote.fit(own),
-            AlgorandPrices.messageGas(
-                own.validatorsMax(), remote.limitsTo(id()).validatorsMax(), remote.gasCosts()),
+            messageGas(remote),
             AlgorandPrices.price(weiPerGas));
     String description =
         ("open the stream to chain " + remote.id())
             + (" with its Inbox " + remote.notation().address(route.remoteInbox()))
             + (" and its Outbox " + remote.notation().address(route.remoteOutbox()))
             + (", permanently limit bundles to " + route.limits().gasMax() + " gas,")
-            + (" and set the price: " + MessagePrice.exampleFee(weiPerGas, route.messageGas()))
+            + (" and set the price: "
+                + MessagePrice.exampleFee(storedPrice(weiPerGas), route.messageGas()))
             + (" ALGO per message with a gas limit of " + MessagePrice.EXAMPLE_GAS)
             + (" (" + route.price() + " microALGO per million gas, and ")
             + (route.messageGas() + " gas of overhead per message)");

@@ -44,7 +44,8 @@ record AlgorandRegistry(AlgorandChain chain) implements ValidatorRegistry {
   public KeyBalance balance(BridgeAddress key) throws IOException {
     Account account = chain.algod().account(BridgeKeyAccount.address(key));
     return new KeyBalance(
-        BigInteger.valueOf(account.amount()),
+        BigInteger.valueOf(account.spendable()),
+        BigInteger.valueOf(account.amount() - account.spendable()),
         account.spendable() < chain.algod().transactionParams().minFee());
   }
 

@@ -190,6 +190,7 @@ public final class TransactionOptions extends CommandSupport {
     }
     // Only a key given with --key needs confirmation: the default key belongs to a test network.
     if (!yes && keystore != null && !isConfirmed()) {
+      out.println("Cancelled: this plan was not sent.");
       return Result.REFUSED;
     }
     for (Plan work : open) {
@@ -219,6 +220,10 @@ public final class TransactionOptions extends CommandSupport {
     boolean sends = estimate.sent().signum() > 0;
     String sent = currency.exact(estimate.sent());
     String fees = currency.estimate(estimate.fees());
+    String costs =
+        estimate.mayIncludeDeposits()
+            ? "network fees and any deposits (minimum balances)"
+            : "network costs";
     String balance = currency.balance(estimate.balance());
     out.println("On chain " + estimate.chain() + ", account " + estimate.payer() + " will");
     plan.descriptions().forEach(step -> out.println("  - " + step));
@@ -226,7 +231,7 @@ public final class TransactionOptions extends CommandSupport {
         "  It pays "
             + (sends ? sent + ", plus " : "")
             + fees
-            + " in network costs; it has "
+            + (" in " + costs + "; it has ")
             + balance
             + ".");
     plan.permanentEffects()
@@ -234,7 +239,7 @@ public final class TransactionOptions extends CommandSupport {
     if (estimate.balance().compareTo(estimate.cost()) < 0) {
       throw new IOException(
           ("account " + estimate.payer() + " on chain " + estimate.chain())
-              + (" has " + balance + " and needs " + fees + " for network costs")
+              + (" has " + balance + " and needs " + fees + " for " + costs)
               + (sends ? ", plus the " + sent + " that it sends" : "")
               + ": fund it with `mallard key send`");
     }

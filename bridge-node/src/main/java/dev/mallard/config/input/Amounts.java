@@ -57,14 +57,6 @@ public final class Amounts {
     return format(wei, NATIVE_DECIMALS);
   }
 
-  /** Formats wei as a decimal amount of native tokens, with the given rounding. */
-  public static String ofWei(BigInteger wei, MathContext rounding) {
-    return new BigDecimal(wei, NATIVE_DECIMALS)
-        .round(rounding)
-        .stripTrailingZeros()
-        .toPlainString();
-  }
-
   /**
    * Formats wei as a decimal amount of native tokens, rounded up to three significant digits. Used
    * to display estimated costs, never balances.

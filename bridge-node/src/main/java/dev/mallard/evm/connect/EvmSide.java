@@ -12,6 +12,7 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ChainPreflight;
 import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.evm.price.MessageGas;
 import dev.mallard.family.chain.Currency;
 import dev.mallard.family.chain.Plan;
 import dev.mallard.family.connect.Candidates;
@@ -92,6 +93,16 @@ public record EvmSide(WritableChain chain) implements ConnectionSide {
   @Override
   public BigInteger weiPerGasMax() {
     return Price.WEI_PER_GAS_MAX;
+  }
+
+  @Override
+  public long messageGas(ChainView remote, List<Candidates> sets) throws IOException {
+    long signers =
+        sets.stream()
+            .map(set -> set.included().stream().map(Candidates.Candidate::stake).toList())
+            .mapToLong(MessageGas::signersMax)
+            .sum();
+    return callView(chain.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact();
   }
 
   @Override

@@ -56,16 +56,14 @@ public final class LossNote {
                 new BigDecimal(destination.centreWei())
                     .divide(new BigDecimal(wei), MathContext.DECIMAL64));
     boolean isLoss = !coverage.isCovered(implied).orElse(true);
+    Currency sourceUnit = source.map(ChainInputs::currency).orElse(Currency.EVM);
     String facts =
         (cost.deliveries() == 1
                 ? "the last delivery"
                 : "the last " + cost.deliveries() + " deliveries")
             + (" of messages cost " + destination.currency().estimate(cost.costWei()))
             + (" of chain " + stream.destination() + ", and earned ")
-            + (source.map(ChainInputs::currency).orElse(Currency.EVM).balance(coverage.earnedWei())
-                + " of chain "
-                + stream.source()
-                + " for ")
+            + (sourceUnit.balance(coverage.earnedWei()) + " of chain " + stream.source() + " for ")
             + share.orElse(FeeShare.BY_STAKE).earners();
     Optional<String> breakEven = coverage.breakEvenRate();
     if (breakEven.isEmpty()) {
@@ -85,7 +83,7 @@ public final class LossNote {
     return new FeeReport(
         isLoss,
         (facts + (isLoss ? ": a loss" : ": no loss"))
-            + (" if one native token of chain " + stream.source() + " is worth " + assumed)
+            + (" if " + sourceUnit.one() + " of chain " + stream.source() + " is worth " + assumed)
             + ("; the break-even rate is " + breakEven.get()));
   }
 }

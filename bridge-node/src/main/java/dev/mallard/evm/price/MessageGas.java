@@ -31,6 +31,12 @@ public final class MessageGas {
         table.stakes().stream().map(Stake::units).toList(), table.faultModel().u().units());
   }
 
+  /** Returns that number for a registry's future set, whose quorum is over 2/3 of the stake. */
+  public static long signersMax(List<BigInteger> stakes) {
+    BigInteger total = stakes.stream().reduce(BigInteger.ZERO, BigInteger::add);
+    return signersMax(stakes, total.subtract(BigInteger.ONE).divide(BigInteger.valueOf(3)));
+  }
+
   private static long signersMax(List<BigInteger> stakes, BigInteger u) {
     List<BigInteger> ascending = stakes.stream().sorted().toList();
     BigInteger left = stakes.stream().reduce(BigInteger.ZERO, BigInteger::add);

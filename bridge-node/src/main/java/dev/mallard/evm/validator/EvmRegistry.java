@@ -92,7 +92,8 @@ record EvmRegistry(ChainClient chain, BridgeAddress address) implements Validato
   @Override
   public KeyBalance balance(BridgeAddress key) throws IOException {
     BigInteger wei = chain.balance(key.toHex());
-    return new KeyBalance(wei, wei.signum() == 0 && chain.feePerGas().signum() > 0);
+    return new KeyBalance(
+        wei, BigInteger.ZERO, wei.signum() == 0 && chain.feePerGas().signum() > 0);
   }
 
   @Override

@@ -18,10 +18,14 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
    * have.
    */
   public static StreamFault ofEntries(StreamProgress stream) {
+    boolean isOne = stream.executed() == 1;
     return new StreamFault(
         new StreamId(stream.source(), stream.destination()),
-        ("the first " + stream.executed() + " entries that chain " + stream.destination())
-            + (" executed are not those that chain " + stream.source() + " sent: ")
+        ("the first "
+                + (isOne ? "entry" : stream.executed() + " entries")
+                + " that chain "
+                + stream.destination())
+            + (" executed did not match what chain " + stream.source() + " sent: ")
             + ("a reorg of finalized blocks on chain " + stream.source() + " or a forgery")
             + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
             + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/SECURITY.md"),

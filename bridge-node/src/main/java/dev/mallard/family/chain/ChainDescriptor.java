@@ -84,13 +84,18 @@ public interface ChainDescriptor {
    * the {@link PrivateRpcFile} beside the chain file; otherwise that private file is deleted.
    */
   default void write(Path file) throws IOException {
+    write(file, toToml());
+  }
+
+  /** Like {@link #write(Path)}, with a text that has the same public content. */
+  default void write(Path file, String text) throws IOException {
     PrivateRpcFile secret = PrivateRpcFile.beside(file);
     if (rpc().equals(publicRpc())) {
       Files.deleteIfExists(secret.path());
     } else {
       secret.write(rpc());
     }
-    AtomicFile.write(file, toToml());
+    AtomicFile.write(file, text);
   }
 
   /** Returns the first of the files that describes the given chain. */

@@ -27,6 +27,11 @@ public record Currency(String label, int decimals) {
     return symbol.isEmpty() ? this : new Currency(symbol, decimals);
   }
 
+  /** Names one whole token, as in "one ALGO" or "one native token". */
+  public String one() {
+    return "one " + (label.equals(EVM.label) ? "native token" : label);
+  }
+
   /** Returns whether amounts are short enough to be shown without rounding. */
   public boolean hasFewDecimals() {
     return decimals <= EXACT_DECIMALS_MAX;

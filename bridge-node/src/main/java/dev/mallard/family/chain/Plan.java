@@ -41,6 +41,7 @@ public interface Plan {
    * @param payer the account in the chain's notation
    * @param sent the exact amount that the steps transfer
    * @param fees an estimate of the network's charges: gas, or transaction fees and storage deposits
+   * @param mayIncludeDeposits whether the chain charges deposits or minimum balances
    */
   record Estimate(
       String chain,
@@ -48,7 +49,19 @@ public interface Plan {
       BigInteger sent,
       BigInteger fees,
       BigInteger balance,
-      Currency currency) {
+      Currency currency,
+      boolean mayIncludeDeposits) {
+    /** Creates an estimate for a chain that has no deposits. */
+    public Estimate(
+        String chain,
+        String payer,
+        BigInteger sent,
+        BigInteger fees,
+        BigInteger balance,
+        Currency currency) {
+      this(chain, payer, sent, fees, balance, currency, false);
+    }
+
     /** Returns the balance that the payer needs. */
     public BigInteger cost() {
       return sent.add(fees);

@@ -55,7 +55,7 @@ public final class Connection {
   public Result run() throws IOException {
     List<Finding> findings = prepare();
     TokenLink tokens = prepareTokens();
-    describeStake();
+    describeChains();
     Result end = FirstEpochs.begin(administered, terms, dialog);
     end = openEarly(end, Optional.empty());
     if (end.isDone()) {
@@ -77,7 +77,7 @@ public final class Connection {
     if (review.isShown()) {
       verifyValidators(review);
     } else {
-      describeStake();
+      describeChains();
       FirstEpochs.checkKeys(List.of(first, second), terms, dialog);
       review.show(first, second, pricing);
     }
@@ -150,9 +150,12 @@ public final class Connection {
     return new Outcome.Waiting(Awaited.administrator(there, step));
   }
 
-  private void describeStake() throws IOException {
+  private void describeChains() throws IOException {
     for (ConnectionSide side : List.of(first, second)) {
       side.describeStake(terms.excluded()).forEach(dialog::println);
+    }
+    for (ConnectionSide side : administered) {
+      pricing.describeUnchanged(side).ifPresent(dialog::println);
     }
   }
 
@@ -179,7 +182,7 @@ public final class Connection {
     MessagePrice price = pricing.now();
     for (ConnectionSide side : administered) {
       if (review.isPresent() && !side.view().hasPrice(remoteOf(side).id())) {
-        review.get().verifyPrice(side, pricing.on(side, price));
+        review.get().verifyPrice(side, remoteOf(side), pricing.on(side, price));
       }
     }
     return price;
@@ -320,7 +323,7 @@ public final class Connection {
   private void showRegistration(ConnectionSide side, StakeTable table) throws IOException {
     Candidates members = Candidates.of(table, otherThan(side).candidates(terms).currency());
     dialog.println(
-        "Chain " + side.id() + " will trust these validators of chain " + table.rsm() + ":");
+        "Chain " + side.id() + " will trust these validators of " + otherThan(side).label() + ":");
     members.lines().forEach(line -> dialog.println("  " + line));
     for (Candidates.Candidate member : members.all()) {
       if (terms.excluded().contains(member.key())) {

@@ -25,6 +25,11 @@ public interface ConnectionSide extends AutoCloseable {
     return view().id();
   }
 
+  /** Returns the chain's id, with its name if the chain file has one. */
+  default String label() {
+    return view().descriptor().label();
+  }
+
   /** Returns the native token's unit, with its symbol if the chain file has one. */
   default Currency currency() {
     return view().currency();
@@ -59,6 +64,14 @@ public interface ConnectionSide extends AutoCloseable {
 
   /** Returns the highest price that the Outbox can store. */
   BigInteger weiPerGasMax();
+
+  /** Rounds a price up to the precision with which the Outbox stores it. */
+  default BigInteger storedPrice(BigInteger weiPerGas) {
+    return weiPerGas;
+  }
+
+  /** Returns the overhead that each message to a chain will pay, given both chains' validators. */
+  long messageGas(ChainView remote, List<Candidates> sets) throws IOException;
 
   /** Plans the opening of the stream to a chain, which need not have an epoch yet. */
   Plan planOpening(ChainView remote, BigInteger weiPerGas) throws IOException;

@@ -19,7 +19,7 @@ public final class FirstEpochs {
     for (ConnectionSide side : sides) {
       ConnectionSide.Activation activation = side.planFirstEpoch(terms);
       if (!activation.candidates().all().isEmpty()) {
-        dialog.println("Registered validators on chain " + side.id() + ":");
+        dialog.println("Registered validators on " + side.label() + ":");
         activation.candidates().lines().forEach(line -> dialog.println("  " + line));
       }
       plans.add(activation.plan());

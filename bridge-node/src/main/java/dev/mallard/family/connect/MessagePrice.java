@@ -24,12 +24,9 @@ public record MessagePrice(BigDecimal weiPerGas, BigDecimal coinValue) {
   /** The gas limit of the example message whose fee is shown when a price is set. */
   public static final long EXAMPLE_GAS = 100_000;
 
-  private static final MathContext FEE_DIGITS = new MathContext(2);
-
-  /** Formats the example message's fee in native tokens, so that a user can spot a wrong price. */
+  /** Formats the example message's fee in native tokens, rounded up. */
   public static String exampleFee(BigInteger weiPerGas, long messageGas) {
-    return Amounts.ofWei(
-        weiPerGas.multiply(BigInteger.valueOf(messageGas + EXAMPLE_GAS)), FEE_DIGITS);
+    return Amounts.rounded(weiPerGas.multiply(BigInteger.valueOf(messageGas + EXAMPLE_GAS)));
   }
 
   /** Returns the error for a price that the source's Outbox cannot store. */

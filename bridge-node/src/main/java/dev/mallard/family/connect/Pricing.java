@@ -43,6 +43,18 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
         : Optional.of("Prices assume that " + rate(coinValue().toPlainString()) + ".");
   }
 
+  /** Returns a note if a price option was given, but the side's price is already set. */
+  Optional<String> describeUnchanged(ConnectionSide side) throws IOException {
+    ConnectionSide remote = side.id().equals(first.id()) ? second : first;
+    boolean isChosen = terms.coinValue().isPresent() || terms.weiPerGas().isPresent();
+    return isChosen && side.view().hasPrice(remote.id())
+        ? Optional.of(
+            "The price of messages from "
+                + side.label()
+                + " is already set, and stays unchanged. To change it, use `mallard price --set`.")
+        : Optional.empty();
+  }
+
   /** Returns the chosen price, or else the one that covers the chains' current costs. */
   MessagePrice now() throws IOException {
     return terms.weiPerGas().isPresent()
@@ -83,7 +95,7 @@ record Pricing(ConnectionSide first, ConnectionSide second, ConnectionTerms term
   }
 
   private String rate(String value) {
-    return ("one native token of chain " + first.id() + " is worth " + value + " ")
+    return (first.currency().one() + " of chain " + first.id() + " is worth " + value + " ")
         + (second.currency().label() + " of chain " + second.id());
   }
 }

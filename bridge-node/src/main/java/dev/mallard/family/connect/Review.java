@@ -60,16 +60,22 @@ final class Review {
       requireChosen(side, remote, first);
       BigInteger weiPerGas = pricing.on(side, price);
       read.put(side.id(), new Shown(current, first, weiPerGas));
-      lines.add("Registered validators on chain " + side.id() + ":");
+      lines.add("Registered validators on " + side.label() + ":");
       current.lines().forEach(line -> lines.add("  " + line));
       if (!first.stakes().equals(current.stakes())) {
         lines.add("Its stream begins in an earlier epoch, with these validators:");
         first.lines().forEach(line -> lines.add("  " + line));
       }
+    }
+    List<Candidates> sets = read.values().stream().map(Shown::current).toList();
+    for (ConnectionSide side : List.of(one, other)) {
+      ChainView remote = (side.equals(one) ? other : one).view();
       if (side.isAdmin() && !side.view().hasPrice(remote.id()) && terms.weiPerGas().isEmpty()) {
         lines.add(
-            ("At current gas prices, a message from chain " + side.id() + " will cost at least ")
-                + (fee(side, weiPerGas) + ". This command stops if that more than doubles."));
+            ("At current gas prices, a message from " + side.label())
+                + (" with a gas limit of " + MessagePrice.EXAMPLE_GAS + " will cost ")
+                + fee(side, pricing.on(side, price), side.messageGas(remote, sets))
+                + ". This command stops if that more than doubles.");
       }
     }
     lines.add("Review both lists of validators. This command stops if either changes.");
@@ -110,12 +116,13 @@ final class Review {
   }
 
   /** Fails if a price that is about to be set has risen too far. */
-  void verifyPrice(ConnectionSide side, BigInteger weiPerGas) throws Refusal {
+  void verifyPrice(ConnectionSide side, ChainView remote, BigInteger weiPerGas) throws IOException {
     BigInteger before = of(side.id()).weiPerGas();
     if (weiPerGas.compareTo(before.multiply(PRICE_RISE_MAX)) > 0) {
+      long gas = side.messageGas(remote, shown.values().stream().map(Shown::current).toList());
       throw new Refusal(
-          ("gas prices have risen: a message from chain " + side.id() + " would cost at least ")
-              + (fee(side, weiPerGas) + " instead of " + fee(side, before))
+          ("gas prices have risen: a message from chain " + side.id() + " would cost ")
+              + (fee(side, weiPerGas, gas) + " instead of " + fee(side, before, gas))
               + ". Repeat this command to accept that, or choose a price with --wei-per-gas");
     }
   }
@@ -136,8 +143,8 @@ final class Review {
     }
   }
 
-  private static String fee(ConnectionSide side, BigInteger weiPerGas) {
-    return MessagePrice.exampleFee(weiPerGas, MessagePrice.MESSAGE_GAS_MIN)
+  private static String fee(ConnectionSide side, BigInteger weiPerGas, long messageGas) {
+    return MessagePrice.exampleFee(side.storedPrice(weiPerGas), messageGas)
         + " "
         + side.currency().label();
   }

@@ -13,9 +13,10 @@ public interface ValidatorRegistry extends AutoCloseable {
   /**
    * The balance of a bridge key's account, in the smallest unit.
    *
+   * @param locked the minimum balance, which the account cannot spend
    * @param lacksFunds whether the account cannot pay for any transaction
    */
-  record KeyBalance(BigInteger amount, boolean lacksFunds) {}
+  record KeyBalance(BigInteger spendable, BigInteger locked, boolean lacksFunds) {}
 
   /**
    * Reads the validator set and its pending changes.

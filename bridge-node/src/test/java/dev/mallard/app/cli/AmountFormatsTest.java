@@ -55,6 +55,15 @@ final class AmountFormatsTest {
   }
 
   @Test
+  void aPlanNamesDeposits() throws IOException {
+    StringWriter out = new StringWriter();
+    Plan.Estimate estimate = new Plan.Estimate("1", "A", wei("0"), wei("1"), wei("2"), ETH, true);
+    TransactionOptions.show(
+        new ShownPlan(List.of("opt in"), List.of(), estimate), new PrintWriter(out));
+    assertTrue(out.toString().contains("in network fees and any deposits"), out::toString);
+  }
+
+  @Test
   void aPlanSeparatesTheExactAmountFromItsEstimate() throws IOException {
     assertEquals(
         List.of(

@@ -43,7 +43,7 @@ final class SolvencyTest {
 
     check();
 
-    assertFound(findings.mismatches(), "are not those that chain 1 sent");
+    assertFound(findings.mismatches(), "not match what chain 1 sent");
   }
 
   @Test
@@ -137,7 +137,7 @@ final class SolvencyTest {
     TokenEntry.Transfer transfer = remote.transfer(3);
     origin.accepted = new Position(BigInteger.ZERO, transfer.hash());
     check();
-    assertFound(findings.mismatches(), "are not those that chain 2 sent");
+    assertFound(findings.mismatches(), "not match what chain 2 sent");
   }
 
   private void deliver() {

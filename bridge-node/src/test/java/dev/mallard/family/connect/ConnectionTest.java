@@ -44,6 +44,29 @@ final class ConnectionTest {
   }
 
   @Test
+  void aRerunSaysThatItKeepsThePrices() throws IOException {
+    assertFalse(run(USUAL).contains("mallard price --set"));
+    Optional<BigInteger> before = evm.price;
+    assertTrue(run(ConnectionTerms.atCoinValue(BigDecimal.TWO)).contains("mallard price --set"));
+    assertTrue(run(priced(Optional.empty(), 999)).contains("stays unchanged"));
+    assertEquals(before, evm.price);
+  }
+
+  @Test
+  void thePreviewIncludesTheOverheadAndRoundsUp() throws IOException {
+    evm.costs = new GasCosts(BigInteger.TEN.pow(12), BigInteger.ZERO, 1);
+    StringBuilder output = new StringBuilder();
+    new Review(USUAL, output::append).show(evm, algorand, new Pricing(evm, algorand, USUAL));
+    assertTrue(output.toString().contains("will cost 10.3 ALGO"), output::toString);
+  }
+
+  @Test
+  void theRateNamesAKnownSymbol() throws IOException {
+    evm.currency = Currency.EVM.withSymbol("ALP");
+    assertTrue(run(USUAL).contains("one ALP of chain 101 is worth 10 ALGO"));
+  }
+
+  @Test
   void twoAdministratorsRegisterTheSetOfTheStreamsFirstEpoch() throws IOException {
     assertThrows(IOException.class, () -> runAs(algorand, USUAL));
     algorand.epoch = 2;

@@ -325,6 +325,11 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
+  public long messageGas(ChainView remote, List<Candidates> sets) {
+    return 925_200;
+  }
+
+  @Override
   public Plan planPrice(ChainView remote, BigInteger weiPerGas) {
     return plan("price", price.isPresent(), () -> price = Optional.of(weiPerGas));
   }

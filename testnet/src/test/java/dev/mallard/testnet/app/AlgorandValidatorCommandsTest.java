@@ -218,7 +218,7 @@ final class AlgorandValidatorCommandsTest {
     assertContains(
         run("join --bond 600 --fund 2.5"),
         "bond 600 ALGO",
-        key.account().address() + ", which has 2.5 ALGO",
+        key.account().address() + ", which has 2.4 ALGO above its minimum balance of 0.1 ALGO",
         "from the first epoch");
     assertSendsNothing("join --fund 2.5");
     run("join --bond 900.000001");

@@ -147,7 +147,7 @@ final class AuditCommandTest {
     bridge.deliver(a, entries);
     assertEquals("-8400", token(bridge.audit()).getString("difference"));
     assertAuditPrints(
-        1, "which suggests a forged payout", "are not those that chain 31451 sent", "DIFFERS");
+        1, "which suggests a forged payout", "not match what chain 31451 sent", "DIFFERS");
 
     b.send(b.outbox(), b.outbox().announceReplacement(a.id));
     b.advanceTime(Duration.ofHours(25));

@@ -126,7 +126,7 @@ final class EscrowCoverTest {
   void slashedStakeCannotBeLostAgain(@TempDir Path temp) throws Exception {
     assertContains(
         auditWith(temp, b.registry().slashed(), 5 * TENTH),
-        "slashable stake: 0.166666666666666667 native tokens of chain 31452");
+        "slashable stake: 0.166666 native tokens of chain 31452");
   }
 
   @Test

@@ -196,7 +196,7 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     toAlgorand(ETHER, 2, Fate.ARRIVES);
     OutboxEntry forged = withAmount(bridge.evm.sent().getLast().entry(), amount(ETHER, 9));
     bridge.accept(forged);
-    cli.expect(1, AUDIT, "that chain 4160 executed are not those that chain 31337 sent");
+    cli.expect(1, AUDIT, "that chain 4160 executed did not match what chain 31337 sent");
     assertTrue(StreamCheck.run(Families::audited, evmFile(), proxied()).isPresent());
     bridge.execute(forged);
     bridge.deliverToEvm();
@@ -214,7 +214,7 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
         AUDIT,
         "ETH of chain 31337: the escrow is 0.07 ETH short",
         "ALGO of chain 4160: the escrow is 4 ALGO short",
-        "that chain 31337 executed are not those that chain 4160 sent",
+        "that chain 31337 executed did not match what chain 4160 sent",
         "Send nothing");
   }
 

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.audit;
 
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.Exposure;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
@@ -55,7 +56,8 @@ final class EscrowCoverText {
   private static String stake(EscrowCover cover, AuditReport.Chain remote) {
     return switch (cover.basis()) {
       case BONDS ->
-          amount(cover.slashableStake().orElseThrow(), remote)
+          Currency.EVM.withSymbol(remote.nativeUnit()).balance(cover.slashableStake().orElseThrow())
+              + (" of chain " + remote.id())
               + ", a lower bound on the bonded stake of any quorum";
       case STAKING_MODULE -> "none, because the validators post no bonds";
       case LEDGER -> "none, because a ledger has no bonds";

@@ -7,6 +7,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.client.MessageLifecycle;
 import dev.mallard.client.TransferText;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
@@ -41,20 +42,35 @@ record TransferTrace(
    * The fields of the {@code --json} report. A payout or refund is absent unless a chain shows it.
    *
    * @param transferError why the other fields may be incomplete
+   * @param fromBridge whether the message is a system entry
    */
   record Fields(
       Optional<TransferJson> transfer,
       Optional<String> payout,
       Optional<String> refund,
       Optional<String> transferError,
-      @JsonIgnore TokenMetadata token) {
-    static final Fields NONE =
-        new Fields(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            TokenMetadata.UNKNOWN);
+      @JsonIgnore TokenMetadata token,
+      @JsonIgnore boolean fromBridge) {
+    static final Fields NONE = withoutTokens(false);
+
+    Fields(
+        Optional<TransferJson> transfer,
+        Optional<String> payout,
+        Optional<String> refund,
+        Optional<String> transferError,
+        TokenMetadata token) {
+      this(transfer, payout, refund, transferError, token, false);
+    }
+
+    static Fields withoutTokens(boolean fromBridge) {
+      return new Fields(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          TokenMetadata.UNKNOWN,
+          fromBridge);
+    }
 
     /** Returns the message's state, if it differs from its outcome. */
     Optional<String> state() {
@@ -66,6 +82,9 @@ record TransferTrace(
 
     List<String> lines(MessageId id) {
       List<String> lines = new ArrayList<>();
+      if (fromBridge) {
+        lines.add(MessageLifecycle.SYSTEM_LINE);
+      }
       transfer.ifPresent(sent ->
           lines.add(
               "  transfer: "
@@ -98,7 +117,7 @@ record TransferTrace(
       LoggedEntry entry = chains.log(id.stream()).at(id.index());
       Optional<SentTransfer> sent = chains.get(source.id()).transferIn(entry);
       if (sent.isEmpty()) {
-        return Fields.NONE;
+        return entry.entry().has(OutboxEntry.SYSTEM) ? Fields.withoutTokens(true) : Fields.NONE;
       }
       transfer = Optional.of(describe(entry.entry()));
       token = metadata(TokenTransfer.read(entry.entry().payload()).orElseThrow());

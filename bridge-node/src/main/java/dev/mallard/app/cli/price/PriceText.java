@@ -132,7 +132,7 @@ final class PriceText {
     Coverage coverage = stream.current();
     String cost = stream.measured().deliveries() == 0 ? "gas on " + destination : "deliveries";
     String verdict = (coverage.isCovered(rate).orElse(true) ? "covers " : "DOES NOT COVER ") + cost;
-    String worth = "one native token of " + source + " is worth ";
+    String worth = unit(stream.source()).one() + " of " + source + " is worth ";
     String condition =
         coverage
             .breakEvenRate()

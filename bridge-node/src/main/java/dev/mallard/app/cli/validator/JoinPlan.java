@@ -53,7 +53,8 @@ record JoinPlan(Plan registration, Plan funding, Preparation preparation) implem
         first.sent().add(second.sent()),
         first.fees().add(second.fees()),
         first.balance(),
-        first.currency());
+        first.currency(),
+        first.mayIncludeDeposits());
   }
 
   @Override

@@ -86,7 +86,10 @@ record ValidatorContext(
     String account = Families.require(node.chain()).notation().account(subject);
     return "Its deliveries are paid by its account"
         + (account.equals(subject.toHex()) ? "" : " " + account)
-        + (", which has " + registry.currency().balance(balance.amount()))
+        + (", which has " + registry.currency().balance(balance.spendable()))
+        + (balance.locked().signum() > 0
+            ? " above its minimum balance of " + registry.currency().exact(balance.locked())
+            : "")
         + (balance.lacksFunds() ? ": send it some, or run this again with --fund 1." : ".");
   }
 }

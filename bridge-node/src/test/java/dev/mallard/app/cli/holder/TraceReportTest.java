@@ -8,6 +8,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.client.MessageLifecycle;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.ClaimState;
@@ -25,6 +26,13 @@ final class TraceReportTest {
   private static final String HEX = "0x" + "00".repeat(32);
   private static final String BASE32 = "A".repeat(52);
   private static final ChainLocation MARK = new ChainLocation(Instant.EPOCH, 9, HEX);
+
+  @Test
+  void aSystemEntryIsExplained() {
+    assertEquals(
+        List.of(MessageLifecycle.SYSTEM_LINE), TransferTrace.Fields.withoutTokens(true).lines(ID));
+    assertEquals(List.of(), TransferTrace.Fields.NONE.lines(ID));
+  }
 
   @Test
   void releasedFieldsStayInHex() {
