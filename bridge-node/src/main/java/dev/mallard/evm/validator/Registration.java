@@ -231,7 +231,7 @@ public final class Registration implements Membership {
         (operator instanceof AuthorizedOperator account
                 ? "validator " + account.validator().toHex()
                 : "operator " + operator.address().toHex())
-            + " has a stake of "
+            + " has a weight of "
             + Amounts.ofWei(stake)
             + " in "
             + StakeModule.of(chain, registry).orElseThrow().source().describe()

@@ -29,7 +29,7 @@ public record Currency(String label, int decimals) {
 
   /** Names one whole token, as in "one ALGO" or "one native token". */
   public String one() {
-    return "one " + (label.equals(EVM.label) ? "native token" : label);
+    return "one " + singular();
   }
 
   /** Returns whether amounts are short enough to be shown without rounding. */
@@ -39,14 +39,14 @@ public record Currency(String label, int decimals) {
 
   /** Formats an amount of the smallest unit without rounding, as in "1.2345 ALGO". */
   public String exact(BigInteger units) {
-    return Amounts.format(units, decimals) + " " + label;
+    return labelled(Amounts.format(units, decimals));
   }
 
   /**
    * Formats an estimated cost, rounded up to three significant digits, as in "about 0.0124 ETH".
    */
   public String estimate(BigInteger units) {
-    return "about " + rounded(units) + " " + label;
+    return "about " + labelled(rounded(units));
   }
 
   /**
@@ -54,7 +54,15 @@ public record Currency(String label, int decimals) {
    * significant digits if that is more precise.
    */
   public String balance(BigInteger units) {
-    return brief(units) + " " + label;
+    return labelled(brief(units));
+  }
+
+  private String labelled(String amount) {
+    return amount + " " + (amount.equals("1") ? singular() : label);
+  }
+
+  private String singular() {
+    return label.equals(EVM.label) ? "native token" : label;
   }
 
   /** Formats an estimated cost without the label, rounded up to three significant digits. */

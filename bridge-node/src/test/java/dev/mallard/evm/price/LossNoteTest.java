@@ -62,7 +62,7 @@ final class LossNoteTest {
     assertEquals(
         new FeeReport(
             true,
-            "the last 3 deliveries of messages cost about 500 native tokens of chain 2, and earned 1 native tokens of"
+            "the last 3 deliveries of messages cost about 500 native tokens of chain 2, and earned 1 native token of"
                 + " chain 1 for the delivering validators (1/2 of the fees): a loss if one native"
                 + " token of chain 1 is worth 400 of chain 2, as the price ranges of the two"
                 + " directions imply; the break-even rate is 500"),

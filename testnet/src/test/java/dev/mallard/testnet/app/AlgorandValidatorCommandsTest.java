@@ -5,6 +5,7 @@ import static dev.mallard.chain.algorand.internal.app.TestBridge.DAY;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.algorand.client.AlgorandChain;
@@ -352,8 +353,12 @@ final class AlgorandValidatorCommandsTest {
               .membership(open("owner"), key.address())
               .planJoin(open("node"), new Endpoint("127.0.0.1", 7001), BigInteger.valueOf(5 * ALGO))
               .remaining();
-      run("join --bond 5");
+      run("join --bond 3");
+      IOException refusal = assertThrows(IOException.class, () -> stale.run(_ -> {}));
+      assertContains(String.valueOf(refusal.getMessage()), "the bond has changed");
+      assertEquals(3 * ALGO, bond().stake());
 
+      run("join --bond 5");
       long round = bridge.round();
 
       stale.run(_ -> {});

@@ -230,7 +230,7 @@ final class AuditCommandTest {
         "council proposal 1 is approved",
         "Inbox.setGuardian " + REFUND_TO,
         "(council)",
-        "bonded stake 1 native tokens, floor 0.5 native tokens",
+        "bonded stake 1 native token, floor 0.5 native tokens",
         "a notice of 1 day");
 
     propose(33);

@@ -209,7 +209,7 @@ final class DeployCommandTest {
     String refusal =
         assertThrows(IOException.class, () -> FirstEpoch.read(chain.chainEnd(), Set.of()))
             .getMessage();
-    assertTrue(refusal.contains("stake of 1 native tokens, below its stake floor of 3"), refusal);
+    assertTrue(refusal.contains("stake of 1 native token, below its stake floor of 3"), refusal);
 
     TestCli.run(chain.deployCommand("--stake-floor=1"));
     FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});

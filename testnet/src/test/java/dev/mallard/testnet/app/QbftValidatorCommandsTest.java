@@ -161,7 +161,7 @@ final class QbftValidatorCommandsTest {
           planJoin(admin, chain.validator.address()).steps().getFirst().description(),
           "record the chain's changed validator list");
       IOException refusal = assertThrows(IOException.class, () -> planJoin(wallet, key));
-      assertContains(String.valueOf(refusal.getMessage()), "has a stake of 0");
+      assertContains(String.valueOf(refusal.getMessage()), "has a weight of 0");
     }
   }
 

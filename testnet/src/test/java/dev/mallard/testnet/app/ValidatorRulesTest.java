@@ -158,9 +158,7 @@ final class ValidatorRulesTest {
     assertEquals(toWei(10), bond(contracts, late));
     assertContains(run(late, "join", "--bond", "15"), "The bond stays at 10");
     assertContains(
-        refused(node(contracts), "join"),
-        "Joining requires at least 1 native tokens",
-        "not before");
+        refused(node(contracts), "join"), "Joining requires at least 1 native token", "not before");
 
     contracts.advanceTime(Duration.ofDays(4));
     assertFalse(run(late, "join", "--bond", "15").contains("Repeat"));
