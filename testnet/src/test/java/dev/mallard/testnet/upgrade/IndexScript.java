@@ -130,7 +130,14 @@ public final class IndexScript {
       case 3 -> index.onFinal(stream, one, outcomes, stage, hash(step), 1_000L * step);
       case 4 -> index.onFailure(stream, one, Bytes.ofUnsignedInt(step));
       case 5 -> index.onRetried(stream, one, hash(step), step, random.nextBoolean());
-      case 6 -> index.onDelay(stream, one, delay(step), random.nextBoolean());
+      case 6 -> {
+        // The latest block always reports the delay first. Release 0.2.0 wrongly omits a delay that
+        // only a finalized block reports; MessageDetailsIndexTest covers that case.
+        index.onDelay(stream, one, delay(step), false);
+        if (random.nextBoolean()) {
+          index.onDelay(stream, one, delay(step), true);
+        }
+      }
       case 7 -> index.onAnswer(stream, one, step);
       case 8 ->
           index.onFact(
