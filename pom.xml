@@ -49,7 +49,7 @@
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- -Djacoco.skip=false measures coverage. -->
     <jacoco.skip>true</jacoco.skip>
-    <!-- A further tag that the parallel system tests omit. No test has this default; .ci/run sets "daily". -->
+    <!-- A further tag that the system tests omit, unless they are tagged "compute". No test has this default; .ci/run sets "daily". -->
     <system.excludedTag>nothing</system.excludedTag>
     <!-- -Psystem tests the packages. -->
     <skipITs>true</skipITs>
@@ -777,7 +777,7 @@
                 </goals>
                 <configuration>
                   <groups>system &amp; alone</groups>
-                  <excludedGroups>clients</excludedGroups>
+                  <excludedGroups>clients,${system.excludedTag}</excludedGroups>
                 </configuration>
               </execution>
             </executions>

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs docs/tutorials/your-own-bridge.md with two EVM chains. */
 @Tag("system")
+@Tag("daily")
 final class OwnBridgeTutorialTest {
   @Test
   void separateOrganisationsReachATransfer(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home)

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the second address.
  */
 @Tag("system")
+@Tag("daily")
 final class RpcConnectionsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String CA = " --rpc-ca-file ca/ca.crt";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short run of {@code mallard testnet attack --all-at-once}. */
 @Tag("system")
+@Tag("daily")
 @Tag("alone")
 final class AttackTest {
   private static final Duration TIME = Duration.ofSeconds(15);

@@ -32,6 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tests the failover of a Kubernetes control plane to a three-member copy, following docs/ETCD.md.
  */
 @Tag("system")
+@Tag("daily")
 final class KubernetesFailoverTest {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/shop/configmaps";
   private static final String SECRETS = "/api/v1/namespaces/shop/secrets";

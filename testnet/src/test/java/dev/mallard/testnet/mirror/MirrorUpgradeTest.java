@@ -52,6 +52,7 @@ final class MirrorUpgradeTest {
    * leader, one wiped data folder, and the wiping of all data folders.
    */
   @Test
+  @Tag("daily")
   void theFormatSwitchesAfterTheLastNodeAndLostPayloadsAreRecovered(@TempDir Path temp)
       throws Exception {
     NetworkFolder folder = new NetworkFolder(temp);

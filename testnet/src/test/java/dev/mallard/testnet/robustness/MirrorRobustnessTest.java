@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * choices, but not the timing. CONTRIBUTING.md lists the system properties.
  */
 @Tag("system")
+@Tag("daily")
 @Tag("alone")
 final class MirrorRobustnessTest {
 
