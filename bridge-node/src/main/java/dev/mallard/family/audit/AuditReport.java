@@ -1,6 +1,6 @@
 package dev.mallard.family.audit;
 
-import dev.mallard.config.input.Amounts;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.EscrowCover;
@@ -99,7 +99,7 @@ public record AuditReport(
 
     /** Formats an amount of the chain's native token, given with 18 decimals on every family. */
     public String format(BigInteger wei) {
-      return Amounts.ofWei(wei) + " " + nativeUnit;
+      return Currency.EVM.withSymbol(nativeUnit).exact(wei);
     }
   }
 
