@@ -57,7 +57,8 @@ public record Currency(String label, int decimals) {
     return labelled(brief(units));
   }
 
-  private String labelled(String amount) {
+  /** Appends the label to a formatted amount. */
+  public String labelled(String amount) {
     return amount + " " + (amount.equals("1") ? singular() : label);
   }
 

@@ -207,7 +207,7 @@ final class ValidatorFeesTest {
         remote.file(REMOTE, chain.rpcUrl()));
     credit(1, coins(4));
 
-    assertContains(claim(), "Claimed 1 native token");
+    assertContains(claim(), "Claimed 1 native token for");
     assertEquals(COIN, client.balance(node.key()));
   }
 

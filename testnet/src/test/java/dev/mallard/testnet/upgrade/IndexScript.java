@@ -131,7 +131,7 @@ public final class IndexScript {
       case 4 -> index.onFailure(stream, one, Bytes.ofUnsignedInt(step));
       case 5 -> index.onRetried(stream, one, hash(step), step, random.nextBoolean());
       case 6 -> {
-        // The latest block always reports the delay first. Release 0.2.0 wrongly omits a delay that
+        // This script reports a latest block first. Release 0.2.0 wrongly omits a delay that
         // only a finalized block reports; MessageDetailsIndexTest covers that case.
         index.onDelay(stream, one, delay(step), false);
         if (random.nextBoolean()) {

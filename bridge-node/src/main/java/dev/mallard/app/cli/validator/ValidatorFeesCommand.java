@@ -314,9 +314,7 @@ final class ValidatorFeesCommand extends BaseCommand {
       accounts.add(accounts.removeLast().withClaimed(due(worthwhile)));
       report(
           "Claimed "
-              + new FeesText(currency).sum(worthwhile, EpochFees::due)
-              + " "
-              + currency.label()
+              + currency.labelled(new FeesText(currency).sum(worthwhile, EpochFees::due))
               + " for the bridge key's account on chain "
               + chain.id()
               + ".");
