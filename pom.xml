@@ -430,18 +430,6 @@
             <parameters>true</parameters>
             <proc>none</proc>
             <showWarnings>true</showWarnings>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
@@ -451,9 +439,6 @@
                   <arg>${lint}</arg>
                   <arg>-Werror</arg>
                   <arg>-Xpkginfo:always</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -XepExcludedPaths:.*/target/generated-sources/.* ${nullaway.options} -Xep:NullAway:ERROR</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -465,10 +450,6 @@
                   <arg>-Werror</arg>
                   <arg>-Xpkginfo:always</arg>
                 </compilerArgs>
-                <!-- -Psystem finds these files new, and so compiles all tests again, with Error Prone. -->
-                <testExcludes>
-                  <testExclude>**/package-info.java</testExclude>
-                </testExcludes>
               </configuration>
             </execution>
           </executions>
@@ -567,15 +548,6 @@
             <enabled>true</enabled>
           </upToDateChecking>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -597,15 +569,6 @@
           <includeTestSourceDirectory>true</includeTestSourceDirectory>
           <consoleOutput>false</consoleOutput>
         </configuration>
-        <executions>
-          <execution>
-            <id>style</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>
@@ -711,7 +674,6 @@
               <execution>
                 <id>default-compile</id>
                 <configuration>
-                  <!-- Without Error Prone, which takes most of the compiler's time. -->
                   <compilerArgs combine.self="override">
                     <arg>-Xlint:none</arg>
                   </compilerArgs>
@@ -727,17 +689,63 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the demos, the Go chains and the browser. -->
-      <id>system</id>
-      <properties>
-        <skipITs>false</skipITs>
-      </properties>
+      <!-- Adds Error Prone, NullAway, Checkstyle and the format check. CI always uses this profile. -->
+      <id>lint</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
+            <artifactId>maven-clean-plugin</artifactId>
             <executions>
+              <execution>
+                <!-- Error Prone checks only what is compiled. Without its lists of sources, the compiler plugin compiles everything. -->
+                <id>force-compilation</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -XepExcludedPaths:.*/target/generated-sources/.* ${nullaway.options} -Xep:NullAway:ERROR</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
@@ -747,11 +755,47 @@
                     <!-- Tests hand null in on purpose and let JUnit fill their fields. -->
                     <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:NullAway:OFF</arg>
                   </compilerArgs>
-                  <testExcludes combine.self="override"/>
                 </configuration>
               </execution>
             </executions>
           </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>style</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Adds the demos, the Go chains and the browser. -->
+      <id>system</id>
+      <properties>
+        <skipITs>false</skipITs>
+      </properties>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
