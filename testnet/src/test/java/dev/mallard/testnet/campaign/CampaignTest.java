@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a short generated campaign, and fixed schedules for faults that users have encountered. */
+@Tag("system")
 final class CampaignTest {
 
   private static final long START = 60_000;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  * code passes the same plan.
  */
 @Tag("compute")
+@Tag("system")
 final class SavedMutantPlansTest {
   private static final Path PLANS = Path.of("src/test/resources/sim/mutants");
 
@@ -37,7 +38,6 @@ final class SavedMutantPlansTest {
   }
 
   @TestFactory
-  @Tag("system")
   Stream<DynamicTest> eachPlanPassesWithoutItsMutant() {
     return forEachMutant(named ->
         assertEquals(

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests whole nodes whose clients offer more than the links can carry. */
 @Tag("compute")
+@Tag("system")
 final class OverloadTest {
   private static final int BYTES_PER_SECOND = 100_000;
 

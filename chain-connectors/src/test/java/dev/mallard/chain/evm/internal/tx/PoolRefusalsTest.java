@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +152,7 @@ final class PoolRefusalsTest {
   }
 
   @Test
+  @Tag("system")
   void anUnknownRefusalIsQuotedAndDoesNotDriveUpTheFee() throws Exception {
     proxy.refuse(any -> true, "not on the\nallow list");
     assertTrue(problem().contains("not on the allow list"));
