@@ -10,6 +10,7 @@ import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The facts about an administrative call that its raw arguments do not show.
@@ -22,6 +23,12 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
   }
 
   static CallNotes read(DeployedChain chain, String contract, byte[] data) {
+    return read(token -> Erc20Metadata.readOrUnknown(chain, token), contract, data);
+  }
+
+  /** Returns the notes on a call, with the symbols and decimals that {@code tokens} supplies. */
+  public static CallNotes read(
+      Function<BridgeAddress, TokenMetadata> tokens, String contract, byte[] data) {
     Optional<CouncilCall.Invocation> invocation = CouncilCall.read(contract, data);
     if (invocation.isEmpty()) {
       return new CallNotes("", List.of());
@@ -33,7 +40,7 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
             ? List.of("once executed, " + call.name() + " cannot be undone")
             : List.of();
     return switch (call.name()) {
-      case "TokenBridge.setLimit" -> ofLimit(chain, arguments);
+      case "TokenBridge.setLimit" -> ofLimit(tokens, arguments);
       case "Outbox.setPrice" ->
           new CallNotes(
               " (" + Amounts.gwei(new BigInteger(arguments.get(1))) + " per gas)", effects);
@@ -41,13 +48,13 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
     };
   }
 
-  private static CallNotes ofLimit(DeployedChain chain, List<String> arguments) {
+  private static CallNotes ofLimit(
+      Function<BridgeAddress, TokenMetadata> tokens, List<String> arguments) {
     BigInteger capacity = new BigInteger(arguments.get(2));
     if (capacity.signum() == 0) {
       return new CallNotes(" (no limit)", List.of(PermanentEffects.LIMIT_REMOVAL));
     }
-    TokenMetadata token =
-        Erc20Metadata.readOrUnknown(chain, BridgeAddress.fromHex(arguments.getFirst()));
+    TokenMetadata token = tokens.apply(BridgeAddress.fromHex(arguments.getFirst()));
     String refill = token.format(new BigInteger(arguments.get(3)));
     return new CallNotes(
         " ("

@@ -5,6 +5,7 @@ import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.admin.CallNotes;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.PinnedChain;
@@ -23,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Reads a chain's pending governance actions, such as council proposals and pauses. It reads a
@@ -35,6 +37,9 @@ final class GovernanceReader {
   private final PinnedChain pinned;
   private final Instant now;
   private final List<Notice> notices = new ArrayList<>();
+
+  /** The proposals that may have amounts, by the index of their notice. */
+  private final Map<Integer, Council.Proposal> proposals = new TreeMap<>();
 
   private GovernanceReader(PinnedChain pinned) {
     this.pinned = pinned;
@@ -75,6 +80,7 @@ final class GovernanceReader {
     for (String admin : pinned.admins()) {
       reader.readCouncil(admin, proposalsMax);
     }
+    reader.appendAmounts();
     reader.addWeaknesses();
     reader.notices.sort(Comparator.comparing(Notice::kind));
     return new Governance(pinned.version().toString(), reader.notices);
@@ -203,7 +209,26 @@ final class GovernanceReader {
             + ready.map(time -> " is approved, executable from " + time).orElse(" awaits approval")
             + ": "
             + (call.length() > CALL_CHARS_MAX ? call.substring(0, CALL_CHARS_MAX) + "..." : call);
+    // Calls with amounts are short, and the data of a long call need not stay in memory.
+    if (call.length() <= CALL_CHARS_MAX) {
+      proposals.put(notices.size(), proposal);
+    }
     notices.add(new Notice(Kind.PROPOSAL, Optional.empty(), ready, text));
+  }
+
+  /**
+   * Appends the amounts in tokens to each proposal's exact arguments. This runs after all other
+   * reads, so that a token that stalls the RPC cannot hide a notice.
+   */
+  private void appendAmounts() {
+    ProposalTokens tokens = new ProposalTokens(pinned);
+    proposals.forEach((index, proposal) -> {
+      String contract = CouncilCall.nameOf(pinned.file(), proposal.target);
+      String amounts = CallNotes.read(tokens::metadata, contract, proposal.data).amounts();
+      Notice exact = notices.get(index);
+      notices.set(
+          index, new Notice(exact.kind(), exact.remote(), exact.time(), exact.text() + amounts));
+    });
   }
 
   private void addUnread(String description) {

@@ -14,6 +14,7 @@ import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.guide.Governance;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -41,6 +42,7 @@ public final class GovernanceSource implements AutoCloseable {
   private final BridgeAddress inbox;
   private final Optional<BridgeAddress> bridge;
   private final List<RsmId> remotes;
+  private final ChainListing listing;
   private final Map<URI, ChainClient> clients = new HashMap<>();
   private final PriceNotices prices = new PriceNotices();
   private @Nullable Deployment deployment;
@@ -59,7 +61,21 @@ public final class GovernanceSource implements AutoCloseable {
       BridgeAddress inbox,
       Optional<BridgeAddress> bridge,
       List<RsmId> remotes) {
+    this(id, rpcs, inbox, bridge, remotes, List.of());
+  }
+
+  /**
+   * Creates a reader that takes the native token's symbol from the chain's file, if it is given.
+   */
+  public GovernanceSource(
+      RsmId id,
+      List<URI> rpcs,
+      BridgeAddress inbox,
+      Optional<BridgeAddress> bridge,
+      List<RsmId> remotes,
+      List<ChainFile> files) {
     this.id = id;
+    this.listing = ChainFile.find(files, id).map(ChainFile::listing).orElse(ChainListing.NONE);
     this.rpcs = List.copyOf(rpcs);
     this.inbox = inbox;
     this.bridge = bridge;
@@ -84,14 +100,16 @@ public final class GovernanceSource implements AutoCloseable {
                     contracts.rpcUrls(),
                     contracts.inbox(),
                     Optional.ofNullable(bridges.get(own)),
-                    remotes)));
+                    remotes,
+                    files)));
     for (NodeConfig.Remote remote : config.remotesOf(ChainDescriptor.DEFAULT_FAMILY)) {
       List<URI> rpcs = new ArrayList<>();
       remote.registry().ifPresent(registry -> rpcs.addAll(registry.rpcUrls()));
       files.stream().filter(file -> file.id().equals(remote.id())).forEach(f -> rpcs.add(f.rpc()));
       if (!rpcs.isEmpty()) {
         Optional<BridgeAddress> bridge = Optional.ofNullable(bridges.get(remote.id()));
-        sources.add(new GovernanceSource(remote.id(), rpcs, remote.inbox(), bridge, List.of(own)));
+        sources.add(
+            new GovernanceSource(remote.id(), rpcs, remote.inbox(), bridge, List.of(own), files));
       }
     }
     return sources;
@@ -159,7 +177,8 @@ public final class GovernanceSource implements AutoCloseable {
     BridgeAddress registry = callAddressView(outbox.registry());
     return new Deployment(
         new ChainFile(
-            id, rpc, BridgeAddress.fromHex(address), inbox, registry, tokenBridge, 0, List.of()),
+                id, rpc, BridgeAddress.fromHex(address), inbox, registry, tokenBridge, 0, List.of())
+            .with(listing),
         version);
   }
 

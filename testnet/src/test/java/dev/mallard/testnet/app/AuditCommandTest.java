@@ -15,15 +15,19 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.math.BigInteger;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,6 +47,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
@@ -276,14 +282,101 @@ final class AuditCommandTest {
     assertEquals(2, TestCli.execute("audit", first, first));
   }
 
+  @Test
+  void proposalsShowExactArgumentsAndAmountsInTokens() throws Exception {
+    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    StubContract hostile = StubContract.install(a.rpc, tokenAt(1));
+    hostile.answer("decimals", TWO);
+    hostile.answer("symbol", new BigInteger(1, "000\n \"X)".getBytes(StandardCharsets.UTF_8)));
+    a.rpc.order("anvil_setCode", tokenAt(2).toHex(), "0x5f5ffd"); // Reverts.
+    propose(1, a.file().outbox(), a.outbox().setPrice(b.id, BigInteger.TEN.pow(9), ONE));
+    String[] expected = {
+      "Outbox.setPrice 31452 1000000000 1 (1 gwei per gas)",
+      proposeLimit(BridgeAddress.ZERO) + " (0.0000000000000015 ",
+      proposeLimit(tokenAt(1)) + " (15 \"000 ?X)\" at once, then 0.02 \"000 ?X)\" a second)",
+      proposeLimit(tokenAt(2)) + " (1500 smallest units at once"
+    };
+    TestCli.assertContains(governance(a).toString(), expected);
+    assertAuditPrints(0, expected);
+  }
+
+  @Test
+  void manyOrHangingTokensCostFewCallsAndHideNoProposal() throws Exception {
+    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    String[] calls = new String[11];
+    for (int i = 0; i < calls.length; i++) {
+      calls[i] = proposeLimit(tokenAt(i));
+    }
+    var listing =
+        new ChainListing(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("ALP"),
+            Optional.empty(),
+            Optional.empty());
+    AtomicInteger reads = new AtomicInteger();
+    try (DialectProxy proxy = new DialectProxy(a.file().rpc());
+        GovernanceSource source =
+            new GovernanceSource(
+                a.file().id(),
+                List.of(URI.create(proxy.url())),
+                a.file().inbox(),
+                Optional.empty(),
+                List.of(),
+                List.of(a.file().with(listing)))) {
+      proxy.setRules(List.of(onTokenName(reads::incrementAndGet)));
+      TestCli.assertContains(source.read().toString(), calls);
+      assertTrue(reads.get() > 0 && reads.get() <= 8, reads::toString);
+
+      reads.set(0);
+      CompletableFuture<Boolean> release = new CompletableFuture<>();
+      proxy.setRules(List.of(onTokenName(reads::incrementAndGet), onTokenName(release::join)));
+      try {
+        String text = source.read().toString();
+        TestCli.assertContains(text, calls);
+        TestCli.assertContains(text, " ALP at once");
+        assertEquals(1, reads.get());
+      } finally {
+        release.complete(true);
+      }
+    }
+  }
+
+  private static DialectProxy.Rule onTokenName(Runnable action) {
+    return call -> {
+      if (call.json().encode().contains("0x06fdde03")) { // The selector of name().
+        action.run();
+      }
+      return null;
+    };
+  }
+
+  /** Returns an address without code, or the native token's for index 0. */
+  private static BridgeAddress tokenAt(int index) {
+    return BridgeAddress.fromHex("0x" + Integer.toHexString(index).repeat(38) + "00");
+  }
+
+  /** Proposes a rate limit, and returns the call with its exact arguments. */
+  private String proposeLimit(BridgeAddress token) throws Exception {
+    propose(
+        1,
+        a.file().bridge(),
+        a.bridge().setLimit(token.toHex(), b.id, BigInteger.valueOf(1500), TWO));
+    return "TokenBridge.setLimit " + token.toHex() + " 31452 1500 2";
+  }
+
   private void propose(int count) throws Exception {
+    propose(count, a.file().inbox(), a.inbox().setGuardian(REFUND_TO));
+  }
+
+  private void propose(int count, BridgeAddress target, RemoteFunctionCall<?> function)
+      throws Exception {
     a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
     String address = a.inbox().admin().send();
-    byte[] call =
-        Numeric.hexStringToByteArray(a.inbox().setGuardian(REFUND_TO).encodeFunctionCall());
+    byte[] call = Numeric.hexStringToByteArray(function.encodeFunctionCall());
     String data =
         Council.load(address, a.client.web3j(), a.client.reader(), new DefaultGasProvider())
-            .propose(a.file().inbox().toHex(), call)
+            .propose(target.toHex(), call)
             .encodeFunctionCall();
     Wallet validator = Wallet.open(a.client, a.validator);
     String last = "";

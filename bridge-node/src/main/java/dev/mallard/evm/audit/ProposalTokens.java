@@ -1,0 +1,50 @@
+package dev.mallard.evm.audit;
+
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.evm.client.NativeToken;
+import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Reads the metadata of the tokens that council proposals name. A proposer can name any contract,
+ * so the number of tokens and the time are bounded. Each instance serves a single poll.
+ */
+final class ProposalTokens {
+  private static final int TOKENS_MAX = 8;
+
+  /** The time after which no further token is read. The RPC timeout ends a read in progress. */
+  private static final Duration TIME_MAX = Duration.ofSeconds(3);
+
+  private final DeployedChain chain;
+  private final Map<BridgeAddress, TokenMetadata> known = new HashMap<>();
+  private final long startNanos = System.nanoTime();
+
+  ProposalTokens(DeployedChain chain) {
+    this.chain = chain;
+  }
+
+  /** Returns a token's metadata, which is unknown if the read fails or a bound is reached. */
+  TokenMetadata metadata(BridgeAddress token) {
+    if (token.equals(BridgeAddress.ZERO)) {
+      return NativeToken.declared(chain.file());
+    }
+    boolean mayRead =
+        known.size() < TOKENS_MAX && System.nanoTime() - startNanos < TIME_MAX.toNanos();
+    return mayRead
+        ? known.computeIfAbsent(token, this::read)
+        : known.getOrDefault(token, TokenMetadata.UNKNOWN);
+  }
+
+  private TokenMetadata read(BridgeAddress token) {
+    try {
+      return Erc20Metadata.read(chain, token);
+    } catch (IOException | RuntimeException unreadable) {
+      return TokenMetadata.UNKNOWN;
+    }
+  }
+}
