@@ -174,6 +174,7 @@ public final class Mallard extends CommandGroup {
       command.setErr(PrintableWriter.over(command.getErr()));
     }
     warnOfFileUrls(named.getLast());
+    UserPath.warnOfLiterals(named.getLast());
     RpcCaOption.apply(named.getLast(), System.getenv());
     ChainArguments chains = new ChainArguments(named.getLast(), Terminal.ofProcess());
     try {

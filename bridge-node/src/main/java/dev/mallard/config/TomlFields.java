@@ -228,8 +228,7 @@ public final class TomlFields implements ChainSettings {
 
   /**
    * Resolves a path against the configuration file's folder. Records a warning if the path starts
-   * with {@code ~} or {@code $VARIABLE} but is used unexpanded because a file of that literal name
-   * exists.
+   * with {@code ~} or {@code $VARIABLE} but is used unexpanded.
    *
    * @throws IllegalArgumentException if the text is not a usable path; the message does not quote
    *     it

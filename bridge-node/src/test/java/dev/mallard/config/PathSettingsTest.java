@@ -1,6 +1,5 @@
 package dev.mallard.config;
 
-import static dev.mallard.config.ConfigFolder.errors;
 import static dev.mallard.config.ConfigFolder.validConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,11 +59,20 @@ final class PathSettingsTest {
   }
 
   @Test
-  void otherShellSyntaxIsRefused() throws IOException {
+  void otherShellSyntaxIsTakenLiterallyWithAWarning() throws IOException {
     for (String value : List.of("~ann/x", "$HOME/x", "${HOME}/x")) {
-      String error = String.join("\n", errors(withData(value)));
-      assertTrue(error.contains("data-folder") && error.contains("not expanded"), error);
+      assertLiteral(value);
+      Files.createDirectories(folder.resolve(value));
+      assertLiteral(value);
     }
+    assertEquals(List.of(), warnings(withData("~/x")));
+  }
+
+  private void assertLiteral(String value) throws IOException {
+    ConfigResult reading = withData(value);
+    assertEquals(folder.resolve(value), validConfig(reading).dataFolder());
+    String warning = String.join("\n", warnings(reading));
+    assertTrue(warning.contains("data-folder") && warning.contains("not expanded"), warning);
   }
 
   @Test

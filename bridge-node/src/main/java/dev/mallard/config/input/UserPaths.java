@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Resolves paths that no shell has expanded. A leading {@code ~} is the home folder; a leading
- * {@code ~user} or {@code $VARIABLE} is rejected.
+ * {@code ~user} or {@code $VARIABLE} is taken literally, with a {@link #warning}.
  *
  * <p>However, a path that exists exactly as written is used unexpanded, unless it is an empty
  * folder. This keeps nodes working whose data an earlier release put in a folder literally named
@@ -30,12 +30,8 @@ public final class UserPaths {
    *     gives the reason
    */
   public static Path resolve(Path base, String text) {
-    if (!SHELL_SYNTAX.matcher(text).lookingAt() || existsLiterally(base, text)) {
+    if (!startsAtHome(text) || existsLiterally(base, text)) {
       return base.resolve(text);
-    }
-    if (!text.equals(HOME) && !text.startsWith(HOME + "/")) {
-      throw new IllegalArgumentException(
-          "~user and $VARIABLE are not expanded: write the full path, or begin it with ~/ or ./");
     }
     Path home = Path.of(System.getProperty("user.home", ""));
     if (!home.isAbsolute()) {
@@ -45,17 +41,28 @@ public final class UserPaths {
   }
 
   /**
-   * Returns a warning if a path begins with {@code ~} or {@code $VARIABLE}, but is used unexpanded
-   * because a file or folder with that literal name exists.
+   * Returns a warning if a path begins with {@code ~} or {@code $VARIABLE}, but is used unexpanded.
+   * The warning quotes only a path that exists, because other text may be a misplaced secret.
    */
   public static Optional<String> warning(Path base, String text) {
-    if (!SHELL_SYNTAX.matcher(text).lookingAt() || !existsLiterally(base, text)) {
+    if (!SHELL_SYNTAX.matcher(text).lookingAt()) {
       return Optional.empty();
+    }
+    if (!existsLiterally(base, text)) {
+      return startsAtHome(text)
+          ? Optional.empty()
+          : Optional.of(
+              "is taken literally, as a relative path: ~user and $VARIABLE are not expanded."
+                  + " Write the full path, or begin the value with ./ to keep that");
     }
     return Optional.of(
         ("is taken literally, because " + base.resolve(text).normalize() + " exists.")
             + " Begin the value with ./ to keep that, or stop the node and move it to the intended"
             + " place");
+  }
+
+  private static boolean startsAtHome(String text) {
+    return text.equals(HOME) || text.startsWith(HOME + "/");
   }
 
   /**
