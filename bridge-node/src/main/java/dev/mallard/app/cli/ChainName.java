@@ -28,7 +28,7 @@ public final class ChainName implements ITypeConverter<Long> {
     return id(text).orElse(UNRESOLVED);
   }
 
-  static Optional<Long> id(String text) {
+  public static Optional<Long> id(String text) {
     try {
       return Optional.of(Long.parseLong(PastedText.trim(text)));
     } catch (NumberFormatException name) {

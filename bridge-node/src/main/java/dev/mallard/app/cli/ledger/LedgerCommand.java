@@ -70,7 +70,12 @@ public final class LedgerCommand extends CommandGroup {
       mixinStandardHelpOptions = true)
   int members(
       @Mixin LedgerOptions ledgerOptions,
-      @Option(names = "--id", paramLabel = "ID", required = true, description = "The chain's id.")
+      @Option(
+              names = "--id",
+              paramLabel = "ID",
+              converter = LedgerOptions.ChainId.class,
+              required = true,
+              description = "The chain's id.")
           long id,
       @Option(
               names = "--member",
@@ -219,7 +224,11 @@ public final class LedgerCommand extends CommandGroup {
               defaultValue = "300000",
               description = "The gas limit of each message (default: ${DEFAULT-VALUE}).")
           long gas,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
+      @Option(
+              names = "--with",
+              paramLabel = "ID",
+              converter = LedgerOptions.ChainId.class,
+              description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
       throws IOException {
     return ledgerOptions.withClient(client -> {
@@ -237,7 +246,11 @@ public final class LedgerCommand extends CommandGroup {
       mixinStandardHelpOptions = true)
   int unshare(
       @Mixin LedgerOptions ledgerOptions,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
+      @Option(
+              names = "--with",
+              paramLabel = "ID",
+              converter = LedgerOptions.ChainId.class,
+              description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
       throws IOException {
     return ledgerOptions.withClient(client -> {
@@ -254,7 +267,12 @@ public final class LedgerCommand extends CommandGroup {
       mixinStandardHelpOptions = true)
   int send(
       @Mixin LedgerOptions ledgerOptions,
-      @Option(names = "--to", paramLabel = "ID", required = true, description = "The other chain.")
+      @Option(
+              names = "--to",
+              paramLabel = "ID",
+              converter = LedgerOptions.ChainId.class,
+              required = true,
+              description = "The other chain.")
           long to,
       @Option(
               names = "--text",

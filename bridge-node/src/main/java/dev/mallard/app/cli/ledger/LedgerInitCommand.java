@@ -35,6 +35,7 @@ final class LedgerInitCommand extends BaseCommand {
   @Option(
       names = "--id",
       paramLabel = "ID",
+      converter = LedgerOptions.ChainId.class,
       required = true,
       description =
           "This cluster's chain ID. It must be the same on all its nodes, and differ from every"

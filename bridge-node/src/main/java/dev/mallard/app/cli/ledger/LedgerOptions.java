@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.ledger;
 
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.ledger.LedgerDesk;
@@ -35,6 +36,17 @@ final class LedgerOptions {
       } catch (IOException invalid) {
         throw new CommandLine.TypeConversionException(invalid.getMessage());
       }
+    }
+  }
+
+  /** Parses a chain ID. A ledger does not record the names of chains. */
+  static final class ChainId implements CommandLine.ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return ChainName.id(text)
+          .orElseThrow(() ->
+              new CommandLine.TypeConversionException(
+                  "'" + text + "' is not a numeric chain ID; this option does not accept names"));
     }
   }
 

@@ -147,7 +147,11 @@ public final class MirrorCommand extends CommandGroup {
                   "If the primary still responds, no change may arrive for this long (default:"
                       + " ${DEFAULT-VALUE}).")
           int quietSeconds,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
+      @Option(
+              names = "--with",
+              paramLabel = "ID",
+              converter = LedgerOptions.ChainId.class,
+              description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
       throws IOException {
     require(quietSeconds >= 0, "--quiet-seconds is negative");

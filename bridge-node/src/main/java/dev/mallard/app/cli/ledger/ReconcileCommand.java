@@ -58,7 +58,11 @@ public final class ReconcileCommand extends CommandGroup {
               names = "--overwrite",
               description = "Allow existing keys under --theirs to be replaced or deleted.")
           boolean mayOverwrite,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH_DESCRIPTION)
+      @Option(
+              names = "--with",
+              paramLabel = "ID",
+              converter = LedgerOptions.ChainId.class,
+              description = LedgerOptions.WITH_DESCRIPTION)
           @Nullable Long with)
       throws IOException {
     List<Share> shares =
