@@ -23,6 +23,14 @@ public enum StakeSource {
     return description;
   }
 
+  /** Returns whether the weights are amounts of the native token. */
+  public boolean hasTokenWeights() {
+    return switch (this) {
+      case BONDS, COSMOS_STAKING, SONIC_SFC -> true;
+      case QBFT_CONTRACT, QBFT_HEADERS, CUSTOM -> false;
+    };
+  }
+
   /** Returns the lower-case name that JSON and metrics use. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);

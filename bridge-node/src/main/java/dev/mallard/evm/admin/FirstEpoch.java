@@ -79,13 +79,9 @@ public final class FirstEpoch {
   /** Returns the native token's unit, unless the validators' weights are not amounts of it. */
   private static Currency stakeUnit(WritableChain deployment) throws IOException {
     Optional<StakeModule> module = StakeModule.of(deployment.chain(), deployment.registry());
-    if (module.isEmpty()) {
-      return deployment.currency();
-    }
-    return switch (module.get().source().kind()) {
-      case BONDS, COSMOS_STAKING, SONIC_SFC -> deployment.currency();
-      case QBFT_CONTRACT, QBFT_HEADERS, CUSTOM -> Currency.EVM.withSymbol("(weight)");
-    };
+    return module.isEmpty() || module.get().source().kind().hasTokenWeights()
+        ? deployment.currency()
+        : Currency.EVM.withSymbol("(weight)");
   }
 
   /** Returns the registered validators; none if the first epoch has already begun. */

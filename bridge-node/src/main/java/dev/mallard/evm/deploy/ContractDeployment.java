@@ -17,6 +17,7 @@ import dev.mallard.evm.client.WritableChain;
 import dev.mallard.evm.stake.CosmosSource;
 import dev.mallard.evm.stake.CustomSource;
 import dev.mallard.evm.stake.Source;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.family.deploy.RuleText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -123,7 +124,7 @@ public record ContractDeployment(
       lines.add("the contracts' code cannot be upgraded");
     }
     if (!deployment.isDeployed(deployment.registry())) {
-      lines.addAll(rules.describe(deployment.currency()));
+      lines.addAll(rules.describe(this::formatStake));
     }
     return lines;
   }
@@ -138,7 +139,12 @@ public record ContractDeployment(
         ? List.of()
         : List.of(
             safeguards.describeNotice(),
-            safeguards.describeStakeRules(rules.stakeLocation(), deployment.currency()));
+            safeguards.describeStakeRules(rules.stakeLocation(), this::formatStake));
+  }
+
+  private String formatStake(BigInteger stake) {
+    Currency currency = deployment.currency();
+    return source.isEmpty() ? currency.exact(stake) : source.get().format(stake, currency);
   }
 
   /** Returns all steps of the deployment, including those that an earlier run has completed. */
@@ -228,7 +234,7 @@ public record ContractDeployment(
       steps.add(
           setting(
               "set the stake rules: "
-                  + safeguards.describeStakeRules(rules.stakeLocation(), deployment.currency()),
+                  + safeguards.describeStakeRules(rules.stakeLocation(), this::formatStake),
               registry,
               registry.setRules(safeguards.stakeFloor(), growth, safeguards.needsAdmission()),
               () ->

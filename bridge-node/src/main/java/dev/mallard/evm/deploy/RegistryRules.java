@@ -1,7 +1,5 @@
 package dev.mallard.evm.deploy;
 
-import dev.mallard.config.input.Amounts;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.RuleText;
 import java.math.BigInteger;
@@ -9,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The permanent parameters of a chain's StakeRegistry. All durations are stored in whole seconds.
@@ -130,11 +129,10 @@ public record RegistryRules(
   }
 
   /** Returns the rules as lines of text for the operator. */
-  List<String> describe(Currency currency) {
+  List<String> describe(Function<BigInteger, String> formatStake) {
     boolean usesBonds = stakeLocation == StakeLocation.REGISTRY;
     return List.of(
-        RuleText.validators(
-            usesBonds, usesBonds ? currency.exact(bondMin) : Amounts.ofWei(bondMin), validatorsMax),
+        RuleText.validators(usesBonds, formatStake.apply(bondMin), validatorsMax),
         RuleText.epochs(epochMin, epochMax),
         RuleText.trust(usesBonds, trustingPeriod, evidencePeriod));
   }

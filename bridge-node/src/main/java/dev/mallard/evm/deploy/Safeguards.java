@@ -1,7 +1,5 @@
 package dev.mallard.evm.deploy;
 
-import dev.mallard.config.input.Amounts;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.family.deploy.DefaultRules;
 import dev.mallard.family.deploy.RuleText;
 import java.math.BigInteger;
@@ -9,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The deployment parameters that protect holders from administrators and from new stake.
@@ -46,12 +45,11 @@ public record Safeguards(
     return RuleText.notice(notice);
   }
 
-  String describeStakeRules(RegistryRules.StakeLocation location, Currency currency) {
+  String describeStakeRules(
+      RegistryRules.StakeLocation location, Function<BigInteger, String> formatStake) {
     boolean usesBonds = location == RegistryRules.StakeLocation.REGISTRY;
     String floor =
-        usesBonds
-            ? "a stake of " + currency.exact(stakeFloor)
-            : "a total weight of " + Amounts.ofWei(stakeFloor);
+        (usesBonds ? "a stake of " : "a total weight of ") + formatStake.apply(stakeFloor);
     return (usesBonds ? RuleText.growth(growth) + "; " : "")
         + RuleText.membership(
             stakeFloor.signum() == 0 ? Optional.empty() : Optional.of(floor), needsAdmission);

@@ -1,9 +1,11 @@
 package dev.mallard.evm.stake;
 
+import dev.mallard.config.input.Amounts;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Creation;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -21,6 +23,11 @@ public interface Source {
 
   /** Returns which kind of source this is; never {@code BONDS}. */
   StakeSource kind();
+
+  /** Formats a weight, with the native token's symbol if it is an amount of that token. */
+  default String format(BigInteger weight, Currency currency) {
+    return kind().hasTokenWeights() ? currency.exact(weight) : Amounts.ofWei(weight);
+  }
 
   /** Returns a noun phrase that names the source, with its address if that is not fixed. */
   default String describe() {

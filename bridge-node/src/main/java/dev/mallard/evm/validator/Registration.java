@@ -7,13 +7,13 @@ import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.KeyProof;
 import dev.mallard.chain.evm.RegistryReader;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.stake.Source;
 import dev.mallard.evm.stake.StakeModule;
 import dev.mallard.family.validator.BondPlan;
 import dev.mallard.family.validator.EpochOutlook;
@@ -227,16 +227,17 @@ public final class Registration implements Membership {
   }
 
   private IOException tooLittleStakeError(BigInteger stake) throws IOException {
+    Source source = StakeModule.of(chain, registry).orElseThrow().source();
     return new IOException(
         (operator instanceof AuthorizedOperator account
                 ? "validator " + account.validator().toHex()
                 : "operator " + operator.address().toHex())
             + " has a weight of "
-            + Amounts.ofWei(stake)
+            + source.format(stake, chain.currency())
             + " in "
-            + StakeModule.of(chain, registry).orElseThrow().source().describe()
+            + source.describe()
             + ", and "
-            + Amounts.ofWei(bondMin())
+            + source.format(bondMin(), chain.currency())
             + " is needed: only an active validator of the chain can join");
   }
 

@@ -12,8 +12,11 @@ import static java.math.BigInteger.ONE;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.stake.registry.Endpoint;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -52,8 +55,22 @@ final class StakeAdviceTest {
     assertAll(
         () ->
             assertContains(above, "--stake-floor 101 is more than the chain's total weight of 100"),
-        () -> assertContains(above, "an epoch needs a total weight of 101;"));
+        () -> assertContains(above, "an epoch needs a total weight of 101 native tokens;"),
+        () -> assertContains(above, "at least 1 native token each"));
     assertFalse(dryRun("--stake=chain", "--stake-floor=100").contains("is more than"));
+  }
+
+  @Test
+  void aRefusedJoinShowsTheStakeInTokens() throws IOException {
+    installSonic(chain, Duration.ofDays(21));
+    TestCli.run(chain.deployCommand("--stake=chain"));
+    var registration =
+        new Registration(chain.file().registry(), chain.admin(), chain.validator.address());
+    Endpoint endpoint = Endpoint.parse("127.0.0.1:7000").orElseThrow();
+    IOException refusal =
+        assertThrows(
+            IOException.class, () -> registration.planJoin(chain.validator, endpoint, COIN));
+    assertContains(refusal.toString(), "a weight of 0 native tokens", "1 native token is needed");
   }
 
   @Test

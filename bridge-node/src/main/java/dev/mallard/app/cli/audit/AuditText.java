@@ -52,9 +52,11 @@ final class AuditText {
             + ")"
             // A family without contract versions reports its name instead.
             + (version.matches("[0-9].*") ? ", contracts version " + version : ""));
-    // Other stake sources count voting weight, which need not be an amount of tokens.
     boolean isBonded = chain.validatorSource().trust().isEmpty();
-    Function<BigInteger, String> stake = isBonded ? chain::format : Amounts::ofWei;
+    Function<BigInteger, String> stake =
+        chain.validatorSource().coverage().source().hasTokenWeights()
+            ? chain::format
+            : Amounts::ofWei;
     lines.add(
         (isBonded ? "  bonded stake " : "  total voting weight ")
             + stake.apply(chain.stake())
