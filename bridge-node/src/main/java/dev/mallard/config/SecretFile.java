@@ -26,18 +26,21 @@ public final class SecretFile {
    * crash leaves either no file or the complete one.
    */
   public static void write(Path file, String text) throws IOException {
-    publish(
-        file,
-        text,
-        draft -> {
-          try {
-            // Unlike a rename, a link cannot replace a file that another process has just created.
-            Files.createLink(file, draft);
-          } catch (FileSystemException | UnsupportedOperationException notLinked) {
-            // Some file systems have no hard links. This too fails if the file exists.
-            Files.move(draft, file);
-          }
-        });
+    publish(file, text, draft -> linkOrMove(draft, file));
+  }
+
+  /**
+   * Gives a complete draft its final name, and fails if that is taken. The caller deletes the draft
+   * if it remains.
+   */
+  public static void linkOrMove(Path draft, Path file) throws IOException {
+    try {
+      // Unlike a rename, a link cannot replace a file that another process has just created.
+      Files.createLink(file, draft);
+    } catch (FileSystemException | UnsupportedOperationException notLinked) {
+      // Some file systems have no hard links. This too fails if the file exists.
+      Files.move(draft, file);
+    }
   }
 
   /** Replaces a file's text atomically. The file keeps its owner, group and permissions. */

@@ -1,12 +1,12 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.config.SecretFile;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.family.chain.PrivateRpcFile;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ record ChainFileStore(Path folder) {
       Path file = folder.resolve("chain-" + id + ".toml");
       try {
         requireNoConflict(id, file, origin);
-        publish(draft, file);
+        SecretFile.linkOrMove(draft, file);
         return file;
       } catch (IOException conflict) {
         // A concurrent command may have stored the same file.
@@ -91,15 +91,6 @@ record ChainFileStore(Path folder) {
       throw new IOException(
           (secret + " holds the private RPC URL of an earlier file. Move it away and repeat the")
               + (" command; then move it back if it should apply to " + origin));
-    }
-  }
-
-  /** Prefers a hard link, which fails atomically if the name is taken. */
-  private static void publish(Path draft, Path file) throws IOException {
-    try {
-      Files.createLink(file, draft);
-    } catch (UnsupportedOperationException | FileSystemException notLinked) {
-      Files.move(draft, file);
     }
   }
 
