@@ -140,7 +140,7 @@ public final class TransferQuote {
             : new Warning(
                 "amount-rounded",
                 text,
-                "The remaining " + unit.format(dust) + " stays in your account.",
+                "Your account keeps the remaining " + unit.format(dust) + ".",
                 false));
   }
 

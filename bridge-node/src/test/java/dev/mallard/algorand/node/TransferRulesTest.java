@@ -83,7 +83,7 @@ final class TransferRulesTest {
 
     assertEquals(Optional.of(amounts(1_200, 34, 12)), deposit.transfer());
     assertEquals(
-        "The remaining 0.00000034 tokens stays in your account.",
+        "Your account keeps the remaining 0.00000034 tokens.",
         deposit.warnings().getFirst().remedy());
     assertEquals(Optional.of(amounts(12, 0, 1_200)), expect(OTHER, 12).transfer());
     expect(ORIGIN, 99, "amount-too-small!");

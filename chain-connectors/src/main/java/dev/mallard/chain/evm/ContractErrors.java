@@ -57,7 +57,7 @@ public final class ContractErrors {
    * @param data the revert data, which third parties control and which may be truncated
    */
   public String explain(byte[] data) {
-    return explain(data, "native tokens");
+    return explain(data, NativeAmounts.UNIT);
   }
 
   /** Like {@link #explain(byte[])}, with the symbol that follows amounts of the native token. */
@@ -83,7 +83,7 @@ public final class ContractErrors {
           message
               .replace("{" + i + "}", argument)
               .replace("{" + i + " time}", time(argument))
-              .replace("{" + i + " native}", tokens(argument) + " " + nativeUnit);
+              .replace("{" + i + " native}", NativeAmounts.labelled(tokens(argument), nativeUnit));
     }
     return message;
   }

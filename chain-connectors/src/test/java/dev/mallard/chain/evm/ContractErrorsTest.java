@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.evm.internal.rpc.NativeAmounts;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
+import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,19 @@ final class ContractErrorsTest {
 
   private static String selector(CustomError error) {
     return CustomErrorEncoder.encode(error).substring(2, 10);
+  }
+
+  @Test
+  void oneNativeTokenIsSingular() {
+    BigInteger one = BigInteger.TEN.pow(18);
+    assertEquals(
+        "the fee of 0 native tokens is too low: it must be at least 1 native token",
+        explain(
+            selector(Outbox.FEETOOLOW_ERROR),
+            "0".repeat(112),
+            HexFormat.of().toHexDigits(one.longValueExact())));
+    assertEquals(
+        "it has 1 native token, and this may cost 2", NativeAmounts.shortfall(one, one.add(one)));
   }
 
   /**

@@ -134,7 +134,7 @@ public final class KnownErrors {
   private static void outbox() {
     add(Outbox.ONLYINBOX_ERROR, "{0} is not the bridge's Inbox: no other account may call this");
     add(Outbox.UNKNOWNDESTINATION_ERROR, "the bridge is not connected to chain {0}");
-    add(Outbox.FEETOOLOW_ERROR, "the fee of {0 native} is too low: {1 native} are needed");
+    add(Outbox.FEETOOLOW_ERROR, "the fee of {0 native} is too low: it must be at least {1 native}");
     add(Outbox.FLAGSNOTALLOWED_ERROR, "the flags {0} are unknown or cannot be combined");
     add(Outbox.PAYLOADTOOLONG_ERROR, "the message has {0} bytes, and {1} are allowed");
     add(
@@ -260,7 +260,9 @@ public final class KnownErrors {
     add(
         Migrator.ONLYOLDBRIDGE_ERROR,
         "{0} is not the TokenBridge that this contract migrates from");
-    add(Migrator.FEENOTCOVERED_ERROR, "{0 native} are available for a fee of {1 native}");
+    add(
+        Migrator.FEENOTCOVERED_ERROR,
+        "the available amount of {0 native} does not cover the fee of {1 native}");
   }
 
   private static void validators() {
@@ -273,7 +275,9 @@ public final class KnownErrors {
     add(
         StakeRegistry.REGISTRATIONISCLOSED_ERROR,
         "the first epoch is about to begin: try again once it has begun, or after {0 time}");
-    add(StakeRegistry.BONDTOOLOW_ERROR, "a stake of {0 native} is too low: {1 native} are needed");
+    add(
+        StakeRegistry.BONDTOOLOW_ERROR,
+        "a stake of {0 native} is too low: it must be at least {1 native}");
     add(
         StakeRegistry.ALREADYREGISTERED_ERROR,
         "{0} is already registered: only its owner account can add stake or rotate the key");
@@ -304,7 +308,7 @@ public final class KnownErrors {
         "the validator set has changed too little to end the epoch before {0 time}");
     add(
         StakeRegistry.NOTENOUGHAWAKE_ERROR,
-        "the next validator set has {0 native} of stake with a heartbeat, and {1 native} are needed: nodes"
+        "the next validator set has {0 native} of stake with a heartbeat, and needs {1 native}: nodes"
             + " are offline, or too much stake is leaving");
     add(
         StakeRegistry.BONDTOOFAST_ERROR,
@@ -315,7 +319,7 @@ public final class KnownErrors {
         "{0} is not admitted as a validator: ask the administrator");
     add(
         StakeRegistry.BELOWSTAKEFLOOR_ERROR,
-        "the next validator set would have {0 native} of stake, and {1 native} are needed: more validators"
+        "the next validator set would have {0 native} of stake, and needs {1 native}: more validators"
             + " must bond");
     add(
         CosmosStaking.NOANSWER_ERROR,
