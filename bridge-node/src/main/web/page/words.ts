@@ -81,7 +81,8 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
   if (isBad && (transfer || wantsReceipt) && error?.name !== 'Cancelled' && !message.isReportedByClaim) {
     const isHeldUp = transfer?.waits || untakenAnswer;
     const isDone = at('receipt') && !isHeldUp;
-    const label = !transfer ? 'Sender notified' : isDone ? 'Refunded' : 'Refund';
+    const [open, done] = transfer ? ['Refund', 'Refunded'] : ['Notification', 'Sender notified'];
+    const label = isDone ? done : open;
     steps.push({ label, state: isHeldUp ? 'waits' : isDone ? 'done' : 'now', millis: at('receipt') });
   }
   return { steps, ...tell(deployment, message, outcome, !!at('receipt')) };
@@ -116,7 +117,8 @@ function tell(
       headline: transfer ? 'Refund needs a retry' : 'Callback needs a retry',
       text:
         `${why || `It was executed on ${destination}.`} The ${who} on ${source} could not process the ${what}, ` +
-        'probably because it ran out of gas. Any externally owned account can retry with more.',
+        'probably because it ran out of gas. Any externally owned account can retry with more. ' +
+        'A retry shows here once it is finalized.',
     };
   }
   if (outcome === 'executed') {
@@ -135,7 +137,10 @@ function tell(
     const text = `${why} The nodes of ${source} have not confirmed the refund. Check the balance of the refund address.`;
     return { mood: 'bad', headline: 'Refund unconfirmed', text };
   }
-  if (isBad) return { mood: 'bad', headline: 'Refund pending', text: `${why} The tokens will be refunded on ${source}.` };
+  if (isBad) {
+    const text = `${why} The tokens will be refunded on ${source}. If this persists, that chain’s nodes show whether a retry is needed.`;
+    return { mood: 'bad', headline: 'Refund pending', text };
+  }
   if (state === 'sent')
     return { mood: 'busy', headline: 'Sent', text: `Waiting for finality on ${source}.` };
   if (state === 'finalized')

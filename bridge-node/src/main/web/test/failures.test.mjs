@@ -263,7 +263,20 @@ test('a failure on Algorand does not blame the recipient, and names the claim th
     const text = await page.locator('body').innerText();
     assert.match(text, /The Inbox or the recipient says/);
     assert.equal(text.includes('mallard claim 31338-31337-1'), needsClaim);
-    assert.equal(text.includes('Sender notified'), !needsClaim);
+    assert.doesNotMatch(text, /Sender notified/);
+    assert.equal(text.includes('Notification'), !needsClaim);
+    await close(page);
+  }
+});
+
+test('the sender counts as notified only once it has handled the response', async () => {
+  const stages = ['sent', 'executed', 'receipt'].map((stage) => ({ stage, millis: Date.now() }));
+  for (const untakenAnswer of ['31337-31338-1', undefined]) {
+    const page = await openPage(browser, node.url);
+    await showAlgorand(page, node.url, { state: 'receipt', outcome: 'failed', wantsReceipt: true, stages, untakenAnswer });
+    await page.goto(`${node.url}/#/message/31338-31337-1`);
+    await page.getByText('Its recipient gave no reason').first().waitFor(PATIENCE);
+    assert.equal((await page.locator('body').innerText()).includes('Sender notified'), !untakenAnswer);
     await close(page);
   }
 });

@@ -216,12 +216,19 @@ public final class MessageLifecycle {
 
   /**
    * Returns whether the message has reached its final state: the Inbox has processed it with any
-   * outcome, its receipt has arrived if one was requested, and no payout is delayed.
+   * outcome, its receipt has arrived if one was requested, no payout is delayed, and no response
+   * needs a retry.
    */
   boolean isSettled() {
     return !isDelayed()
+        && untakenAnswer.isEmpty()
         && (stages.containsKey(STAGES.indexOf("receipt"))
             || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
+  }
+
+  /** Destination nodes cannot tell a response that needs a retry from a receipt in flight. */
+  private boolean showsWaits() {
+    return !isSettled() && untakenAnswer.isEmpty();
   }
 
   /** Returns the message's lifecycle in machine-readable form. */
@@ -231,7 +238,7 @@ public final class MessageLifecycle {
         rows.add(
             new Stage(
                 STAGES.get(stageIndex), Instant.ofEpochMilli(reached.millis()), reached.node())));
-    List<String> reasons = isSettled() ? List.of() : waits.verbatim();
+    List<String> reasons = showsWaits() ? waits.verbatim() : List.of();
     return new Summary(state(), isSettled(), rows, values, untakenAnswer, reasons);
   }
 
@@ -274,7 +281,7 @@ public final class MessageLifecycle {
                 + " with `mallard retry "
                 + id
                 + "`"));
-    if (!isSettled()) {
+    if (showsWaits()) {
       waits.causes(fields.containsKey("outcome")).forEach(wait -> lines.add("  waits: " + wait));
     }
     if (isCancelled && !isDelayed()) {

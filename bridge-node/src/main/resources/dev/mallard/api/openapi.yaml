@@ -798,7 +798,7 @@ components:
           was cancelled as forged; `error.name` is then `Cancelled`.
         * `expired`: the Inbox accepted it after its deadline; the recipient was not called.
         * `receipt`: the outcome is also known on the source chain; see `outcome`. The tokens of a failed transfer have been
-          refunded, unless `transfer.waits` reports a delay.
+          refunded, unless `transfer.waits` reports a delay, or there is an `untakenAnswer` or `isReportedByClaim`.
 
         Only destination nodes see `held`, and only source nodes see `finalized`, `certified` and `quacked`. When a client
         reads a message by its id, the node requests the missing facts from the other chain's nodes, and a later read shows
@@ -882,7 +882,8 @@ components:
           allOf: [{ $ref: "#/components/schemas/MessageId" }]
           description: |
             Present if the sending contract failed to handle the response: the id of the message that carried the response.
-            Any account can retry that message with the Inbox's `retry`. Only source nodes report this field.
+            Any account can retry that message with the Inbox's `retry`. Only source nodes report this field, until the retry is
+            finalized. Meanwhile, destination nodes do not show the `receipt` stage.
         sourceFamily: { type: string, examples: [algorand], description: Absent for EVM chains and ledgers. }
         destinationFamily: { type: string, examples: [algorand], description: Absent for EVM chains and ledgers. }
         display:

@@ -199,5 +199,6 @@ final class MessageLifecycleTest {
     assertTrue(
         lifecycle.lines().stream().anyMatch(line -> line.contains("retry 2-1-12")),
         lifecycle.lines()::toString);
+    assertFalse(lifecycle.isSettled());
   }
 }

@@ -22,6 +22,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +39,9 @@ final class TwoStageChain implements ChainConnector {
 
   /** The events that are returned for any range of blocks. */
   List<InboxEvent> events = List.of();
+
+  /** The events that are returned only for their own blocks. */
+  final List<InboxEvent> mined = new ArrayList<>();
 
   private final Validators sources;
   private final List<BuiltBundle> bundles;
@@ -90,7 +94,14 @@ final class TwoStageChain implements ChainConnector {
 
   @Override
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock) {
-    return events;
+    List<InboxEvent> found = new ArrayList<>(events);
+    for (InboxEvent event : mined) {
+      long number = event.block().ref().number();
+      if (fromBlock <= number && number <= toBlock) {
+        found.add(event);
+      }
+    }
+    return found;
   }
 
   @Override

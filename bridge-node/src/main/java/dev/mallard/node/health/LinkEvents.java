@@ -43,6 +43,12 @@ final class LinkEvents implements LinkListener {
   private final RetryableMessages retryable;
 
   /**
+   * The block of the newest finalized response. A node that catches up reads such blocks again as
+   * latest blocks, and must not record a failure again after its retry.
+   */
+  private long finalAnswerBlock = -1;
+
+  /**
    * Loads the delayed transfers and retryable messages from the message index, with blocking I/O.
    *
    * @throws StoreException if the index cannot be read
@@ -185,11 +191,6 @@ final class LinkEvents implements LinkListener {
           if (answer.outcome() == Outcome.FAILED) {
             index.onFailure(outgoing, answer.index(), answer.answer());
           }
-          if (answer.handled()) {
-            retryable.onReceiptHandled(answer.index(), answer.entry());
-          } else {
-            retryable.onReceiptUnhandled(answer.index(), answer.entry(), wall);
-          }
         }
         case InboxEvent.TransferDelayed delayed ->
             delays.onDelayed(messageOf(delayed), delayed.delay());
@@ -231,14 +232,18 @@ final class LinkEvents implements LinkListener {
               MessageStage.RECEIPT,
               event.transaction(),
               wall);
-      case InboxEvent.AnswerReceived answer ->
-          index.onOutcomes(
-              outgoing,
-              answer.index(),
-              List.of(answer.outcome()),
-              MessageStage.RECEIPT,
-              event.transaction(),
-              wall);
+      case InboxEvent.AnswerReceived answer -> {
+        if (!answer.handled() && answer.block().ref().number() > finalAnswerBlock) {
+          retryable.onReceiptUnhandled(answer.index(), answer.entry(), wall);
+        }
+        index.onOutcomes(
+            outgoing,
+            answer.index(),
+            List.of(answer.outcome()),
+            MessageStage.RECEIPT,
+            event.transaction(),
+            wall);
+      }
       default -> {}
     }
   }
@@ -266,6 +271,8 @@ final class LinkEvents implements LinkListener {
         case InboxEvent.AnswerReceived answer -> {
           onFinal(
               outgoing, answer.index(), List.of(answer.outcome()), MessageStage.RECEIPT, answer);
+          finalAnswerBlock = answer.block().ref().number();
+          // Only a finalized retry counts: the destination's nodes never drop a reported receipt.
           if (answer.handled()) {
             retryable.onReceiptHandled(answer.index(), answer.entry());
             retryable.onRetryFinalized(answer.entry());

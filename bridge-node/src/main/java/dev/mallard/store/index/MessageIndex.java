@@ -144,7 +144,8 @@ public interface MessageIndex {
    * Returns what happened to an entry in finalized blocks of the local chain, so that it can be
    * reported to the remote chain's nodes. On the destination, that is the entry's execution; on the
    * source, its sending and the arrival of its receipt. The list is empty if the index knows of no
-   * such event.
+   * such event. The receipt is withheld while the response needs a retry ({@link #onAnswer}),
+   * because the destination takes it as proof of a refund.
    */
   default List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     return List.of();

@@ -389,6 +389,11 @@ final class MessageSearch {
   /** Implements {@link MessageIndex#facts}. */
   List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     StageTable stages = new StageTable(database);
+    // These are read in the reverse order of their writes, so a receipt never lacks its delay.
+    Optional<StageRange> receipt = stages.find(stream, StageTable.FINAL_RECEIPT, index);
+    if (receipt.isPresent() && unhandledResponse(stream, index, stages).isPresent()) {
+      receipt = Optional.empty();
+    }
     Optional<TransferDelay> delay =
         stages.find(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
     Optional<StageRange> retried =
@@ -407,7 +412,6 @@ final class MessageSearch {
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }
-    Optional<StageRange> receipt = stages.find(stream, StageTable.FINAL_RECEIPT, index);
     return Stream.concat(
             fact(sent.get(), transaction, Optional.empty(), Optional.empty(), Optional.empty()),
             receipt.stream()

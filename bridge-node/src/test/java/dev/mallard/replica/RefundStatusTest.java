@@ -1,0 +1,134 @@
+package dev.mallard.replica;
+
+import static dev.mallard.fixture.Waiter.waitFor;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.certify.Validators;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.health.ChainMonitor;
+import dev.mallard.node.health.NodeClock;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.kv.StoreLimits;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what a source node reports about a refund that needs a retry. */
+@Tag("DLV-4")
+class RefundStatusTest {
+  private static final StreamId IN = Blocks.STREAM;
+  private static final StreamId OUT = IN.reverse();
+  private static final int FINALITY_BLOCKS = 3;
+
+  private final Validators remote = Validators.ofSource(IN, 10);
+  private final TwoStageChain chain = new TwoStageChain(remote, Blocks.bundles(1));
+  private BridgeStore store;
+  private MessageIndex index;
+  private ChainMonitor monitor;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    BridgeAddress key = Validators.key(1).address();
+    store =
+        BridgeStore.open(
+            folder, new StoreIdentity(OUT.source(), key, List.of(IN, OUT)), StoreLimits.defaults());
+    index = store.messages();
+    ManualReplica node =
+        new ManualReplica(Validators.ofDestination(IN, 10).table(), remote.table(), store);
+    monitor =
+        new ChainMonitor(
+            chain, new ChainMonitor.Settings(key, 1_000, 60, 60, 0), index, NodeClock.SYSTEM);
+    monitor.add(new ChainMonitor.Link(node.replica, Optional.empty(), 0, false, _ -> {}));
+    send(1);
+    index.onStage(OUT, 1, 1, MessageStage.SENT, 7_000);
+    chain.finalityLag = FINALITY_BLOCKS;
+    pollAfter(1);
+  }
+
+  @AfterEach
+  void stop() {
+    store.close();
+  }
+
+  @Test
+  void theReceiptIsWithheldUntilTheRetryIsFinalized() throws Exception {
+    mineResponse(/* isHandled= */ false);
+    pollAfter(0);
+    pollAfter(FINALITY_BLOCKS);
+    assertNeedsRetry(true);
+
+    mineResponse(/* isHandled= */ true);
+    TransferDelay delay = new TransferDelay(11, TransferDelay.State.PAUSE, 0);
+    chain.mined.add(
+        1, new InboxEvent.TransferDelayed(chain.heads().latest(), Blocks.hash(2), 1, true, delay));
+    pollAfter(0);
+    assertNeedsRetry(true);
+
+    pollAfter(FINALITY_BLOCKS);
+    assertNeedsRetry(false);
+    assertEquals(Optional.of(delay), index.facts(OUT, 1).getLast().delay());
+  }
+
+  @Test
+  void aFailureThatAReorgPutIntoAnEarlierBlockIsRecorded() throws Exception {
+    pollAfter(1);
+    chain.block--;
+    mineResponse(/* isHandled= */ false);
+    pollAfter(FINALITY_BLOCKS + 1);
+    assertNeedsRetry(true);
+  }
+
+  @Test
+  void aNodeThatCatchesUpSeesTheRetry() throws Exception {
+    mineResponse(/* isHandled= */ false);
+    mineResponse(/* isHandled= */ true);
+    pollAfter(FINALITY_BLOCKS);
+    assertNeedsRetry(false);
+  }
+
+  private void assertNeedsRetry(boolean expected) throws Exception {
+    assertEquals(expected ? 1 : 2, index.facts(OUT, 1).size(), "stages reported to peers");
+    assertEquals(expected, index.find(OUT, 1).orElseThrow().status().untakenAnswer().isPresent());
+  }
+
+  private void mineResponse(boolean isHandled) {
+    chain.block++;
+    chain.accepted = 1;
+    chain.mined.add(
+        new InboxEvent.AnswerReceived(
+            chain.heads().latest(), Blocks.hash(2), 1, Outcome.FAILED, Bytes.EMPTY, isHandled, 1));
+  }
+
+  /** Polls the chain, and waits for the index, which writes its updates in order. */
+  private void pollAfter(int blocks) throws Exception {
+    chain.block += blocks;
+    int _ = monitor.follower().poll(true);
+    long marker = chain.block;
+    send(marker);
+    waitFor("the events are indexed", () -> index.find(OUT, marker).isPresent());
+  }
+
+  private void send(long message) {
+    Bytes account = Bytes.repeat((byte) 7, 20);
+    OutboxEntry entry =
+        new OutboxEntry(
+            message, account, account, 50_000, OutboxEntry.RECEIPT, 0, BigInteger.ONE, Bytes.EMPTY);
+    index.onEntries(OUT, message, 1, List.of(entry), List.of(Blocks.hash(message)));
+  }
+}
