@@ -11,10 +11,12 @@ import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.price.PriceNotices;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
 import dev.mallard.guide.ReplacementText;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -56,15 +58,19 @@ final class GovernanceReader {
    */
   static Governance read(PinnedChain pinned, List<RsmId> remotes, int proposalsMax)
       throws IOException {
-    return read(pinned, remotes, proposalsMax, new PriceNotices());
+    return read(pinned, remotes, proposalsMax, new PriceNotices(), ProposalTokens.newCache());
   }
 
   /**
    * Reads the pending governance actions at the pinned block. Callers that poll pass the same
-   * {@code prices} each time, so that unchanged message price data is not read again.
+   * {@code prices} and {@code tokens} each time, so that unchanged data is not read again.
    */
   static Governance read(
-      PinnedChain pinned, List<RsmId> remotes, int proposalsMax, PriceNotices prices)
+      PinnedChain pinned,
+      List<RsmId> remotes,
+      int proposalsMax,
+      PriceNotices prices,
+      Map<BridgeAddress, TokenMetadata> tokens)
       throws IOException {
     GovernanceReader reader = new GovernanceReader(pinned);
     Map<String, TokenBridge> guarded = pinned.guarded();
@@ -80,7 +86,7 @@ final class GovernanceReader {
     for (String admin : pinned.admins()) {
       reader.readCouncil(admin, proposalsMax);
     }
-    reader.appendAmounts();
+    reader.appendAmounts(new ProposalTokens(pinned, tokens));
     reader.addWeaknesses();
     reader.notices.sort(Comparator.comparing(Notice::kind));
     return new Governance(pinned.version().toString(), reader.notices);
@@ -220,8 +226,7 @@ final class GovernanceReader {
    * Appends the amounts in tokens to each proposal's exact arguments. This runs after all other
    * reads, so that a token that stalls the RPC cannot hide a notice.
    */
-  private void appendAmounts() {
-    ProposalTokens tokens = new ProposalTokens(pinned);
+  private void appendAmounts(ProposalTokens tokens) {
     proposals.forEach((index, proposal) -> {
       String contract = CouncilCall.nameOf(pinned.file(), proposal.target);
       String amounts = CallNotes.read(tokens::metadata, contract, proposal.data).amounts();

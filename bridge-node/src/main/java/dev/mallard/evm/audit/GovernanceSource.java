@@ -15,6 +15,7 @@ import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Governance;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -45,6 +46,7 @@ public final class GovernanceSource implements AutoCloseable {
   private final ChainListing listing;
   private final Map<URI, ChainClient> clients = new HashMap<>();
   private final PriceNotices prices = new PriceNotices();
+  private final Map<BridgeAddress, TokenMetadata> tokens = ProposalTokens.newCache();
   private @Nullable Deployment deployment;
 
   /** The contract addresses and version, which never change and are read once. */
@@ -125,7 +127,7 @@ public final class GovernanceSource implements AutoCloseable {
    * @throws IOException if the read fails on every RPC
    */
   public Governance read() throws IOException {
-    return read(pinned -> GovernanceReader.read(pinned, remotes, PROPOSALS_MAX, prices));
+    return read(pinned -> GovernanceReader.read(pinned, remotes, PROPOSALS_MAX, prices, tokens));
   }
 
   /** Applies a reader to the newest block, trying each RPC until one succeeds. This call blocks. */

@@ -4,6 +4,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Erc20Metadata;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,22 +17,34 @@ import java.util.Map;
  */
 final class ProposalTokens {
   private static final int TOKENS_MAX = 8;
+  private static final int CACHED_MAX = 256;
 
   /** The time after which no further token is read. The RPC timeout ends a read in progress. */
   private static final Duration TIME_MAX = Duration.ofSeconds(3);
 
   private final DeployedChain chain;
+  private final Map<BridgeAddress, TokenMetadata> cache;
   private final Map<BridgeAddress, TokenMetadata> known = new HashMap<>();
   private final long startNanos = System.nanoTime();
 
-  ProposalTokens(DeployedChain chain) {
+  ProposalTokens(DeployedChain chain, Map<BridgeAddress, TokenMetadata> cache) {
     this.chain = chain;
+    this.cache = cache;
+  }
+
+  /** Returns a cache for all polls of a chain, so that a failed read does not change a notice. */
+  static Map<BridgeAddress, TokenMetadata> newCache() {
+    return BoundedMap.lru(CACHED_MAX);
   }
 
   /** Returns a token's metadata, which is unknown if the read fails or a bound is reached. */
   TokenMetadata metadata(BridgeAddress token) {
     if (token.equals(BridgeAddress.ZERO)) {
       return NativeToken.declared(chain.file());
+    }
+    TokenMetadata cached = cache.get(token);
+    if (cached != null) {
+      return cached;
     }
     boolean mayRead =
         known.size() < TOKENS_MAX && System.nanoTime() - startNanos < TIME_MAX.toNanos();
@@ -42,7 +55,11 @@ final class ProposalTokens {
 
   private TokenMetadata read(BridgeAddress token) {
     try {
-      return Erc20Metadata.read(chain, token);
+      TokenMetadata metadata = Erc20Metadata.read(chain, token);
+      if (!metadata.equals(TokenMetadata.UNKNOWN)) {
+        cache.put(token, metadata);
+      }
+      return metadata;
     } catch (IOException | RuntimeException unreadable) {
       return TokenMetadata.UNKNOWN;
     }

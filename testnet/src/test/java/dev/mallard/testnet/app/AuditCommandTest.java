@@ -301,6 +301,24 @@ final class AuditCommandTest {
   }
 
   @Test
+  void aNoticeStaysTheSameWhenItsTokenStopsResponding() throws Exception {
+    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    StubContract.install(a.rpc, tokenAt(1)).answer("decimals", TWO);
+    String expected = proposeLimit(tokenAt(1)) + " (15 ";
+    try (GovernanceSource source =
+        new GovernanceSource(
+            a.file().id(),
+            List.of(a.file().rpc()),
+            a.file().inbox(),
+            Optional.empty(),
+            List.of())) {
+      TestCli.assertContains(source.read().toString(), expected);
+      a.rpc.order("anvil_setCode", tokenAt(1).toHex(), "0x5f5ffd"); // Reverts.
+      TestCli.assertContains(source.read().toString(), expected);
+    }
+  }
+
+  @Test
   void manyOrHangingTokensCostFewCallsAndHideNoProposal() throws Exception {
     CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
     String[] calls = new String[11];
