@@ -68,7 +68,7 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
 
   /** Returns the balance rounded down, as in "12.5 ALGO". */
   public String balanceIn(String currency) {
-    return formatNativeTokens(balance, RoundingMode.DOWN) + " " + currency;
+    return formatNativeTokens(balance, RoundingMode.DOWN, currency);
   }
 
   /** Returns advice for operators on how much to send to the account. */
@@ -85,16 +85,22 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
   public String remedy(String payee, String currency) {
     return "send "
         + formatNativeTokens(
-            cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)
-        + (" " + currency + " or more to ")
+            cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE),
+            RoundingMode.UP,
+            currency)
+        + " or more to "
         + payee
         + " on this chain: otherwise other validators must submit this node's deliveries";
   }
 
-  private static String formatNativeTokens(BigInteger wei, RoundingMode rounding) {
-    return new BigDecimal(wei, DECIMALS)
-        .round(new MathContext(DIGITS, rounding))
-        .stripTrailingZeros()
-        .toPlainString();
+  private static String formatNativeTokens(BigInteger wei, RoundingMode rounding, String currency) {
+    String amount =
+        new BigDecimal(wei, DECIMALS)
+            .round(new MathContext(DIGITS, rounding))
+            .stripTrailingZeros()
+            .toPlainString();
+    return amount.equals("1") && currency.equals(CURRENCY)
+        ? "1 native token"
+        : amount + " " + currency;
   }
 }

@@ -57,7 +57,7 @@ record EpochEnd(RegistryRules rules, RegistryState state, long now) {
     if (next.awake() < needed) {
       return Optional.of(
           "too few validators have sent a heartbeat in the last day: they have "
-              + (algo(next.awake()) + " of stake, and " + algo(needed) + " are needed"));
+              + (algo(next.awake()) + " of stake, and " + algo(needed) + " is needed"));
     }
     long latest = state.startedAt() + rules.epochSecondsMax();
     return now < latest ? earlyObstacle(next, Instant.ofEpochSecond(latest)) : Optional.empty();

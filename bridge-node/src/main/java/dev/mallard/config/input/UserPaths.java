@@ -53,12 +53,12 @@ public final class UserPaths {
           ? Optional.empty()
           : Optional.of(
               "is taken literally, as a relative path: ~user and $VARIABLE are not expanded."
-                  + " Write the full path, or begin the value with ./ to keep that");
+                  + " Write the full path, or begin the value with ./ to use it as written");
     }
     return Optional.of(
         ("is taken literally, because " + base.resolve(text).normalize() + " exists.")
-            + " Begin the value with ./ to keep that, or stop the node and move it to the intended"
-            + " place");
+            + " Begin the value with ./ to use it as written, or stop the node and move it to the"
+            + " intended place");
   }
 
   private static boolean startsAtHome(String text) {

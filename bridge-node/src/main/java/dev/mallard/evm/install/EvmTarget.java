@@ -70,7 +70,11 @@ record EvmTarget(
     RegistryRules rules = stake.rules(source, stakeMin, hasRegistry);
     if (isUnbound && source.isPresent()) {
       SourceTrial.warnings(
-              source.get(), plan.registry(), rules.weightMax(), safeguards.stakeFloor())
+              source.get(),
+              plan.registry(),
+              rules.weightMax(),
+              safeguards.stakeFloor(),
+              here.currency())
           .forEach(feedback::warn);
     }
     ContractDeployment deployment =

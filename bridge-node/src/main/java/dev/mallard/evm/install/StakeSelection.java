@@ -112,7 +112,7 @@ final class StakeSelection {
           "Note: " + found.advise(RegistryRules.UNBONDING_MIN) + ". This choice is permanent.");
     }
     if (source.isPresent()) {
-      SourceTrial.require(source.get(), planned.file().registry(), stakeMin);
+      SourceTrial.require(source.get(), planned.file().registry(), stakeMin, planned.currency());
       feedback.println("Permanent: " + StakeTrust.describe(source.get()) + ".");
     } else {
       feedback.println(

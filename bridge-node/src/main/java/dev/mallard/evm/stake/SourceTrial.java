@@ -2,12 +2,12 @@ package dev.mallard.evm.stake;
 
 import dev.mallard.chain.TypedData;
 import dev.mallard.chain.evm.EvmVersion;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.StakeTrial;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.Creation;
 import dev.mallard.evm.client.RefusedException;
+import dev.mallard.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -38,7 +38,8 @@ public final class SourceTrial {
    * @param registry the address that the StakeRegistry will have
    * @throws IOException if the source fails a check
    */
-  public static void require(Source source, BridgeAddress registry, BigInteger stakeMin)
+  public static void require(
+      Source source, BridgeAddress registry, BigInteger stakeMin, Currency currency)
       throws IOException {
     if (weight(source, registry, NON_VALIDATOR).signum() != 0) {
       throw refusal(
@@ -57,9 +58,9 @@ public final class SourceTrial {
       throw refusal(
           source,
           "gives the tested validators a stake of at most "
-              + Amounts.ofWei(largest)
+              + source.format(largest, currency)
               + ", less than the minimum of "
-              + Amounts.ofWei(stakeMin)
+              + source.format(stakeMin, currency)
               + ": lower --bond-min");
     }
     Optional<String> discrepancy = source.discrepancy(BridgeAddress.ZERO);
@@ -76,17 +77,21 @@ public final class SourceTrial {
    * @param stakeFloor the minimum total weight of an epoch; zero if the user gave none
    */
   public static List<String> warnings(
-      Source source, BridgeAddress registry, BigInteger weightMax, BigInteger stakeFloor)
+      Source source,
+      BridgeAddress registry,
+      BigInteger weightMax,
+      BigInteger stakeFloor,
+      Currency currency)
       throws IOException {
     List<String> warnings = new ArrayList<>();
     BigInteger largest = largestWeight(source, registry);
     String reported =
-        source.describe() + " gives a validator a weight of " + Amounts.ofWei(largest);
+        source.describe() + " gives a validator a weight of " + source.format(largest, currency);
     if (largest.compareTo(weightMax) > 0) {
       warnings.add(
           reported
               + ", but the registry records at most "
-              + Amounts.ofWei(weightMax)
+              + source.format(weightMax, currency)
               + ", so all validators above that weigh the same");
     }
     Optional<BigInteger> total =
@@ -97,15 +102,15 @@ public final class SourceTrial {
       warnings.add(
           reported
               + ", more than its totalStake() of "
-              + Amounts.ofWei(total.get())
+              + source.format(total.get(), currency)
               + ", so the weights or the coverage will be wrong");
     }
     if (total.isPresent() && stakeFloor.compareTo(total.get()) > 0) {
       warnings.add(
-          "--stake-floor "
-              + Amounts.ofWei(stakeFloor)
+          "the --stake-floor of "
+              + source.format(stakeFloor, currency)
               + " is more than the chain's total weight of "
-              + Amounts.ofWei(total.get())
+              + source.format(total.get(), currency)
               + ", so no epoch can begin: give a lower --stake-floor");
     }
     return warnings;

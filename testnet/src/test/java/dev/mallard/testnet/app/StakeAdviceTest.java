@@ -54,7 +54,9 @@ final class StakeAdviceTest {
     String above = dryRun("--stake=chain", "--stake-floor=101");
     assertAll(
         () ->
-            assertContains(above, "--stake-floor 101 is more than the chain's total weight of 100"),
+            assertContains(
+                above,
+                "--stake-floor of 101 native tokens is more than the chain's total weight of 100 native tokens"),
         () -> assertContains(above, "an epoch needs a total weight of 101 native tokens;"),
         () -> assertContains(above, "at least 1 native token each"));
     assertFalse(dryRun("--stake=chain", "--stake-floor=100").contains("is more than"));

@@ -150,7 +150,7 @@ final class StakingModuleTest {
     Source source = Sources.detect(deployment.chain()).source().orElseThrow();
     assertEquals(new CosmosSource(deployment.chain()), source);
     assertEquals(Optional.of(Duration.ofMinutes(1)), source.unbonding());
-    SourceTrial.require(source, deployment.file().registry(), votes(5));
+    SourceTrial.require(source, deployment.file().registry(), votes(5), deployment.currency());
     assertEquals(
         new StakeCoverage(
             StakeSource.COSMOS_STAKING, Optional.of(new StakeCoverage.Amounts(votes(5), votes(7)))),
