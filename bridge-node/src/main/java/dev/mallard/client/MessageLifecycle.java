@@ -216,12 +216,12 @@ public final class MessageLifecycle {
 
   /**
    * Returns whether the message has reached its final state: the Inbox has processed it with any
-   * outcome, its receipt has arrived if one was requested, no payout is delayed, and no response
-   * needs a retry.
+   * outcome, its receipt has arrived if one was requested, no payout is delayed, and no response to
+   * a failed or expired message needs a retry.
    */
   boolean isSettled() {
     return !isDelayed()
-        && untakenAnswer.isEmpty()
+        && (untakenAnswer.isEmpty() || "executed".equals(fields.get("outcome")))
         && (stages.containsKey(STAGES.indexOf("receipt"))
             || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
   }

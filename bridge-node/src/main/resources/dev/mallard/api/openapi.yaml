@@ -883,7 +883,7 @@ components:
           description: |
             Present if the sending contract failed to handle the response: the id of the message that carried the response.
             Any account can retry that message with the Inbox's `retry`. Only source nodes report this field, until the retry is
-            finalized. Meanwhile, destination nodes do not show the `receipt` stage.
+            finalized. Meanwhile, destination nodes do not show the `receipt` stage of a failed or expired message.
         sourceFamily: { type: string, examples: [algorand], description: Absent for EVM chains and ledgers. }
         destinationFamily: { type: string, examples: [algorand], description: Absent for EVM chains and ledgers. }
         display:

@@ -201,4 +201,14 @@ final class MessageLifecycleTest {
         lifecycle.lines()::toString);
     assertFalse(lifecycle.isSettled());
   }
+
+  @Test
+  void anExecutedMessageIsSettledAlthoughItsCallbackReverted() {
+    add(
+        "a",
+        """
+        {"outcome": "executed", "untakenAnswer": "2-1-12", "stages": [{"stage": "receipt", "millis": 9}]}
+        """);
+    assertTrue(lifecycle.isSettled());
+  }
 }

@@ -112,7 +112,7 @@ public interface MessageIndex {
 
   /**
    * Records that the application which sent message {@code index} failed to handle the
-   * destination's response to that message, or that it has handled the response in a later retry.
+   * destination's response to that message, or that it has handled the response.
    *
    * @param entry the index of the reverse stream's entry that carried the response; 0 once the
    *     response is handled
@@ -144,8 +144,8 @@ public interface MessageIndex {
    * Returns what happened to an entry in finalized blocks of the local chain, so that it can be
    * reported to the remote chain's nodes. On the destination, that is the entry's execution; on the
    * source, its sending and the arrival of its receipt. The list is empty if the index knows of no
-   * such event. The receipt is withheld while the response needs a retry ({@link #onAnswer}),
-   * because the destination takes it as proof of a refund.
+   * such event. The receipt is withheld while the response to a failed or expired message needs a
+   * retry ({@link #onAnswer}), because the destination takes it as proof of a refund.
    */
   default List<EntryFact> facts(StreamId stream, long index) throws StoreException {
     return List.of();

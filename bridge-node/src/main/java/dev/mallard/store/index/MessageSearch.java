@@ -391,7 +391,9 @@ final class MessageSearch {
     StageTable stages = new StageTable(database);
     // These are read in the reverse order of their writes, so a receipt never lacks its delay.
     Optional<StageRange> receipt = stages.find(stream, StageTable.FINAL_RECEIPT, index);
-    if (receipt.isPresent() && unhandledResponse(stream, index, stages).isPresent()) {
+    if (receipt.isPresent()
+        && !receipt.get().outcome(index).equals(Optional.of(Outcome.EXECUTED))
+        && unhandledResponse(stream, index, stages).isPresent()) {
       receipt = Optional.empty();
     }
     Optional<TransferDelay> delay =

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
@@ -127,7 +128,14 @@ public final class IndexScript {
     MessageStage stage = pick(List.of(MessageStage.EXECUTED, MessageStage.RECEIPT));
     switch (random.nextInt(step < FIRST_REWIND ? 9 : 10)) {
       case 0, 1, 2 -> index.onOutcomes(stream, one, outcomes, stage, hash(step), step);
-      case 3 -> index.onFinal(stream, one, outcomes, stage, hash(step), 1_000L * step);
+      case 3 ->
+          index.onFinal(
+              stream,
+              one,
+              stage == MessageStage.RECEIPT ? executedIfEven(one, outcomes) : outcomes,
+              stage,
+              hash(step),
+              1_000L * step);
       case 4 -> index.onFailure(stream, one, Bytes.ofUnsignedInt(step));
       case 5 -> index.onRetried(stream, one, hash(step), step, random.nextBoolean());
       case 6 -> {
@@ -138,7 +146,7 @@ public final class IndexScript {
           index.onDelay(stream, one, delay(step), true);
         }
       }
-      case 7 -> index.onAnswer(stream, one, step);
+      case 7 -> index.onAnswer(stream, one + one % 2, step);
       case 8 ->
           index.onFact(
               stream,
@@ -148,6 +156,46 @@ public final class IndexScript {
       default -> index.onRewound(stream, first - 1, !stream.equals(OUT));
     }
     awaitWritten(1);
+  }
+
+  /**
+   * Only even messages get an unhandled response, and their finalized receipts report no failure.
+   * That leaves the one intended difference from 0.2.0 to {@link UnhandledResponses}.
+   */
+  private static List<Outcome> executedIfEven(long first, List<Outcome> outcomes) {
+    return IntStream.range(0, outcomes.size())
+        .mapToObj(i -> (first + i) % 2 == 0 ? Outcome.EXECUTED : outcomes.get(i))
+        .toList();
+  }
+
+  /** Lists the outcomes whose receipt the index reports although the response needs a retry. */
+  public static final class UnhandledResponses {
+    private UnhandledResponses() {}
+
+    /** Takes the store's folder, and the file for the result. */
+    public static void main(String[] args) throws Exception {
+      Files.write(Path.of(args[1]), reported(Path.of(args[0])));
+    }
+
+    static List<String> reported(Path folder) throws StoreException {
+      List<String> reported = new ArrayList<>();
+      try (BridgeStore store = open(folder, 500)) {
+        MessageIndex index = store.messages();
+        for (Outcome outcome : Outcome.values()) {
+          int at = outcome.code();
+          IndexScript script = new IndexScript(index, 1, at, List.of());
+          index.onEntries(OUT, at, 1, List.of(script.entry(at)), List.of(hash(-at)));
+          index.onStage(OUT, at, at, MessageStage.SENT, at);
+          index.onAnswer(OUT, at, at);
+          index.onFinal(OUT, at, List.of(outcome), MessageStage.RECEIPT, hash(at), at);
+          script.awaitWritten(0);
+          if (index.facts(OUT, at).size() == 2) {
+            reported.add(outcome.name());
+          }
+        }
+      }
+      return reported;
+    }
   }
 
   /** Waits for two markers in turn, because a batch is readable before its pruning is done. */

@@ -60,6 +60,17 @@ final class IndexUpgradeTest {
     assertIterableEquals(expected, messages(rolledBack));
   }
 
+  @Test
+  void unlikeTheReleaseItWithholdsTheReceiptOfAFailureWhoseResponseNeedsARetry() throws Exception {
+    Path reported = temp.resolve("reported.txt");
+    ReleasedProgram.V0_2_0.runClass(
+        IndexScript.UnhandledResponses.class, temp.resolve("released"), reported);
+
+    assertEquals(List.of("EXECUTED", "FAILED", "EXPIRED"), Files.readAllLines(reported));
+    assertEquals(
+        List.of("EXECUTED"), IndexScript.UnhandledResponses.reported(temp.resolve("current")));
+  }
+
   private List<String> runRelease(Path store, long seed, int kept, int from, int end)
       throws Exception {
     Path responses = temp.resolve("responses.txt");
