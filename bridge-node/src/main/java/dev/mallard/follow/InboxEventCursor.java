@@ -33,6 +33,9 @@ final class InboxEventCursor {
    */
   private static final int RECENT_BLOCKS = 16;
 
+  /** The number of blocks without a delivery that a sweep collects for one query. */
+  private static final int SWEEP_BLOCKS = 64;
+
   private final ChainConnector chain;
   private final StreamId incoming;
   private long lastReadBlock;
@@ -47,6 +50,11 @@ final class InboxEventCursor {
 
   boolean isAt(InboxEventCursor other) {
     return lastReadBlock == other.lastReadBlock;
+  }
+
+  /** Returns whether the Inbox has accepted entries, or enough unread blocks have accumulated. */
+  boolean isSweepDue(InboxState inbox) {
+    return count != inbox.count() || inbox.at().number() - lastReadBlock >= SWEEP_BLOCKS;
   }
 
   void moveTo(InboxEventCursor other) {

@@ -302,6 +302,7 @@ public final class LinkFollower {
     }
     lastLatest = latest;
     readEvents(latest, finalized); // Events are read last, so that deliveries do not wait for them.
+    listener.onSettled(settled.count());
     werePending = arePending;
     return true;
   }
@@ -349,6 +350,15 @@ public final class LinkFollower {
     // A pending entry gets its outcome without a change of the Inbox's count.
     boolean isAnyAwaited = listener.isAwaitingEvents() || werePending;
     long head = latest.at().number();
+    boolean isSweeping = listener.isSweepWanted();
+    if (isAnyAwaited || !isSweeping || finalizedEvents.isSweepDue(finalized)) {
+      readFinalizedEvents(finalized, head, isAnyAwaited || isSweeping);
+    }
+    latestEvents.read(latest, head, isAnyAwaited, listener::onInboxEvents);
+  }
+
+  private void readFinalizedEvents(InboxState finalized, long head, boolean isAnyAwaited)
+      throws ChainUnavailableException {
     if (finalizedEvents.isAt(latestEvents)) {
       finalizedEvents.read(
           finalized,
@@ -369,6 +379,5 @@ public final class LinkFollower {
             listener.onFinalEvents(events);
           });
     }
-    latestEvents.read(latest, head, isAnyAwaited, listener::onInboxEvents);
   }
 }

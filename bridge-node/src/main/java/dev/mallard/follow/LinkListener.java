@@ -100,6 +100,17 @@ public interface LinkListener {
   }
 
   /**
+   * Returns whether such an event is still possible, but not expected soon. The follower then skips
+   * no finalized block, but reads many blocks with one query.
+   */
+  default boolean isSweepWanted() {
+    return false;
+  }
+
+  /** Called once the finalized events of the first {@code count} entries have all been reported. */
+  default void onSettled(long count) {}
+
+  /**
    * Called with the Inbox's events in new blocks, which may not be final yet, so that the node can
    * show the status of messages and learn which replica is submitting deliveries.
    */

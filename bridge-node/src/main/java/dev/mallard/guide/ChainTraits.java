@@ -35,6 +35,16 @@ public interface ChainTraits {
     return true;
   }
 
+  /** Returns whether the Inbox may execute accepted entries in any order ([AVM-3]). */
+  default boolean executesInAnyOrder() {
+    return false;
+  }
+
+  /** Returns whether one request can read the events of many blocks. */
+  default boolean hasRangeQueries() {
+    return true;
+  }
+
   /** Returns the longest payload whose failure reaches its sender without a claim ([AVM-4]). */
   default int answeredBytesMax() {
     return Integer.MAX_VALUE;

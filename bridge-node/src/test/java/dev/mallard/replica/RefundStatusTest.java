@@ -2,6 +2,8 @@ package dev.mallard.replica;
 
 import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.certify.Validators;
@@ -9,6 +11,7 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.stake.BridgeAddress;
@@ -20,6 +23,7 @@ import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreLimits;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
@@ -37,7 +41,34 @@ class RefundStatusTest {
   private static final int FINALITY_BLOCKS = 3;
 
   private final Validators remote = Validators.ofSource(IN, 10);
-  private final TwoStageChain chain = new TwoStageChain(remote, Blocks.bundles(1));
+  private final TwoStageChain chain = new TwoStageChain(remote, Blocks.bundles(2));
+  private final ChainTraits traits =
+      new ChainTraits() {
+        @Override
+        public boolean executesInAnyOrder() {
+          return isAlgorand;
+        }
+
+        @Override
+        public boolean hasRangeQueries() {
+          return !isAlgorand;
+        }
+      };
+  private final NodeClock clock =
+      new NodeClock() {
+        @Override
+        public long nowMillis() {
+          return 0;
+        }
+
+        @Override
+        public long wallMillis() {
+          return elapsed.toMillis();
+        }
+      };
+  private boolean isAlgorand;
+  private Duration elapsed = Duration.ZERO;
+  private Outcome outcome = Outcome.FAILED;
   private BridgeStore store;
   private MessageIndex index;
   private ChainMonitor monitor;
@@ -53,7 +84,7 @@ class RefundStatusTest {
         new ManualReplica(Validators.ofDestination(IN, 10).table(), remote.table(), store);
     monitor =
         new ChainMonitor(
-            chain, new ChainMonitor.Settings(key, 1_000, 60, 60, 0), index, NodeClock.SYSTEM);
+            chain, new ChainMonitor.Settings(key, 1_000, 60, 60, 0, traits), index, clock);
     monitor.add(new ChainMonitor.Link(node.replica, Optional.empty(), 0, false, _ -> {}));
     send(1);
     index.onStage(OUT, 1, 1, MessageStage.SENT, 7_000);
@@ -102,6 +133,90 @@ class RefundStatusTest {
     assertNeedsRetry(false);
   }
 
+  @Test
+  void aRetryAfterDaysIsFoundWithFewQueries() throws Exception {
+    failAndWaitTwoDays();
+    mineResponse(/* isHandled= */ true);
+    for (int poll = 0; poll < 10; poll++) {
+      pollAfter(8);
+    }
+    assertNeedsRetry(false);
+    pollAfter(80);
+    assertEquals(1, chain.eventQueries);
+  }
+
+  @Test
+  void withoutRangeQueriesALateRetryIsFoundOnlyWithADelivery() throws Exception {
+    isAlgorand = true;
+    failAndWaitTwoDays();
+    pollAfter(80);
+    assertEquals(0, chain.eventQueries);
+
+    mineResponse(/* isHandled= */ true);
+    chain.accepted = 2;
+    pollAfter(FINALITY_BLOCKS);
+    assertNeedsRetry(false);
+  }
+
+  @Test
+  void theReceiptOfAnExecutedMessageIsNotWithheld() throws Exception {
+    outcome = Outcome.EXECUTED;
+    mineResponse(/* isHandled= */ false);
+    pollAfter(FINALITY_BLOCKS);
+    assertEquals(2, index.facts(OUT, 1).size());
+    assertTrue(index.find(OUT, 1).orElseThrow().status().untakenAnswer().isPresent());
+  }
+
+  @Test
+  void aReceiptThatOvertakesTheResponseReportsNoRefund() throws Exception {
+    mineEarlyReceipt();
+    assertFalse(hasReceipt(1));
+    assertTrue(hasReceipt(2));
+    assertFalse(hasReceipt(3));
+    assertEquals(1, index.facts(OUT, 1).size());
+
+    mineResponse(/* isHandled= */ false);
+    chain.settled = 1;
+    pollAfter(0);
+    assertNeedsRetry(true);
+  }
+
+  @Test
+  void aFailureWithoutAResponseGetsItsReceiptWhileLaterEntriesArePending() throws Exception {
+    mineEarlyReceipt();
+    chain.accepted = 2;
+    chain.settled = 1;
+    pollAfter(1);
+    assertTrue(hasReceipt(1) && hasReceipt(3));
+    assertNeedsRetry(false);
+  }
+
+  private void failAndWaitTwoDays() throws Exception {
+    mineResponse(/* isHandled= */ false);
+    chain.settled = 1;
+    pollAfter(FINALITY_BLOCKS);
+    assertNeedsRetry(true);
+    elapsed = Duration.ofDays(2);
+    chain.eventQueries = 0;
+  }
+
+  private void mineEarlyReceipt() throws Exception {
+    isAlgorand = true;
+    send(2);
+    send(3);
+    chain.finalityLag = 0;
+    chain.block++;
+    chain.accepted = 1;
+    List<Outcome> outcomes = List.of(Outcome.FAILED, Outcome.EXECUTED, Outcome.EXPIRED);
+    chain.mined.add(
+        new InboxEvent.ReceiptReceived(chain.heads().latest(), Blocks.hash(3), 1, outcomes));
+    pollAfter(0);
+  }
+
+  private boolean hasReceipt(long message) throws Exception {
+    return index.find(OUT, message).orElseThrow().status().has(MessageStage.RECEIPT);
+  }
+
   private void assertNeedsRetry(boolean expected) throws Exception {
     assertEquals(expected ? 1 : 2, index.facts(OUT, 1).size(), "stages reported to peers");
     assertEquals(expected, index.find(OUT, 1).orElseThrow().status().untakenAnswer().isPresent());
@@ -112,7 +227,7 @@ class RefundStatusTest {
     chain.accepted = 1;
     chain.mined.add(
         new InboxEvent.AnswerReceived(
-            chain.heads().latest(), Blocks.hash(2), 1, Outcome.FAILED, Bytes.EMPTY, isHandled, 1));
+            chain.heads().latest(), Blocks.hash(2), 1, outcome, Bytes.EMPTY, isHandled, 1));
   }
 
   /** Polls the chain, and waits for the index, which writes its updates in order. */

@@ -32,6 +32,7 @@ final class TwoStageChain implements ChainConnector {
   int finalityLag;
   int accepted;
   int settled;
+  int eventQueries;
   Epoch epoch = Epoch.FIRST;
   Optional<Instant> trustedUntil = Optional.empty();
   List<Warning> warnings = List.of();
@@ -94,6 +95,7 @@ final class TwoStageChain implements ChainConnector {
 
   @Override
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock) {
+    eventQueries++;
     List<InboxEvent> found = new ArrayList<>(events);
     for (InboxEvent event : mined) {
       long number = event.block().ref().number();

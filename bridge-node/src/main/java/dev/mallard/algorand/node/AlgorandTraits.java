@@ -34,6 +34,16 @@ final class AlgorandTraits implements ChainTraits {
   }
 
   @Override
+  public boolean executesInAnyOrder() {
+    return true;
+  }
+
+  @Override
+  public boolean hasRangeQueries() {
+    return false;
+  }
+
+  @Override
   public boolean keepsFailedMessages() {
     return false;
   }

@@ -166,7 +166,8 @@ public final class ChainMonitor implements ChainListener {
             new PruningHealth(outgoing, checkpoints, status.rpcKey()),
             settings.waitSecondsMax(),
             link.isBetweenLedgers());
-    LinkEvents events = new LinkEvents(monitor, index, link.onTrusted(), status, clock);
+    LinkEvents events =
+        new LinkEvents(monitor, index, link.onTrusted(), status, settings.traits(), clock);
     replica.start();
     links.add(monitor);
     accounts.add(replica.source());

@@ -7,6 +7,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Outcome;
 import dev.mallard.follow.LinkListener;
+import dev.mallard.guide.ChainTraits;
 import dev.mallard.replica.destination.DestinationStream;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.stake.BelievedTable;
@@ -41,6 +42,11 @@ final class LinkEvents implements LinkListener {
   private final DelayedTransfers delays;
   private final DelayedTransfers finalDelays;
   private final RetryableMessages retryable;
+  private final ChainTraits traits;
+  private final EarlyReceipts earlyReceipts = new EarlyReceipts(this::recordReceipt);
+
+  /** The Inbox's entry count at the finalized block. */
+  private long acceptedCount;
 
   /**
    * The block of the newest finalized response. A node that catches up reads such blocks again as
@@ -58,6 +64,7 @@ final class LinkEvents implements LinkListener {
       MessageIndex index,
       Consumer<BelievedTable> onTrusted,
       ChainStatus chainStatus,
+      ChainTraits traits,
       NodeClock clock)
       throws StoreException {
     this.monitor = monitor;
@@ -67,6 +74,7 @@ final class LinkEvents implements LinkListener {
     this.incoming = destination.stream();
     this.index = index;
     this.onTrusted = onTrusted;
+    this.traits = traits;
     this.clock = clock;
     this.pruning = monitor.pruning();
 
@@ -131,12 +139,14 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onInbox(InboxState latest, InboxState finalized) {
     pruning.onFinalizedState();
+    acceptedCount = finalized.count();
     destination.onInbox(latest, finalized);
   }
 
   @Override
   public void onPendingInbox(InboxState latest, InboxState finalized, InboxState settled) {
     pruning.onFinalizedState();
+    acceptedCount = finalized.count();
     destination.onInbox(latest, finalized, settled);
   }
 
@@ -163,6 +173,16 @@ final class LinkEvents implements LinkListener {
   @Override
   public boolean isAwaitingEvents() {
     return delays.isAnyOpen() || finalDelays.isAnyOpen() || retryable.isAnyOpen(clock.wallMillis());
+  }
+
+  @Override
+  public boolean isSweepWanted() {
+    return traits.hasRangeQueries() && retryable.isAnyUnhandled();
+  }
+
+  @Override
+  public void onSettled(long count) {
+    earlyReceipts.onSettled(count);
   }
 
   @Override
@@ -224,7 +244,7 @@ final class LinkEvents implements LinkListener {
               MessageStage.EXECUTED,
               event.transaction(),
               wall);
-      case InboxEvent.ReceiptReceived receipt ->
+      case InboxEvent.ReceiptReceived receipt when !traits.executesInAnyOrder() ->
           index.onOutcomes(
               outgoing,
               receipt.firstIndex(),
@@ -265,6 +285,8 @@ final class LinkEvents implements LinkListener {
           onRetried(retry, /* isFinal= */ true);
           retryable.onRetryFinalized(retry.index());
         }
+        case InboxEvent.ReceiptReceived receipt when traits.executesInAnyOrder() ->
+            earlyReceipts.add(receipt, acceptedCount);
         case InboxEvent.ReceiptReceived receipt ->
             onFinal(
                 outgoing, receipt.firstIndex(), receipt.outcomes(), MessageStage.RECEIPT, receipt);
@@ -283,6 +305,13 @@ final class LinkEvents implements LinkListener {
         case InboxEvent.DelayEnded ended -> finalDelays.onEnded(ended.id(), ended.end());
       }
     }
+  }
+
+  private void recordReceipt(InboxEvent.ReceiptReceived run) {
+    MessageStage stage = MessageStage.RECEIPT;
+    index.onOutcomes(
+        outgoing, run.firstIndex(), run.outcomes(), stage, run.transaction(), clock.wallMillis());
+    onFinal(outgoing, run.firstIndex(), run.outcomes(), stage, run);
   }
 
   private void onFinal(

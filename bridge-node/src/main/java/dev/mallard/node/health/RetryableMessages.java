@@ -4,7 +4,9 @@ import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.kv.StoreException;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,8 +23,8 @@ final class RetryableMessages {
 
   /**
    * How long the node watches for the retry of a failed entry. A restart ends the watch for
-   * messages, but not for receipts. A retry after the watch has ended may be missed, in which case
-   * the displayed status stays unchanged.
+   * messages, but not for receipts. A later retry may be missed, unless the follower sweeps for it
+   * ({@link #isAnyUnhandled}).
    */
   private static final long WATCHED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
@@ -34,6 +36,9 @@ final class RetryableMessages {
    * for its retry.
    */
   private final Map<Long, Long> open = BoundedMap.fifo(OPEN_MAX);
+
+  /** The entries of the newest unhandled receipts, whatever their age. */
+  private final Set<Long> unhandled = Collections.newSetFromMap(BoundedMap.fifo(OPEN_MAX));
 
   /**
    * Creates the tracker, and loads the unhandled receipts from the message index. Blocks on disk
@@ -48,6 +53,12 @@ final class RetryableMessages {
         .unhandledResponses(stream.reverse())
         .values()
         .forEach(answer -> open.put(answer, nowMillis + WATCHED_MILLIS));
+    unhandled.addAll(open.keySet());
+  }
+
+  /** Returns whether a receipt of any age still needs a retry. */
+  boolean isAnyUnhandled() {
+    return !unhandled.isEmpty();
   }
 
   boolean isAnyOpen(long nowMillis) {
@@ -73,17 +84,17 @@ final class RetryableMessages {
    */
   void onReceiptUnhandled(long message, long answer, long nowMillis) {
     open.put(answer, nowMillis + WATCHED_MILLIS);
+    unhandled.add(answer);
     index.onAnswer(stream.reverse(), message, answer);
   }
 
   /**
    * Records that the sender of a message handled the message's receipt, whose entry index is {@code
-   * answer}. Has an effect only if an earlier failure to handle it is being tracked.
+   * answer}. This clears a stored failure even if it is no longer tracked.
    */
   void onReceiptHandled(long message, long answer) {
-    if (open.containsKey(answer)) {
-      index.onAnswer(stream.reverse(), message, 0);
-    }
+    unhandled.remove(answer);
+    index.onAnswer(stream.reverse(), message, 0);
   }
 
   /** Stops tracking an entry once its retry is finalized. */

@@ -80,6 +80,8 @@ final class MessageTable implements AutoCloseable {
       }
       case MessageUpdate.Rewound rewound -> rewind(rewound);
       case MessageUpdate.Fact fact -> applyFact(fact);
+      case MessageUpdate.Note note when note.kind() == StageTable.UNHANDLED_RESPONSE ->
+          putResponse(note);
       case MessageUpdate.Note note -> putSingle(note.stream(), note.kind(), note.single());
     }
     if (batch.rows().count() >= BATCH_CHANGES_MAX) {
@@ -152,6 +154,16 @@ final class MessageTable implements AutoCloseable {
     beginChange(streamKind, single).add(single.first(), single.last());
     put(streamKind, single);
     putTransaction(stream, single);
+  }
+
+  /** Marks a response as unhandled, or clears its mark. A response without a mark needs no row. */
+  private void putResponse(MessageUpdate.Note note) throws StoreException {
+    StageRange single = note.single();
+    if (!single.note().isZero()
+        || new StageTable(database).find(note.stream(), note.kind(), single.first()).isPresent()) {
+      putSingle(note.stream(), note.kind(), single);
+      batch.write(); // A later update of the same batch must find the mark.
+    }
   }
 
   /**
