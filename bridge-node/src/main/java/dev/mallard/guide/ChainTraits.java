@@ -35,7 +35,7 @@ public interface ChainTraits {
     return true;
   }
 
-  /** Returns whether the Inbox may execute accepted entries in any order ([AVM-3]). */
+  /** Returns whether the Inbox may execute accepted entries in any order ([AVM-4]). */
   default boolean executesInAnyOrder() {
     return false;
   }

@@ -21,9 +21,11 @@ import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreLimits;
+import java.lang.reflect.Proxy;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
@@ -66,6 +68,7 @@ class RefundStatusTest {
           return elapsed.toMillis();
         }
       };
+  private final List<String> indexCalls = new ArrayList<>();
   private boolean isAlgorand;
   private Duration elapsed = Duration.ZERO;
   private Outcome outcome = Outcome.FAILED;
@@ -84,7 +87,10 @@ class RefundStatusTest {
         new ManualReplica(Validators.ofDestination(IN, 10).table(), remote.table(), store);
     monitor =
         new ChainMonitor(
-            chain, new ChainMonitor.Settings(key, 1_000, 60, 60, 0, traits), index, clock);
+            chain,
+            new ChainMonitor.Settings(key, 1_000, 60, 60, 0, traits),
+            recordingIndex(),
+            clock);
     monitor.add(new ChainMonitor.Link(node.replica, Optional.empty(), 0, false, _ -> {}));
     send(1);
     index.onStage(OUT, 1, 1, MessageStage.SENT, 7_000);
@@ -146,6 +152,23 @@ class RefundStatusTest {
   }
 
   @Test
+  void aSweepRecordsADelayBeforeTheOutcome() throws Exception {
+    failAndWaitTwoDays();
+    chain.finalityLag = 0;
+    pollAfter(1);
+    mineResponse(/* isHandled= */ true);
+    chain.accepted = 2;
+    TransferDelay delay = new TransferDelay(11, TransferDelay.State.PAUSE, 0);
+    chain.mined.add(
+        1, new InboxEvent.TransferDelayed(chain.heads().latest(), Blocks.hash(2), 1, true, delay));
+    indexCalls.clear();
+    pollAfter(0);
+
+    List<String> expected = List.of("onDelay", "onOutcomes");
+    assertEquals(expected, indexCalls.stream().filter(expected::contains).distinct().toList());
+  }
+
+  @Test
   void withoutRangeQueriesALateRetryIsFoundOnlyWithADelivery() throws Exception {
     isAlgorand = true;
     failAndWaitTwoDays();
@@ -189,6 +212,17 @@ class RefundStatusTest {
     pollAfter(1);
     assertTrue(hasReceipt(1) && hasReceipt(3));
     assertNeedsRetry(false);
+  }
+
+  private MessageIndex recordingIndex() {
+    return (MessageIndex)
+        Proxy.newProxyInstance(
+            MessageIndex.class.getClassLoader(),
+            new Class<?>[] {MessageIndex.class},
+            (_, method, arguments) -> {
+              indexCalls.add(method.getName());
+              return method.invoke(index, arguments);
+            });
   }
 
   private void failAndWaitTwoDays() throws Exception {

@@ -56,7 +56,7 @@ final class ProposalTokens {
   private TokenMetadata read(BridgeAddress token) {
     try {
       TokenMetadata metadata = Erc20Metadata.read(chain, token);
-      if (!metadata.equals(TokenMetadata.UNKNOWN)) {
+      if (metadata.decimals().isPresent()) {
         cache.put(token, metadata);
       }
       return metadata;

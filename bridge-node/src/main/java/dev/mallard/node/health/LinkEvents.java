@@ -231,7 +231,13 @@ final class LinkEvents implements LinkListener {
   /** Records the outcomes again. The index keeps those that it already has. */
   @Override
   public void onRereadEvents(List<InboxEvent> events) {
-    events.forEach(event -> recordOutcomes(event, clock.wallMillis()));
+    for (InboxEvent event : events) {
+      // A reader must never see an outcome without the delay that precedes it.
+      if (event instanceof InboxEvent.TransferDelayed delayed) {
+        finalDelays.onDelayed(messageOf(delayed), delayed.delay());
+      }
+      recordOutcomes(event, clock.wallMillis());
+    }
   }
 
   private void recordOutcomes(InboxEvent event, long wall) {
