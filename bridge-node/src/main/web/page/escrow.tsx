@@ -95,7 +95,7 @@ function Comparison({ cover, deployment }: { cover: EscrowCover; deployment: Dep
   const rate = comparison.rate.toLocaleString('en', { maximumSignificantDigits: 6 });
   const hasOthers = cover.escrow.some(({ address }) => address !== zeroAddress);
   return (
-    <div class={comparison.isCovered ? 'notice' : 'notice waits'}>
+    <div class={comparison.isCovered ? 'notice good' : 'notice waits'}>
       <strong>
         {`The locked ${own.symbol} is worth ${stakeOf(comparison.escrowValue, other)} on ${there}: `}
         {comparison.isCovered ? 'within the slashable stake.' : 'more than the slashable stake.'}

@@ -117,7 +117,7 @@ function tell(
       headline: transfer ? 'Refund needs a retry' : 'Callback needs a retry',
       text:
         `${why || `It was executed on ${destination}.`} The ${who} on ${source} could not process the ${what}, ` +
-        'probably because it ran out of gas. Any externally owned account can retry with more. ' +
+        'because it reverted or ran out of gas. Any externally owned account can retry. ' +
         'A retry shows here once it is finalized.',
     };
   }

@@ -58,13 +58,26 @@ public final class MessageLifecycle {
   private boolean isSystem;
   private boolean isPaid;
   private boolean isCancelled;
+  private boolean isReportedByClaim;
   private Optional<String> untakenAnswer = Optional.empty();
 
   MessageLifecycle(String id) {
     this.id = id;
   }
 
-  private record Reached(long millis, String node) {}
+  /**
+   * A node's report of a stage.
+   *
+   * @param isRelayed whether the node has only the block's time, from the other chain's nodes
+   */
+  private record Reached(long millis, String node, boolean isRelayed) {
+    Reached preferred(Reached other) {
+      if (isRelayed != other.isRelayed) {
+        return isRelayed ? other : this;
+      }
+      return millis <= other.millis ? this : other;
+    }
+  }
 
   /**
    * The machine-readable form of a message's lifecycle. {@code fields} holds fields of {@code
@@ -80,8 +93,8 @@ public final class MessageLifecycle {
       List<String> waitsOn) {}
 
   /**
-   * A step in a message's lifecycle, such as "certified", with the earliest time that any node
-   * reported for it and that node's name.
+   * A step in a message's lifecycle, such as "certified", with the earliest time at which a node
+   * observed it, or else its block's time, and that node's name.
    */
   public record Stage(String stage, Instant at, String node) {}
 
@@ -131,13 +144,16 @@ public final class MessageLifecycle {
 
   void onMessage(String node, JsonNode message) {
     isSystem |= message.path("isSystem").asBoolean(false);
+    List<String> relayed =
+        isFromDestination(message) ? List.of("sent", "receipt") : List.of("executed");
     for (JsonNode stage : message.path("stages")) {
       int stageIndex = STAGES.indexOf(stage.path("stage").asString(""));
       if (stageIndex >= 0) {
         stages.merge(
             stageIndex,
-            new Reached(stage.path("millis").asLong(0), node),
-            (a, b) -> a.millis() <= b.millis() ? a : b);
+            new Reached(
+                stage.path("millis").asLong(0), node, relayed.contains(STAGES.get(stageIndex))),
+            Reached::preferred);
       }
     }
     for (String field : FIELDS) {
@@ -163,6 +179,7 @@ public final class MessageLifecycle {
       untakenAnswer = Optional.of(message.path("untakenAnswer").asString(""));
     }
     payloadBytes = Math.max(payloadBytes, message.path("payloadBytes").asLong(0));
+    isReportedByClaim |= message.path("isReportedByClaim").asBoolean(false);
     receiptWanted |= message.path("wantsReceipt").asBoolean(false);
     if (message.has("waitsOn")) {
       waits.add(node, message.path("waitsOn").asString(""), message.has("outcome"));
@@ -170,17 +187,20 @@ public final class MessageLifecycle {
   }
 
   /**
-   * Returns whether a destination node reports the message as executed. Such a report is recognised
-   * by the lifecycle stage "held", which only destination nodes include. If it shows no delayed
+   * Returns whether a destination node reports the message as executed. If it shows no delayed
    * payout, it overrides other nodes' reports of a delay, because destination nodes are the first
    * to learn that a payout has been released.
    */
   private static boolean isExecutedAtDestination(JsonNode message) {
-    return "executed".equals(message.path("outcome").asString(""))
-        && message
-            .path("stages")
-            .valueStream()
-            .anyMatch(s -> "held".equals(s.path("stage").asString("")));
+    return "executed".equals(message.path("outcome").asString("")) && isFromDestination(message);
+  }
+
+  /** Only destination nodes report the stage "held". */
+  private static boolean isFromDestination(JsonNode message) {
+    return message
+        .path("stages")
+        .valueStream()
+        .anyMatch(s -> "held".equals(s.path("stage").asString("")));
   }
 
   private boolean isDelayed() {
@@ -224,6 +244,15 @@ public final class MessageLifecycle {
         && (untakenAnswer.isEmpty() || "executed".equals(fields.get("outcome")))
         && (stages.containsKey(STAGES.indexOf("receipt"))
             || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
+  }
+
+  private boolean isRefunded() {
+    return fields.containsKey("transfer")
+        && List.of("failed", "expired").contains(state())
+        && stages.containsKey(STAGES.indexOf("receipt"))
+        && isSettled()
+        && !isCancelled
+        && !isReportedByClaim;
   }
 
   /** Destination nodes cannot tell a response that needs a retry from a receipt in flight. */
@@ -283,6 +312,9 @@ public final class MessageLifecycle {
                 + "`"));
     if (showsWaits()) {
       waits.causes(fields.containsKey("outcome")).forEach(wait -> lines.add("  waits: " + wait));
+    }
+    if (isRefunded()) {
+      lines.add("  the tokens were refunded");
     }
     if (isCancelled && !isDelayed()) {
       lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");

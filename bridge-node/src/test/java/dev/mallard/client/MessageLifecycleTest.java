@@ -115,6 +115,53 @@ final class MessageLifecycleTest {
   }
 
   @Test
+  void aTransferReadsRefundedOnlyIfNothingHoldsTheRefund() {
+    String report =
+        """
+        {"stages": [{"stage": "receipt", "millis": 1}], "outcome": "failed",
+         "transfer": {"amount": "5"}}
+        """;
+    assertTrue(readsRefunded(report));
+    assertTrue(readsRefunded(report.replace("failed", "expired")));
+    assertFalse(readsRefunded(report.replace("failed", "executed")));
+    assertFalse(readsRefunded(report.replace("receipt", "executed")));
+    assertFalse(readsRefunded(report.replace("transfer", "other")));
+    assertFalse(readsRefunded(report.replace("\"amount", "\"waits\": {}, \"amount")));
+    for (String obstacle :
+        List.of(
+            "\"untakenAnswer\": \"2-1-3\"",
+            "\"isReportedByClaim\": true",
+            "\"error\": {\"name\": \"Cancelled\"}")) {
+      assertFalse(readsRefunded(report.replace("\"outcome", obstacle + ", \"outcome")), obstacle);
+    }
+  }
+
+  private static boolean readsRefunded(String report) {
+    MessageLifecycle message = new MessageLifecycle("1-2-7");
+    message.onMessage("a", JsonMapper.shared().readTree(report));
+    return message.lines().contains("  the tokens were refunded");
+  }
+
+  @Test
+  void aBlockTimeFromTheOtherChainDoesNotDisplaceAnObservation() {
+    add(
+        "source",
+        """
+        {"stages": [{"stage": "sent", "millis": 1200}, {"stage": "executed", "millis": 2000},
+         {"stage": "receipt", "millis": 4300}]}
+        """);
+    add(
+        "destination",
+        """
+        {"stages": [{"stage": "sent", "millis": 1000}, {"stage": "held", "millis": 2100},
+         {"stage": "executed", "millis": 2700}, {"stage": "receipt", "millis": 4000}]}
+        """);
+    assertEquals(
+        List.of("source", "destination", "destination", "source"),
+        lifecycle.summary().stages().stream().map(MessageLifecycle.Stage::node).toList());
+  }
+
+  @Test
   void heldAndQuackedAreNotExecuted() {
     add(
         "a",

@@ -19,7 +19,7 @@ public record Retry(String name, Optional<String> obstacle, Plan plan) {
 
   Plan orThrow() throws IOException {
     if (obstacle.isPresent()) {
-      throw new IOException(name + " cannot be retried: " + obstacle.get());
+      throw new IOException(name + " cannot be retried now: " + obstacle.get());
     }
     return plan;
   }
