@@ -246,10 +246,13 @@ public final class MessageLifecycle {
             || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
   }
 
+  /** A relayed receipt is no proof: nodes of 0.2.0 relay it even if the refund needs a retry. */
   private boolean isRefunded() {
+    Reached receipt = stages.get(STAGES.indexOf("receipt"));
     return fields.containsKey("transfer")
         && List.of("failed", "expired").contains(state())
-        && stages.containsKey(STAGES.indexOf("receipt"))
+        && receipt != null
+        && !receipt.isRelayed()
         && isSettled()
         && !isCancelled
         && !isReportedByClaim;

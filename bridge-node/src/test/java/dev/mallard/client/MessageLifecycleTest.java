@@ -127,6 +127,7 @@ final class MessageLifecycleTest {
     assertFalse(readsRefunded(report.replace("receipt", "executed")));
     assertFalse(readsRefunded(report.replace("transfer", "other")));
     assertFalse(readsRefunded(report.replace("\"amount", "\"waits\": {}, \"amount")));
+    assertFalse(readsRefunded(report.replace("[", "[{\"stage\": \"held\"}, ")), "relayed");
     for (String obstacle :
         List.of(
             "\"untakenAnswer\": \"2-1-3\"",
