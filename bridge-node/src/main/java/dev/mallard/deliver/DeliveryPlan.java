@@ -15,7 +15,8 @@ import java.util.Set;
  * its turn. The next replica takes over for the rest of the turn when deliveries are late by the
  * number of blocks that {@link DeliveryPace} computes, or by one block if the submitter is
  * suspected to be down ([DLV-5]). Each replica decides this from its own view of the Inbox, without
- * agreement. If two disagree, both may submit, which wastes a transaction but is safe ([DLV-3]).
+ * agreement. If two disagree, both may submit, which wastes a transaction but is safe ([DLV-3]). If
+ * they wait for each other after a submitter's restart, {@link Standby} ends that wait.
  *
  * <p>After a restart, undelivered bundles recovered from disk may already be in a pending
  * transaction, sent before the restart or by a replica that took over. This replica therefore waits
@@ -43,9 +44,16 @@ public final class DeliveryPlan {
    */
   private static final int YIELD_BLOCKS = 3;
 
+  /**
+   * The most running replicas that stand in, one after another, within one takeover timeout. This
+   * limits duplicate transactions on a slow chain, which has a long timeout.
+   */
+  private static final int STANDBY_STEPS = 4;
+
   private final DeliveryTurns turns;
   private final DeliveryLimits limits;
   private final DeliveryPace pace;
+  private final Standby standby;
   private final ReplicaId self;
 
   /**
@@ -137,6 +145,7 @@ public final class DeliveryPlan {
     this.turns = turns;
     this.limits = limits;
     this.pace = new DeliveryPace(limits.takeoverBlocks());
+    this.standby = new Standby(turns, self, limits.takeoverBlocks());
     this.self = self;
     this.held = held;
     this.highestSent = highest;
@@ -165,6 +174,7 @@ public final class DeliveryPlan {
       takeovers = isBusy ? (int) turns.takeovers(accepted + 1, self.key()).orElse(0) : 0;
       turnSinceBlock = block;
       state = state.inNewTurn(!isBusy);
+      standby.reset(submitter(accepted + 1), block);
       if (!isBusy) {
         notBeforeBlock = Math.max(notBeforeBlock, block + YIELD_BLOCKS);
       }
@@ -177,6 +187,7 @@ public final class DeliveryPlan {
    */
   public void onDown(Set<ReplicaId> replicas) {
     down = Set.copyOf(replicas);
+    standby.onDown(down, block);
   }
 
   /**
@@ -255,6 +266,7 @@ public final class DeliveryPlan {
       state = sequence > 0 ? SubmitterState.JOINING_UNSURE : state;
       turnSinceBlock = blockNumber;
       notBeforeBlock = sequence < highestSent ? blockNumber + limits.takeoverBlocks() : 0;
+      standby.reset(submitter(accepted + 1), blockNumber);
     } else if (blockNumber < block) {
       onBlockNumberDecreased(blockNumber);
     }
@@ -283,15 +295,19 @@ public final class DeliveryPlan {
     deliveredTo = sequence;
     boolean isOwnEarlierDelivery = submitter.equals(self.key()) && sequence < highestSent;
     boolean isInTurn = turns.turnOf(from) == turns.turnOf(sequence + 1);
-    if (state.isUnsure() && sequence == accepted && isInTurn && !isOwnEarlierDelivery) {
-      turns
-          .takeovers(sequence, submitter)
-          .ifPresent(count -> {
+    if (sequence != accepted || !isInTurn) {
+      return;
+    }
+    turns
+        .takeovers(sequence, submitter)
+        .ifPresent(count -> {
+          standby.onDelivered(turns.submitter(sequence, count), block);
+          if (state.isUnsure() && !isOwnEarlierDelivery) {
             takeovers = (int) count;
             turnSinceBlock = block;
             state = SubmitterState.ACTIVE;
-          });
-    }
+          }
+        });
   }
 
   private boolean isInboxSeen() {
@@ -334,12 +350,14 @@ public final class DeliveryPlan {
       state = state.preempted();
     }
     accepted = sequence;
+    standby.reset(submitter(accepted + 1), block);
   }
 
   /**
    * Recomputes by how many blocks deliveries are late. Once this lag reaches a few blocks, this
    * replica stops holding back for other submitters; once it reaches the timeout, the turn passes
-   * to the next replica. The timeout is one block if the submitter is suspected to be down.
+   * to the next replica. The timeout is one block if the submitter is suspected to be down. This
+   * replica may also take the turn earlier, as a {@link Standby}.
    */
   private void checkTimeouts() {
     lag = pace.lagBlocks(turnSinceBlock);
@@ -351,8 +369,16 @@ public final class DeliveryPlan {
       worstLag = Math.max(worstLag, lag);
     }
     boolean isDown = down.contains(submitter(accepted + 1));
+    if (isDown) {
+      standby.onSubmitterSuspected(block);
+    }
     if (lag >= (isDown ? 1 : pace.timeoutBlocks())) {
       takeOver();
+    }
+    int stepBlocks = Math.max(yieldBlocks, pace.timeoutBlocks() / STANDBY_STEPS);
+    if (standby.poll(accepted + 1, pace, stepBlocks) && !submitter(accepted + 1).equals(self)) {
+      takeOver();
+      takeovers = (int) turns.takeovers(accepted + 1, self.key()).orElseThrow();
     }
   }
 

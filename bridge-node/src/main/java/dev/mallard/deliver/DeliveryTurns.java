@@ -6,8 +6,12 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.Validator;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -70,13 +74,34 @@ public final class DeliveryTurns {
   }
 
   /**
+   * Returns the replicas in the order in which they take over the bundle's turn, starting with
+   * {@code first}. The list is empty if that replica is not a validator with stake.
+   */
+  List<ReplicaId> orderFrom(long sequence, ReplicaId first) {
+    List<ReplicaId> order =
+        Arrays.stream(ring.replicasFrom(slotOf(sequence)))
+            .mapToObj(destination::replica)
+            .collect(Collectors.toCollection(ArrayList::new));
+    int start = order.indexOf(first);
+    if (start < 0) {
+      return List.of();
+    }
+    Collections.rotate(order, -start);
+    return order;
+  }
+
+  private int slotOf(long sequence) {
+    return (int) (turnOf(sequence) % ring.size());
+  }
+
+  /**
    * Returns the replica that should submit the next delivery to the Inbox.
    *
    * @param sequence the first bundle of that delivery
    * @param takeovers the number of times that the turn has passed to the next replica
    */
   public ReplicaId submitter(long sequence, long takeovers) {
-    int slot = (int) (turnOf(sequence) % ring.size());
+    int slot = slotOf(sequence);
     if (takeovers == 0) {
       return destination.replica(ring.owner(slot));
     }

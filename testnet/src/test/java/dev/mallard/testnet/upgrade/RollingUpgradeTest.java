@@ -32,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -60,7 +61,8 @@ final class RollingUpgradeTest {
 
   @ParameterizedTest
   @EnumSource
-  void nothingIsLostAndNoStreamPauses(ReleasedProgram release, @TempDir Path temp)
+  void nothingIsLostAndNoStreamPauses(
+      ReleasedProgram release, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temp)
       throws Exception {
     assertNotEquals(
         release.version(), Release.version(), "raise the version in pom.xml after a release");
@@ -166,18 +168,21 @@ final class RollingUpgradeTest {
     assertEquals(
         stream.lostRaces(), stream.deliveries().stream().filter(one -> !one.successful()).toList());
 
-    long[] blocks =
-        stream.deliveries().stream()
-            .filter(DeliveryTransaction::successful)
-            .mapToLong(DeliveryTransaction::block)
-            .toArray();
+    List<DeliveryTransaction> deliveries =
+        stream.deliveries().stream().filter(DeliveryTransaction::successful).toList();
+    assertTrue(deliveries.size() > 2 * VALIDATORS, deliveries::toString);
     long pause = 0;
-    for (int i = 1; i < blocks.length; i++) {
-      pause = Math.max(pause, blocks[i] - blocks[i - 1]);
+    List<DeliveryTransaction> around = List.of();
+    for (int i = 1; i < deliveries.size(); i++) {
+      long gap = deliveries.get(i).block() - deliveries.get(i - 1).block();
+      if (gap > pause) {
+        pause = gap;
+        around = deliveries.subList(i - 1, i + 1);
+      }
     }
     String figures = stream.stream() + ": " + executed.size() + " entries, longest pause " + pause;
-    System.out.println(figures + " blocks");
-    assertTrue(blocks.length > 2 * VALIDATORS && pause <= PAUSE_BLOCKS_MAX, figures);
+    System.out.println(figures + " blocks, between " + around);
+    assertTrue(pause <= PAUSE_BLOCKS_MAX, figures + " blocks, between " + around);
   }
 
   private static List<Node> nodes(LocalNetwork network) {
