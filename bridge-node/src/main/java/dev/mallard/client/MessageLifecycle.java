@@ -144,8 +144,7 @@ public final class MessageLifecycle {
 
   void onMessage(String node, JsonNode message) {
     isSystem |= message.path("isSystem").asBoolean(false);
-    List<String> relayed =
-        isFromDestination(message) ? List.of("sent", "receipt") : List.of("executed");
+    List<String> relayed = relayedStages(message);
     for (JsonNode stage : message.path("stages")) {
       int stageIndex = STAGES.indexOf(stage.path("stage").asString(""));
       if (stageIndex >= 0) {
@@ -197,10 +196,26 @@ public final class MessageLifecycle {
 
   /** Only destination nodes report the stage "held". */
   private static boolean isFromDestination(JsonNode message) {
+    return hasStage(message, "held");
+  }
+
+  /**
+   * Returns the stages that the reporting node may have learned from the other chain's nodes. Only
+   * source nodes report the stage "finalized". A report without it or "held" can come from either
+   * chain: a destination node may have crashed before it stored the bundle.
+   */
+  private static List<String> relayedStages(JsonNode message) {
+    if (isFromDestination(message)) {
+      return List.of("sent", "receipt");
+    }
+    return hasStage(message, "finalized") ? List.of("executed") : List.of("executed", "receipt");
+  }
+
+  private static boolean hasStage(JsonNode message, String stage) {
     return message
         .path("stages")
         .valueStream()
-        .anyMatch(s -> "held".equals(s.path("stage").asString("")));
+        .anyMatch(s -> stage.equals(s.path("stage").asString("")));
   }
 
   private boolean isDelayed() {

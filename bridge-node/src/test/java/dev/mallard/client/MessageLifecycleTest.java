@@ -118,8 +118,8 @@ final class MessageLifecycleTest {
   void aTransferReadsRefundedOnlyIfNothingHoldsTheRefund() {
     String report =
         """
-        {"stages": [{"stage": "receipt", "millis": 1}], "outcome": "failed",
-         "transfer": {"amount": "5"}}
+        {"stages": [{"stage": "finalized"}, {"stage": "receipt", "millis": 1}],
+         "outcome": "failed", "transfer": {"amount": "5"}}
         """;
     assertTrue(readsRefunded(report));
     assertTrue(readsRefunded(report.replace("failed", "expired")));
@@ -127,7 +127,10 @@ final class MessageLifecycleTest {
     assertFalse(readsRefunded(report.replace("receipt", "executed")));
     assertFalse(readsRefunded(report.replace("transfer", "other")));
     assertFalse(readsRefunded(report.replace("\"amount", "\"waits\": {}, \"amount")));
-    assertFalse(readsRefunded(report.replace("[", "[{\"stage\": \"held\"}, ")), "relayed");
+    assertFalse(readsRefunded(report.replace("finalized", "held")), "relayed");
+    assertFalse(
+        readsRefunded(report.replace("finalized", "executed")),
+        "relayed by a destination node that crashed before it stored the bundle");
     for (String obstacle :
         List.of(
             "\"untakenAnswer\": \"2-1-3\"",
@@ -148,8 +151,8 @@ final class MessageLifecycleTest {
     add(
         "source",
         """
-        {"stages": [{"stage": "sent", "millis": 1200}, {"stage": "executed", "millis": 2000},
-         {"stage": "receipt", "millis": 4300}]}
+        {"stages": [{"stage": "sent", "millis": 1200}, {"stage": "finalized", "millis": 1500},
+         {"stage": "executed", "millis": 2000}, {"stage": "receipt", "millis": 4300}]}
         """);
     add(
         "destination",
@@ -158,7 +161,7 @@ final class MessageLifecycleTest {
          {"stage": "executed", "millis": 2700}, {"stage": "receipt", "millis": 4000}]}
         """);
     assertEquals(
-        List.of("source", "destination", "destination", "source"),
+        List.of("source", "source", "destination", "destination", "source"),
         lifecycle.summary().stages().stream().map(MessageLifecycle.Stage::node).toList());
   }
 
