@@ -3,7 +3,6 @@ package dev.mallard.evm.admin;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.chain.EndpointStatus.State;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
 import dev.mallard.evm.chainfile.ChainFile;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.rocksdb.Status;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
