@@ -4,6 +4,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.internal.Backoff;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -174,7 +175,7 @@ public final class DeliveryPlan {
       takeovers = isBusy ? (int) turns.takeovers(accepted + 1, self.key()).orElse(0) : 0;
       turnSinceBlock = block;
       state = state.inNewTurn(!isBusy);
-      standby.reset(submitter(accepted + 1), block);
+      standby.onNewTurn(submitter(accepted + 1), block);
       if (!isBusy) {
         notBeforeBlock = Math.max(notBeforeBlock, block + YIELD_BLOCKS);
       }
@@ -266,7 +267,7 @@ public final class DeliveryPlan {
       state = sequence > 0 ? SubmitterState.JOINING_UNSURE : state;
       turnSinceBlock = blockNumber;
       notBeforeBlock = sequence < highestSent ? blockNumber + limits.takeoverBlocks() : 0;
-      standby.reset(submitter(accepted + 1), blockNumber);
+      standby.onNewTurn(submitter(accepted + 1), blockNumber);
     } else if (blockNumber < block) {
       onBlockNumberDecreased(blockNumber);
     }
@@ -288,7 +289,9 @@ public final class DeliveryPlan {
    * has taken over, so it treats that account as the current submitter. The delivery must be the
    * Inbox's latest, and lie within the current turn. This replica adopts a submitter only once per
    * turn, so that a Byzantine replica cannot keep restarting the timeout. It ignores its own
-   * delivery if it may have sent later ones that are still pending, as after a restart.
+   * delivery if it may have sent later ones that are still pending, as after a restart. It ignores
+   * another replica's delivery while its own later one is pending: if that were mined next, each
+   * replica would leave the turn to the other.
    */
   public void onDelivered(long sequence, BridgeAddress submitter) {
     long from = deliveredTo == 0 ? sequence : deliveredTo + 1;
@@ -298,16 +301,15 @@ public final class DeliveryPlan {
     if (sequence != accepted || !isInTurn) {
       return;
     }
-    turns
-        .takeovers(sequence, submitter)
-        .ifPresent(count -> {
-          standby.onDelivered(turns.submitter(sequence, count), block);
-          if (state.isUnsure() && !isOwnEarlierDelivery) {
-            takeovers = (int) count;
-            turnSinceBlock = block;
-            state = SubmitterState.ACTIVE;
-          }
-        });
+    OptionalLong count = turns.takeovers(sequence, submitter);
+    standby.onDelivered(
+        count.stream().mapToObj(each -> turns.submitter(sequence, each)).findAny(), block);
+    boolean isRacing = !submitter.equals(self.key()) && sent > sequence;
+    if (count.isPresent() && state.isUnsure() && !isOwnEarlierDelivery && !isRacing) {
+      takeovers = (int) count.getAsLong();
+      turnSinceBlock = block;
+      state = SubmitterState.ACTIVE;
+    }
   }
 
   private boolean isInboxSeen() {
@@ -346,18 +348,22 @@ public final class DeliveryPlan {
       if (isOwnTurn) {
         takeOver(); // This replica was just restarted, so assume that the next one took over.
       }
-    } else if (isOwnTurn && sequence > highestSent) {
+    } else if (sequence > Math.max(accepted, highestSent) && isSubmitter(accepted + 1)) {
       state = state.preempted();
     }
     accepted = sequence;
-    standby.reset(submitter(accepted + 1), block);
+    if (isSameTurn) {
+      standby.onInboxMoved(submitter(accepted + 1), block);
+    } else {
+      standby.onNewTurn(submitter(accepted + 1), block);
+    }
   }
 
   /**
    * Recomputes by how many blocks deliveries are late. Once this lag reaches a few blocks, this
    * replica stops holding back for other submitters; once it reaches the timeout, the turn passes
    * to the next replica. The timeout is one block if the submitter is suspected to be down. This
-   * replica may also take the turn earlier, as a {@link Standby}.
+   * replica may also stand in earlier ({@link Standby}).
    */
   private void checkTimeouts() {
     lag = pace.lagBlocks(turnSinceBlock);
@@ -376,10 +382,7 @@ public final class DeliveryPlan {
       takeOver();
     }
     int stepBlocks = Math.max(yieldBlocks, pace.timeoutBlocks() / STANDBY_STEPS);
-    if (standby.poll(accepted + 1, pace, stepBlocks) && !submitter(accepted + 1).equals(self)) {
-      takeOver();
-      takeovers = (int) turns.takeovers(accepted + 1, self.key()).orElseThrow();
-    }
+    standby.onBlock(block, accepted + 1, pace, stepBlocks);
   }
 
   private void takeOver() {
@@ -403,7 +406,7 @@ public final class DeliveryPlan {
         || from > held
         || !state.isActive()
         || block < notBeforeBlock
-        || !submitter(from).equals(self)) {
+        || !isSubmitter(from)) {
       return Optional.empty();
     }
     isPreparing = true;
@@ -449,7 +452,7 @@ public final class DeliveryPlan {
    */
   public void onPreempted() {
     onMined();
-    state = submitter(accepted + 1).equals(self) ? state.preempted() : state.resumed();
+    state = isSubmitter(accepted + 1) ? state.preempted() : state.resumed();
   }
 
   /**
@@ -470,7 +473,10 @@ public final class DeliveryPlan {
    * bundles.
    */
   public Optional<ReplicaId> currentSubmitter() {
-    return accepted < held ? Optional.of(submitter(accepted + 1)) : Optional.empty();
+    if (accepted >= held) {
+      return Optional.empty();
+    }
+    return Optional.of(standby.isStandingIn() ? self : submitter(accepted + 1));
   }
 
   /** Returns the lag, in blocks, at which the next replica takes over from the submitter. */
@@ -478,8 +484,16 @@ public final class DeliveryPlan {
     return pace.timeoutBlocks();
   }
 
+  /** Returns whether this replica submits a bundle, in its own turn or as a stand-in. */
+  private boolean isSubmitter(long sequence) {
+    return submitter(sequence).equals(self) || (standby.isStandingIn() && isCurrentTurn(sequence));
+  }
+
   private ReplicaId submitter(long sequence) {
-    boolean isCurrentTurn = turns.turnOf(sequence) == turns.turnOf(accepted + 1);
-    return turns.submitter(sequence, isCurrentTurn ? takeovers : 0);
+    return turns.submitter(sequence, isCurrentTurn(sequence) ? takeovers : 0);
+  }
+
+  private boolean isCurrentTurn(long sequence) {
+    return turns.turnOf(sequence) == turns.turnOf(accepted + 1);
   }
 }

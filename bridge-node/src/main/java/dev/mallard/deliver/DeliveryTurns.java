@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 
 /**
  * Computes which destination replica submits a bundle ([DLV-2]).
@@ -68,8 +68,10 @@ public final class DeliveryTurns {
    * is its submitter, or empty if the account is not a validator with stake.
    */
   OptionalLong takeovers(long sequence, BridgeAddress submitter) {
-    return LongStream.range(0, destination.size())
-        .filter(count -> submitter(sequence, count).key().equals(submitter))
+    int[] replicas = ring.replicasFrom(slotOf(sequence));
+    return IntStream.range(0, replicas.length)
+        .filter(count -> destination.replica(replicas[count]).key().equals(submitter))
+        .asLongStream()
         .findFirst();
   }
 

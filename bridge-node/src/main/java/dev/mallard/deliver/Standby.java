@@ -4,6 +4,7 @@ import dev.mallard.stake.ReplicaId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -14,7 +15,10 @@ import java.util.Set;
  * restart they could therefore all wait for each other until the takeover timeout. But the chain
  * tells them all which replica sent the last delivery. Once a submitter has been suspected, the
  * replicas stand in one after another, in the turn's order from that replica, until the Inbox
- * advances. No replica gives up the turn for this reason, so a Byzantine submitter gains no time.
+ * advances. A replica that stands in submits until another account delivers or the turn ends.
+ *
+ * <p>Standing in changes no count of takeovers and no timeout, so a Byzantine validator cannot use
+ * it to obtain the turn.
  */
 final class Standby {
   private final DeliveryTurns turns;
@@ -35,7 +39,8 @@ final class Standby {
   /** The block from which the waits count; empty while no submitter has been suspected. */
   private OptionalLong sinceBlock = OptionalLong.empty();
 
-  private boolean hasStoodIn;
+  private boolean hasStoodInThisTurn;
+  private boolean isStandingIn;
 
   /**
    * Creates the standby of replica {@code self}.
@@ -51,20 +56,31 @@ final class Standby {
     this.submitter = self;
   }
 
+  /** Starts a turn, or a new order of the current turn, in which {@code first} submits. */
+  void onNewTurn(ReplicaId first, long block) {
+    hasStoodInThisTurn = false;
+    isStandingIn = false;
+    onInboxMoved(first, block);
+  }
+
   /**
-   * Ends the waits, because the Inbox or the turn's order has changed.
+   * Ends the waits, because the Inbox has moved.
    *
    * @param expected the replica whose turn it is, by this replica's count of takeovers
    */
-  void reset(ReplicaId expected, long block) {
+  void onInboxMoved(ReplicaId expected, long block) {
     sinceBlock = OptionalLong.empty();
-    hasStoodIn = false;
-    onDelivered(expected, block);
+    watch(expected, block);
   }
 
-  /** Records which replica sent the Inbox's last delivery. */
-  void onDelivered(ReplicaId sender, long block) {
-    submitter = sender;
+  /** Records which validator sent the Inbox's last delivery; empty for any other account. */
+  void onDelivered(Optional<ReplicaId> sender, long block) {
+    isStandingIn = hasStoodInThisTurn && sender.equals(Optional.of(self));
+    sender.ifPresent(replica -> watch(replica, block));
+  }
+
+  private void watch(ReplicaId replica, long block) {
+    submitter = replica;
     onDown(down, block);
   }
 
@@ -86,24 +102,30 @@ final class Standby {
   }
 
   /**
-   * Returns whether this replica should take the turn now, which is true at most once for each
-   * delivery. It waits one block for each suspected replica before it, but at least one, and {@code
-   * stepBlocks} for each other replica before it.
+   * Stands in once deliveries are late by this replica's wait. That is one block for each suspected
+   * replica before it (one block if there is none), plus {@code stepBlocks} for each other replica
+   * before it.
    *
+   * @param block the newest block's number, which decreases after a reorg or a wrong RPC response
    * @param sequence the first bundle that the Inbox lacks
    */
-  boolean poll(long sequence, DeliveryPace pace, int stepBlocks) {
-    int lag = sinceBlock.isEmpty() || hasStoodIn ? 0 : pace.lagBlocks(sinceBlock.getAsLong());
-    if (lag == 0) {
-      return false;
+  void onBlock(long block, long sequence, DeliveryPace pace, int stepBlocks) {
+    if (sinceBlock.isEmpty() || isStandingIn) {
+      return;
     }
-    List<ReplicaId> order = turns.orderFrom(sequence, submitter);
+    sinceBlock = OptionalLong.of(Math.min(sinceBlock.getAsLong(), block));
+    int lag = pace.lagBlocks(sinceBlock.getAsLong());
+    List<ReplicaId> order = lag == 0 ? List.of() : turns.orderFrom(sequence, submitter);
     int position = order.indexOf(self);
-    if (position < 0) {
-      return false;
+    if (position >= 0) {
+      long suspected = order.subList(0, position).stream().filter(down::contains).count();
+      isStandingIn = lag >= Math.max(1, suspected) + (position - suspected) * stepBlocks;
+      hasStoodInThisTurn |= isStandingIn;
     }
-    long suspected = order.subList(0, position).stream().filter(down::contains).count();
-    hasStoodIn = lag >= Math.max(1, suspected) + (position - suspected) * stepBlocks;
-    return hasStoodIn;
+  }
+
+  /** Returns whether this replica submits in the current turn, whichever replica's turn it is. */
+  boolean isStandingIn() {
+    return isStandingIn;
   }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests when a replica stands in for a suspected submitter. Replicas are numbered in the order of
@@ -79,6 +80,46 @@ final class StandbyTest {
     assertEquals(3, blocksUntilItSubmits(plan), "it yields as after any other account's delivery");
   }
 
+  @Test
+  void standInEndsWhenAnotherReplicaDeliversFirst() {
+    DeliveryPlan plan = standIn();
+    plan.onInbox(++accepted, ++block);
+    plan.onDelivered(accepted, replica(2).key());
+    plan.onPreempted();
+    assertEquals(3 * T, blocksUntilItSubmits(plan));
+  }
+
+  @Test
+  void standInLastsWhileItsOwnDeliveriesArrive() {
+    DeliveryPlan plan = standIn();
+    plan.onInbox(++accepted, ++block);
+    plan.onDelivered(accepted, replica(3).key());
+    plan.onMined();
+    assertEquals(0, blocksUntilItSubmits(plan));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1_000_000, 3_000_000_000L})
+  void tooHighBlockNumberDoesNotDelayTheStandby(long wrongBlock) {
+    DeliveryPlan plan = plan(2, T);
+    deliverFirstBundle(plan);
+    plan.onInbox(accepted, wrongBlock);
+    plan.onDown(Set.of(replica(1)));
+    idle(plan, 1);
+    assertEquals(1, blocksUntilItSubmits(plan));
+  }
+
+  /** Returns the plan of replica 3, which has stood in and has sent bundle 2. */
+  private DeliveryPlan standIn() {
+    DeliveryPlan plan = plan(3, T);
+    deliverFirstBundle(plan);
+    plan.onDown(Set.of(replica(1)));
+    assertEquals(4, blocksUntilItSubmits(plan));
+    plan.onSent(2);
+    plan.onDown(Set.of());
+    return plan;
+  }
+
   private ReplicaId replica(int number) {
     return turns.submitter(1, number);
   }
@@ -108,7 +149,7 @@ final class StandbyTest {
   }
 
   private int blocksUntilItSubmits(DeliveryPlan plan) {
-    plan.onHeld(2);
+    plan.onHeld(accepted + 1);
     int blocks = 0;
     while (plan.next().isEmpty() && blocks < 1_000) {
       idle(plan, 1);
