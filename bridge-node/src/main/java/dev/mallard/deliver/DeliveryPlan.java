@@ -381,8 +381,10 @@ public final class DeliveryPlan {
     if (lag >= (isDown ? 1 : pace.timeoutBlocks())) {
       takeOver();
     }
-    int stepBlocks = Math.max(yieldBlocks, pace.timeoutBlocks() / STANDBY_STEPS);
-    standby.onBlock(block, accepted + 1, pace, stepBlocks);
+    if (!state.isJoining() || block >= notBeforeBlock) {
+      int stepBlocks = Math.max(yieldBlocks, Math.ceilDiv(pace.timeoutBlocks(), STANDBY_STEPS));
+      standby.onBlock(block, accepted + 1, pace, stepBlocks);
+    }
   }
 
   private void takeOver() {
@@ -469,8 +471,8 @@ public final class DeliveryPlan {
   // --- Queries ---
 
   /**
-   * Returns the replica whose turn it is to submit, or empty if this replica has no undelivered
-   * bundles.
+   * Returns the replica whose turn it is to submit, or this replica while it stands in. The result
+   * is empty if this replica has no undelivered bundles.
    */
   public Optional<ReplicaId> currentSubmitter() {
     if (accepted >= held) {

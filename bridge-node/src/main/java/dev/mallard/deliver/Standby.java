@@ -17,8 +17,8 @@ import java.util.Set;
  * replicas stand in one after another, in the turn's order from that replica, until the Inbox
  * advances. A replica that stands in submits until another account delivers or the turn ends.
  *
- * <p>Standing in changes no count of takeovers and no timeout, so a Byzantine validator cannot use
- * it to obtain the turn.
+ * <p>A stand-in is in addition to the count of takeovers, and changes neither that count nor its
+ * timeout. A Byzantine validator therefore cannot use it to obtain the turn.
  */
 final class Standby {
   private final DeliveryTurns turns;
@@ -76,7 +76,13 @@ final class Standby {
   /** Records which validator sent the Inbox's last delivery; empty for any other account. */
   void onDelivered(Optional<ReplicaId> sender, long block) {
     isStandingIn = hasStoodInThisTurn && sender.equals(Optional.of(self));
-    sender.ifPresent(replica -> watch(replica, block));
+    if (sender.isPresent()) {
+      watch(sender.get(), block);
+    } else if (hasStoodInThisTurn) {
+      // This delivery does not show that another replica is submitting, so stand in again.
+      watch(self, block);
+      onSubmitterSuspected(block);
+    }
   }
 
   private void watch(ReplicaId replica, long block) {
@@ -119,7 +125,10 @@ final class Standby {
     int position = order.indexOf(self);
     if (position >= 0) {
       long suspected = order.subList(0, position).stream().filter(down::contains).count();
-      isStandingIn = lag >= Math.max(1, suspected) + (position - suspected) * stepBlocks;
+      long wait = Math.max(1, suspected) + (position - suspected) * stepBlocks;
+      // Otherwise a suspected validator could front-run this replica at every block.
+      long waitMin = hasStoodInThisTurn ? stepBlocks : 0;
+      isStandingIn = lag >= Math.max(wait, waitMin);
       hasStoodInThisTurn |= isStandingIn;
     }
   }

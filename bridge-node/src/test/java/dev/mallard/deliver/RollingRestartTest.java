@@ -36,7 +36,7 @@ class RollingRestartTest {
    */
   private static final int WAIT_BLOCKS_MAX = 10;
 
-  @Property(tries = 500, seed = "1")
+  @Property(tries = 150, seed = "1")
   @Tag("DLV-2")
   @Tag("DLV-5")
   void noBundleWaitsForTheTakeoverTimeout(

@@ -1,11 +1,14 @@
 package dev.mallard.deliver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.certify.Validators;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTables;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +99,55 @@ final class StandbyTest {
     plan.onDelivered(accepted, replica(3).key());
     plan.onMined();
     assertEquals(0, blocksUntilItSubmits(plan));
+  }
+
+  @Test
+  void standInResumesAfterADeliveryByAnAccountThatIsNoValidator() {
+    DeliveryPlan plan = standIn();
+    idle(plan, T + 1);
+    plan.onInbox(++accepted, ++block);
+    plan.onDelivered(accepted, BridgeAddress.fromHex("0x" + "11".repeat(20)));
+    plan.onPreempted();
+    assertTrue(blocksUntilItSubmits(plan) <= T, "it must not wait for further takeovers");
+  }
+
+  /** Replica 1 is Byzantine here: it stays suspected, and delivers just before the stand-in. */
+  @Test
+  void standInThatLostARaceWaitsLonger() {
+    DeliveryPlan plan = plan(2, T);
+    deliverFirstBundle(plan);
+    plan.onDown(Set.of(replica(1)));
+    assertEquals(1, blocksUntilItSubmits(plan));
+    plan.onSent(2);
+    plan.onInbox(++accepted, ++block);
+    plan.onDelivered(accepted, replica(1).key());
+    plan.onPreempted();
+    assertEquals(4, blocksUntilItSubmits(plan), "3 blocks plus the last delivery's lag");
+  }
+
+  @Test
+  void replicaDoesNotStandInWhileItWaitsAfterItsOwnRestart() {
+    DeliveryPlan plan = new DeliveryPlan(turns, new DeliveryLimits(256, 64, T), replica(3), 5, 5);
+    accepted = 1;
+    plan.onInbox(accepted, block);
+    plan.onDown(Set.of(replica(0)));
+    idle(plan, T - 1);
+    plan.onInbox(2, ++block);
+    assertEquals(Optional.empty(), plan.next());
+  }
+
+  /** Replica 0 has restarted, and submits at the same time as replica 1, which stands in. */
+  @Test
+  void replicaWithALaterDeliveryPendingDoesNotFollowAnotherSender() {
+    DeliveryPlan plan = new DeliveryPlan(turns, new DeliveryLimits(256, 64, T), replica(0), 1, 1);
+    accepted = 1;
+    plan.onInbox(accepted, block);
+    assertEquals(3, blocksUntilItSubmits(plan));
+    plan.onHeld(3);
+    plan.onSent(3);
+    plan.onInbox(2, ++block);
+    plan.onDelivered(2, replica(1).key());
+    assertEquals(Optional.of(replica(0)), plan.currentSubmitter());
   }
 
   @ParameterizedTest
