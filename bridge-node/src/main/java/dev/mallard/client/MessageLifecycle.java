@@ -43,6 +43,11 @@ public final class MessageLifecycle {
   public static final String SYSTEM_LINE =
       "  a system entry: the bridge's own message, such as a validator set update or a response";
 
+  /** The line for a failed or expired transfer whose refund the command could not observe. */
+  public static final String UNCONFIRMED_REFUND_LINE =
+      "  refund: not confirmed; check the refund address's balance, or ask a bridge node of the"
+          + " source chain";
+
   private final String id;
   private final Map<Integer, Reached> stages = new TreeMap<>();
   private final Map<String, String> fields = new TreeMap<>();
@@ -264,11 +269,13 @@ public final class MessageLifecycle {
   /** A relayed receipt is no proof: nodes of 0.2.0 relay it even if the refund needs a retry. */
   private boolean isRefunded() {
     Reached receipt = stages.get(STAGES.indexOf("receipt"));
+    return isRefundAutomatic() && receipt != null && !receipt.isRelayed() && isSettled();
+  }
+
+  /** Returns whether this is a failed or expired transfer that is refunded without a claim. */
+  private boolean isRefundAutomatic() {
     return fields.containsKey("transfer")
         && List.of("failed", "expired").contains(state())
-        && receipt != null
-        && !receipt.isRelayed()
-        && isSettled()
         && !isCancelled
         && !isReportedByClaim;
   }
@@ -333,6 +340,8 @@ public final class MessageLifecycle {
     }
     if (isRefunded()) {
       lines.add("  the tokens were refunded");
+    } else if (isRefundAutomatic() && untakenAnswer.isEmpty()) {
+      lines.add(UNCONFIRMED_REFUND_LINE);
     }
     if (isCancelled && !isDelayed()) {
       lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");

@@ -140,6 +140,19 @@ final class MessageLifecycleTest {
     }
   }
 
+  @Test
+  void aRefundThatOnlyADestinationNodeReportsIsUnconfirmed() {
+    String report =
+        """
+        {"stages": [{"stage": "held"}, {"stage": "receipt", "millis": 1}],
+         "outcome": "failed", "transfer": {"amount": "5"}}
+        """;
+    add("destination", report);
+    assertTrue(lifecycle.lines().contains(MessageLifecycle.UNCONFIRMED_REFUND_LINE));
+    add("source", report.replace("held", "finalized"));
+    assertFalse(lifecycle.lines().contains(MessageLifecycle.UNCONFIRMED_REFUND_LINE));
+  }
+
   private static boolean readsRefunded(String report) {
     MessageLifecycle message = new MessageLifecycle("1-2-7");
     message.onMessage("a", JsonMapper.shared().readTree(report));

@@ -91,8 +91,8 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
       return CheckRow.fail(
           target.name(),
           endpoint + ": " + unreachable.getMessage(),
-          "ask its operator whether it is running, and check the firewalls in between; the bridge"
-              + " works without it as long as enough stake is connected");
+          "ask its operator whether it is running, and check the firewalls in between; transfers"
+              + " stop unless enough other stake is connected");
     }
   }
 

@@ -3,7 +3,9 @@ package dev.mallard.app.cli.holder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Outcome;
 import dev.mallard.chain.spi.Notation;
+import dev.mallard.client.MessageLifecycle;
 import dev.mallard.family.message.Arrival;
 import dev.mallard.family.message.ChainLocation;
 import dev.mallard.family.message.MessageTrace;
@@ -64,6 +66,11 @@ record TraceReport(
             why -> lines.add("  it may have been executed, or have failed or expired: " + why));
     reason().ifPresent(reason -> lines.add("  reason: " + reason));
     lines.addAll(tokens.lines(id));
+    boolean hasFailed =
+        trace.arrival().found().filter(found -> found.outcome() != Outcome.EXECUTED).isPresent();
+    if (hasFailed && tokens.transfer().isPresent() && tokens.refund().isEmpty()) {
+      lines.add(MessageLifecycle.UNCONFIRMED_REFUND_LINE);
+    }
     return lines;
   }
 

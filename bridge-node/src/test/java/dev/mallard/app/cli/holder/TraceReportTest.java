@@ -1,9 +1,11 @@
 package dev.mallard.app.cli.holder;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.json.Json;
+import dev.mallard.api.json.TransferJson;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.AlgorandNotation;
@@ -15,6 +17,8 @@ import dev.mallard.family.message.ClaimState;
 import dev.mallard.family.message.Lookup;
 import dev.mallard.family.message.MessageTrace;
 import dev.mallard.family.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +95,45 @@ final class TraceReportTest {
     assertEquals(
         List.of("  payout: cancelled", "  refund: delayed; see `mallard release 1-2-3`"),
         tokens("cancelled", Optional.of("delayed")).lines(id));
+  }
+
+  @Test
+  void anUnknownRefundOfAFailedTransferIsExplained() {
+    assertTrue(explainsRefund(Outcome.FAILED, Optional.empty()));
+    assertTrue(explainsRefund(Outcome.EXPIRED, Optional.empty()));
+    assertFalse(explainsRefund(Outcome.EXECUTED, Optional.empty()));
+    assertFalse(explainsRefund(Outcome.FAILED, Optional.of("paid")));
+    Lookup<Arrival> failed = new Lookup.Found<>(new Arrival(MARK, Outcome.FAILED, "no"));
+    assertFalse(report(new Lookup.Found<>(MARK), failed).lines().toString().contains("refund"));
+  }
+
+  private static boolean explainsRefund(Outcome outcome, Optional<String> refund) {
+    BridgeAddress account = BridgeAddress.fromHex("0x" + "11".repeat(20));
+    TransferJson transfer =
+        new TransferJson(
+            null,
+            BigInteger.ONE,
+            account,
+            account,
+            account,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    Lookup<Arrival> arrival = new Lookup.Found<>(new Arrival(MARK, outcome, ""));
+    return new TraceReport(
+            ID,
+            new MessageTrace(new Lookup.Found<>(MARK), Optional.empty(), arrival),
+            Notation.HEX,
+            Notation.HEX,
+            new TransferTrace.Fields(
+                Optional.of(transfer),
+                Optional.empty(),
+                refund,
+                Optional.empty(),
+                TokenMetadata.UNKNOWN))
+        .lines()
+        .contains(MessageLifecycle.UNCONFIRMED_REFUND_LINE);
   }
 
   private static TransferTrace.Fields tokens(String payout, Optional<String> refund) {
