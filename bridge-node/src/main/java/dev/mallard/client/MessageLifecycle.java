@@ -46,7 +46,7 @@ public final class MessageLifecycle {
   /** The line for a failed or expired transfer whose refund the command could not observe. */
   public static final String UNCONFIRMED_REFUND_LINE =
       "  refund: not confirmed; check the refund address's balance, or ask a bridge node of the"
-          + " source chain";
+          + " source chain. If it does not arrive, see `mallard claim`";
 
   private final String id;
   private final Map<Integer, Reached> stages = new TreeMap<>();
@@ -340,8 +340,8 @@ public final class MessageLifecycle {
     }
     if (isRefunded()) {
       lines.add("  the tokens were refunded");
-    } else if (isRefundAutomatic() && untakenAnswer.isEmpty()) {
-      lines.add(UNCONFIRMED_REFUND_LINE);
+    } else if (isRefundAutomatic() && !stages.containsKey(STAGES.indexOf("finalized"))) {
+      lines.add(UNCONFIRMED_REFUND_LINE); // No node of the source chain has answered.
     }
     if (isCancelled && !isDelayed()) {
       lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");

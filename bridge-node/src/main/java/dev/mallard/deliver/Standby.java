@@ -17,8 +17,8 @@ import java.util.Set;
  * replicas stand in one after another, in the turn's order from that replica, until the Inbox
  * advances. A replica that stands in submits until another account delivers or the turn ends.
  *
- * <p>A stand-in is in addition to the count of takeovers, and changes neither that count nor its
- * timeout. A Byzantine validator therefore cannot use it to obtain the turn.
+ * <p>A stand-in changes no replica's count of takeovers, except that of a replica that joins
+ * mid-turn. A Byzantine validator therefore cannot use it to obtain the turn.
  */
 final class Standby {
   private final DeliveryTurns turns;

@@ -149,7 +149,7 @@ final class MessageLifecycleTest {
         """;
     add("destination", report);
     assertTrue(lifecycle.lines().contains(MessageLifecycle.UNCONFIRMED_REFUND_LINE));
-    add("source", report.replace("held", "finalized"));
+    add("source", report.replace("held", "finalized").replace("receipt", "executed"));
     assertFalse(lifecycle.lines().contains(MessageLifecycle.UNCONFIRMED_REFUND_LINE));
   }
 

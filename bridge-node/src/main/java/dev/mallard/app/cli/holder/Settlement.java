@@ -93,7 +93,10 @@ record Settlement(
       lines.set(0, "message " + id + ": pending");
       lines.add("  " + wait);
     });
-    claim.ifPresent(state -> lines.add("  " + state.describe(id)));
+    claim.ifPresent(state -> {
+      lines.remove(MessageLifecycle.UNCONFIRMED_REFUND_LINE);
+      lines.add("  " + state.describe(id));
+    });
     settlementError.ifPresent(error -> lines.add("  " + error));
     return lines;
   }

@@ -107,6 +107,14 @@ final class TraceReportTest {
     assertFalse(report(new Lookup.Found<>(MARK), failed).lines().toString().contains("refund"));
   }
 
+  @Test
+  void aClaimReplacesTheUnconfirmedRefund() {
+    List<String> lines =
+        new Settlement(Optional.empty(), Optional.of(ClaimState.EXPECTED), Optional.empty())
+            .addTo(ID, List.of("message 1-2-7: failed", MessageLifecycle.UNCONFIRMED_REFUND_LINE));
+    assertEquals(List.of("message 1-2-7: failed", "  " + ClaimState.EXPECTED.describe(ID)), lines);
+  }
+
   private static boolean explainsRefund(Outcome outcome, Optional<String> refund) {
     BridgeAddress account = BridgeAddress.fromHex("0x" + "11".repeat(20));
     TransferJson transfer =
