@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { concat, Contract, ContractFactory, HDNodeWallet, JsonRpcProvider, NonceManager, toBeArray } from 'ethers';
+import { concat, Contract, ContractFactory, HDNodeWallet, Interface, JsonRpcProvider, NonceManager, toBeArray } from 'ethers';
 
 const PHRASE = process.env.PHRASE ?? 'test test test test test test test test test test test junk';
 const ACCOUNT = "m/44'/60'/0'/0/2";
@@ -21,9 +21,44 @@ export const log = (text) => console.log(`${text} (${((Date.now() - began) / 100
  */
 export function openChains() {
   const files = process.argv.slice(2);
-  if (files.length !== 2) throw new Error('name the files of two chains, as in .mallard/testnet/chain-*');
+  if (files.length !== 2 || files.includes('')) refuse('name the files of two chains, as in .mallard/testnet/chain-*');
+  const [first, second] = files.map(readChainFile);
+  if (first.id === second.id) refuse(`both files describe chain ${first.id}: name the files of two chains`);
   if (!process.env.PHRASE) console.warn('paying from an account whose key everybody knows: set PHRASE on a real chain');
-  return Promise.all(files.map((file) => Chain.open(file)));
+  return Promise.all([Chain.open(first), Chain.open(second)]);
+}
+
+/** Ends the script after a wrong argument. */
+function refuse(reason) {
+  console.error(reason);
+  process.exit(2);
+}
+
+/**
+ * Returns the keys and values of an EVM chain's file.
+ * @returns {Record<string, string>}
+ */
+function readChainFile(file) {
+  if (!fs.statSync(file, { throwIfNoEntry: false })?.isFile()) refuse(`there is no file ${file}`);
+  const lines = fs.readFileSync(file, 'utf8').matchAll(/^([a-z-]+) = "?([^"\r\n]*)"?$/gm);
+  const fields = Object.fromEntries([...lines].map(([, key, value]) => [key, value]));
+  const missing = ['id', 'rpc', 'outbox', 'inbox', 'bridge'].find((key) => !fields[key]);
+  if (missing) refuse(`${file} is not the chain file of an EVM chain: it has no ${missing}`);
+  return fields;
+}
+
+/**
+ * Decodes revert data with the errors of a compiled contract and of the bridge. Unknown data is returned as it is.
+ * @returns {string}
+ */
+export function explain(data, { abi }) {
+  const errors = new Interface([...abi, ...require('mallard-contracts/abi/errors.json')]);
+  try {
+    const error = errors.parseError(data);
+    return error ? `${error.name}(${error.args})` : data;
+  } catch {
+    return data; // The bridge cuts a long reason short.
+  }
 }
 
 /** A contract of this folder; it may import those of installed packages. */
@@ -58,9 +93,7 @@ class Account extends NonceManager {
 }
 
 class Chain {
-  static async open(file) {
-    const fields = fs.readFileSync(file, 'utf8').matchAll(/^([a-z-]+) = "?([^"\n]*)"?$/gm);
-    const { id, rpc, outbox, inbox, bridge, gateway } = Object.fromEntries([...fields].map(([, key, value]) => [key, value]));
+  static async open({ id, rpc, outbox, inbox, bridge, gateway }) {
     const chain = new Chain();
     chain.id = BigInt(id);
     chain.provider = new JsonRpcProvider(rpc, Number(id), { staticNetwork: true, pollingInterval: 200 });
@@ -85,6 +118,21 @@ class Chain {
   async deploy({ abi, bytecode }, ...args) {
     const contract = await new ContractFactory(abi, bytecode, this.account).deploy(...args);
     return contract.waitForDeployment();
+  }
+
+  /**
+   * Waits until a transaction is mined, and returns the ID and index of the first message that it sent.
+   * @returns {Promise<{ id: string, index: bigint }>}
+   */
+  async messageOf(transaction) {
+    const { logs } = await transaction.wait();
+    const sent = logs
+      .filter(({ address }) => address.toLowerCase() === this.outbox.target.toLowerCase())
+      .map((found) => this.outbox.interface.parseLog(found))
+      .find((event) => event?.name === 'Sent');
+    if (!sent) throw new Error(`transaction ${transaction.hash} sent no message`);
+    const { destination, index } = sent.args;
+    return { id: `${this.id}-${destination}-${index}`, index };
   }
 
   /** Waits for an event of a contract. */
