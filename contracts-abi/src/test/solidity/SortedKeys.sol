@@ -35,8 +35,8 @@ abstract contract SortedKeys is Shipped {
         internal
         returns (address table)
     {
-        bytes memory rows;
-        for (uint256 i = 0; i < keys.length; i++) rows = abi.encodePacked(rows, stakes[i], keys[i]);
+        uint256[] memory rows = new uint256[](keys.length);
+        for (uint256 i = 0; i < keys.length; i++) rows[i] = (uint256(stakes[i]) << 160) | uint160(keys[i]);
         table = address(uint160(uint256(keccak256(abi.encode(epoch, needed, rows)))));
         vm.etch(table, abi.encodePacked(hex"00", epoch, uint192(0), needed, epoch, type(uint64).max, uint32(keys.length), rows));
     }
