@@ -13,7 +13,8 @@ export function checkWarnings(quote: Quote, toContract = true): Quote {
     ({ code, isFatal }) => isFatal || (!toContract && code === 'recipient-is-a-contract'),
   );
   if (!found) return quote;
-  throw new MallardError(found.code === 'balance' ? 'balance' : 'refused', found.text, found.remedy);
+  const remedy = found.isFatal ? found.remedy : `${found.remedy} To send anyway, pass the option \`toContract: true\`.`;
+  throw new MallardError(found.code === 'balance' ? 'balance' : 'refused', found.text, remedy);
 }
 
 /**

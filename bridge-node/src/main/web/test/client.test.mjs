@@ -130,7 +130,7 @@ test('a transaction that failed says why, also with an error that only its contr
 test('a contract that is not told of its tokens gets them only if that is meant', async () => {
   const mallard = await connect();
   const transfer = { ...TRANSFER, recipient: mallard.deployment.chains[1].registry };
-  await assert.rejects(mallard.transfer(transfer), { kind: 'refused', message: /is a contract/ });
+  await assert.rejects(mallard.transfer(transfer), { kind: 'refused', message: /is a contract/, remedy: /toContract/ });
   await mallard.transfer(transfer, { toContract: true });
 });
 
@@ -208,6 +208,8 @@ test('a node that is away, and a wallet that is missing, are named', async () =>
   await assert.rejects(client.connect('http://127.0.0.1:1'), { kind: 'node-away' });
   await assert.rejects(client.connect(`${node.url}/rpc/31337`), { message: /endpoint of a chain/, remedy: /its page/ });
   await assert.rejects((await client.connect(node.url)).transfer(TRANSFER), { kind: 'no-wallet' });
+  const withBareKey = await client.connect(node.url, { wallet: `0x${'11'.repeat(32)}` });
+  await assert.rejects(withBareKey.transfer(TRANSFER), { kind: 'no-wallet', remedy: /fromKey/ });
 });
 
 test('chain ids may be bigints, and addresses upper case', async () => {

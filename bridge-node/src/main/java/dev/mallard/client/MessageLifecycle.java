@@ -43,11 +43,6 @@ public final class MessageLifecycle {
   public static final String SYSTEM_LINE =
       "  a system entry: the bridge's own message, such as a validator set update or a response";
 
-  /** The line for a failed or expired transfer whose refund the command could not observe. */
-  public static final String UNCONFIRMED_REFUND_LINE =
-      "  refund: not confirmed; check the refund address's balance, or ask a bridge node of the"
-          + " source chain. If it does not arrive, see `mallard claim`";
-
   private final String id;
   private final Map<Integer, Reached> stages = new TreeMap<>();
   private final Map<String, String> fields = new TreeMap<>();
@@ -308,6 +303,12 @@ public final class MessageLifecycle {
     return payloadBytes;
   }
 
+  /** Returns the line for a failed or expired transfer whose refund a command could not observe. */
+  public static String unconfirmedRefundLine(String id) {
+    return "  refund: not confirmed; check the refund address's balance, or ask a bridge node of the"
+        + (" source chain. If it does not arrive, run `mallard claim " + id + "`");
+  }
+
   /** Returns the message's lifecycle as human-readable lines. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
@@ -341,7 +342,7 @@ public final class MessageLifecycle {
     if (isRefunded()) {
       lines.add("  the tokens were refunded");
     } else if (isRefundAutomatic() && !stages.containsKey(STAGES.indexOf("finalized"))) {
-      lines.add(UNCONFIRMED_REFUND_LINE); // No node of the source chain has answered.
+      lines.add(unconfirmedRefundLine(id)); // No node of the source chain has answered.
     }
     if (isCancelled && !isDelayed()) {
       lines.add("  if it is not refunded yet, see `mallard claim " + id + "`");

@@ -17,8 +17,9 @@ import java.util.Set;
  * replicas stand in one after another, in the turn's order from that replica, until the Inbox
  * advances. A replica that stands in submits until another account delivers or the turn ends.
  *
- * <p>A stand-in changes no replica's count of takeovers, except that of a replica that joins
- * mid-turn. A Byzantine validator therefore cannot use it to obtain the turn.
+ * <p>A stand-in does not change other replicas' counts of takeovers, so they do not wait for it.
+ * The exception is a replica that joins mid-turn: it follows the sender of the next delivery, once
+ * per turn, whether or not that sender stands in ([DLV-2]).
  */
 final class Standby {
   private final DeliveryTurns turns;

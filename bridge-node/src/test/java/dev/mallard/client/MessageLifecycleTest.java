@@ -148,9 +148,11 @@ final class MessageLifecycleTest {
          "outcome": "failed", "transfer": {"amount": "5"}}
         """;
     add("destination", report);
-    assertTrue(lifecycle.lines().contains(MessageLifecycle.UNCONFIRMED_REFUND_LINE));
+    String line = lifecycle.lines().getLast();
+    assertTrue(line.startsWith("  refund: not confirmed"), line);
+    assertTrue(line.endsWith("`mallard claim 1-2-7`"), line);
     add("source", report.replace("held", "finalized").replace("receipt", "executed"));
-    assertFalse(lifecycle.lines().contains(MessageLifecycle.UNCONFIRMED_REFUND_LINE));
+    assertFalse(lifecycle.lines().contains(line));
   }
 
   private static boolean readsRefunded(String report) {

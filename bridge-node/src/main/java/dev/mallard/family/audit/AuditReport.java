@@ -101,6 +101,11 @@ public record AuditReport(
     public String format(BigInteger wei) {
       return Currency.EVM.withSymbol(nativeUnit).exact(wei);
     }
+
+    /** Like {@link #format}, rounded down as {@link Currency#balance} describes. */
+    public String formatRounded(BigInteger wei) {
+      return Currency.EVM.withSymbol(nativeUnit).balance(wei);
+    }
   }
 
   /**

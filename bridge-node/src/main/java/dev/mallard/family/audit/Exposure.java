@@ -95,9 +95,9 @@ public final class Exposure {
         .filter(comparison -> !comparison.isCovered())
         .map(comparison ->
             ("the native token's escrow on chain " + cover.chain() + " is worth ")
-                + (remote.format(comparison.escrowValue()) + " of chain ")
+                + (remote.formatRounded(comparison.escrowValue()) + " of chain ")
                 + (cover.remote() + ", and only ")
-                + remote.format(cover.slashableStake().orElseThrow())
+                + remote.formatRounded(cover.slashableStake().orElseThrow())
                 + (" can be slashed for it, at a rate of " + rate(comparison)));
   }
 

@@ -256,6 +256,9 @@ final class EvmConnectorTest {
         assertThrows(
             ChainUnavailableException.class,
             () -> chain.inbox(unknown, chain.heads().latest().ref()));
-    assertTrue(e.getMessage().contains("has no validator set of chain 5"), e.getMessage());
+    assertTrue(
+        e.getMessage()
+            .contains("has no validator set of chain 5: the chains are not connected yet"),
+        e.getMessage());
   }
 }

@@ -96,6 +96,10 @@ final class EscrowCoverTest {
         "worth 40 native tokens of chain 31452",
         "at a rate of 400 (from --coin-value)",
         "at a rate of 0.0025 (from --coin-value)");
+    assertContains(
+        TestCli.run(bridge.auditCommand("--coin-value=33.333333333333")),
+        "worth 3.333333 native tokens of chain 31452, MORE",
+        "is worth 3.333333 native tokens of chain 31452, and only 0.666666 native tokens can");
     assertEquals(2, TestCli.execute(bridge.auditCommand("--coin-value=0")));
   }
 

@@ -2,7 +2,6 @@ package dev.mallard.app.cli.audit;
 
 import dev.mallard.family.audit.AuditReport;
 import dev.mallard.family.audit.Exposure;
-import dev.mallard.family.chain.Currency;
 import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
@@ -50,14 +49,13 @@ final class EscrowCoverText {
   }
 
   private static String amount(BigInteger wei, AuditReport.Chain chain) {
-    return chain.format(wei) + " of chain " + chain.id();
+    return chain.formatRounded(wei) + " of chain " + chain.id();
   }
 
   private static String stake(EscrowCover cover, AuditReport.Chain remote) {
     return switch (cover.basis()) {
       case BONDS ->
-          Currency.EVM.withSymbol(remote.nativeUnit()).balance(cover.slashableStake().orElseThrow())
-              + (" of chain " + remote.id())
+          amount(cover.slashableStake().orElseThrow(), remote)
               + ", a lower bound on the bonded stake of any quorum";
       case STAKING_MODULE -> "none, because the validators post no bonds";
       case LEDGER -> "none, because a ledger has no bonds";

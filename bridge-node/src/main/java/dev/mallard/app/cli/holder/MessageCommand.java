@@ -58,18 +58,32 @@ public final class MessageCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
+    require(
+        !isTransaction(text),
+        "give a message ID, as in 31337-31338-7. To find a transaction's messages, use a node's"
+            + " explorer or /v1/messages?tx=; for a transfer, also `mallard transfer --follow`");
     MessageId id = messageId(text);
-    if (showFromNodes(id) || showFromChains(id)) {
-      return ExitCode.OK;
+    boolean hasNodes;
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
+      hasNodes = !apis.isEmpty();
+      if (showFromNodes(id, apis) || showFromChains(id)) {
+        return ExitCode.OK;
+      }
     }
+    String advice =
+        !hasNodes && bridge.findDescriptors().isEmpty()
+            ? "no node or chain file is known here; select them"
+            : "check the ID, or select the nodes or chains to query";
     json.printText(
-        "message "
-            + id
-            + " was not found: check the ID, or select the nodes or chains to query with --config,"
-            + " --chain or --dir");
+        "message " + id + " was not found: " + advice + " with --config, --chain or --dir");
     json.print(
         new Report(id.toString(), false, null, GatewayOutcome.NONE.toJson(id), Settlement.NONE));
     return ExitCode.FAILED;
+  }
+
+  private static boolean isTransaction(String text) {
+    return Families.all().stream().anyMatch(family -> family.transfers().isReference(text.strip()));
   }
 
   private void show(
@@ -83,21 +97,18 @@ public final class MessageCommand extends BaseCommand {
   }
 
   /** Prints the message's status if a node knows the message, and returns whether one did. */
-  private boolean showFromNodes(MessageId id) throws IOException {
-    try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> apis = nodes.nodes(bridge.folder(), http);
-      Optional<MessageLifecycle> lifecycle = MessageLifecycle.read(apis, id.toString());
-      if (lifecycle.isPresent()) {
-        GatewayOutcome gateway = gatewayOutcome(id, lifecycle.get(), apis.values());
-        show(
-            id,
-            lifecycle.get().lines(),
-            lifecycle.get().summary(),
-            gateway,
-            settlement(id, lifecycle.get()));
-      }
-      return lifecycle.isPresent();
+  private boolean showFromNodes(MessageId id, Map<String, NodeApi> apis) throws IOException {
+    Optional<MessageLifecycle> lifecycle = MessageLifecycle.read(apis, id.toString());
+    if (lifecycle.isPresent()) {
+      GatewayOutcome gateway = gatewayOutcome(id, lifecycle.get(), apis.values());
+      show(
+          id,
+          lifecycle.get().lines(),
+          lifecycle.get().summary(),
+          gateway,
+          settlement(id, lifecycle.get()));
     }
+    return lifecycle.isPresent();
   }
 
   /** Reads what the nodes do not report. Their report is shown even if a chain file is unusable. */

@@ -94,7 +94,7 @@ record Settlement(
       lines.add("  " + wait);
     });
     claim.ifPresent(state -> {
-      lines.remove(MessageLifecycle.UNCONFIRMED_REFUND_LINE);
+      lines.remove(MessageLifecycle.unconfirmedRefundLine(id.toString()));
       lines.add("  " + state.describe(id));
     });
     settlementError.ifPresent(error -> lines.add("  " + error));

@@ -69,7 +69,7 @@ record TraceReport(
     boolean hasFailed =
         trace.arrival().found().filter(found -> found.outcome() != Outcome.EXECUTED).isPresent();
     if (hasFailed && tokens.transfer().isPresent() && tokens.refund().isEmpty()) {
-      lines.add(MessageLifecycle.UNCONFIRMED_REFUND_LINE);
+      lines.add(MessageLifecycle.unconfirmedRefundLine(id.toString()));
     }
     return lines;
   }

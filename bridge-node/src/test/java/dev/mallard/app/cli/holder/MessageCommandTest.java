@@ -36,6 +36,20 @@ final class MessageCommandTest {
     assertTrue(text.contains("sender: ACCOUNT") && text.contains("sourceTransaction: ID"), text);
   }
 
+  @Test
+  void aFolderWithNothingToQueryIsNotBlamedOnTheId() {
+    CommandRun run = CommandRun.of(new MessageCommand(), "1-2-7", "--dir", folder.toString());
+    assertEquals(1, run.exitCode());
+    assertTrue(run.out().contains("no node or chain file is known here"), run.out() + run.err());
+  }
+
+  @Test
+  void aTransactionHashIsPointedToTheLookupByTransaction() {
+    CommandRun run = CommandRun.of(new MessageCommand(), "0x" + "ab".repeat(32));
+    assertEquals(2, run.exitCode());
+    assertTrue(run.err().contains("/v1/messages?tx="), run.err());
+  }
+
   private String show(String fields) throws IOException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -111,7 +111,9 @@ final class TraceReportTest {
   void aClaimReplacesTheUnconfirmedRefund() {
     List<String> lines =
         new Settlement(Optional.empty(), Optional.of(ClaimState.EXPECTED), Optional.empty())
-            .addTo(ID, List.of("message 1-2-7: failed", MessageLifecycle.UNCONFIRMED_REFUND_LINE));
+            .addTo(
+                ID,
+                List.of("message 1-2-7: failed", MessageLifecycle.unconfirmedRefundLine("1-2-7")));
     assertEquals(List.of("message 1-2-7: failed", "  " + ClaimState.EXPECTED.describe(ID)), lines);
   }
 
@@ -141,7 +143,7 @@ final class TraceReportTest {
                 Optional.empty(),
                 TokenMetadata.UNKNOWN))
         .lines()
-        .contains(MessageLifecycle.UNCONFIRMED_REFUND_LINE);
+        .contains(MessageLifecycle.unconfirmedRefundLine("1-2-7"));
   }
 
   private static TransferTrace.Fields tokens(String payout, Optional<String> refund) {

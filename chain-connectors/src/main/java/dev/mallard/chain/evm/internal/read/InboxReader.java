@@ -145,7 +145,7 @@ public final class InboxReader {
               + inbox
               + " has no validator set of chain "
               + stream.source()
-              + ": check its address, or set it up");
+              + ": the chains are not connected yet, or the Inbox's address is wrong");
     }
     return new InboxState(at, words.number(0), words.number(1), new Epoch(epoch), words.hash(3));
   }

@@ -216,8 +216,8 @@ public final class KnownErrors {
             + " recipient");
     add(
         TokenBridge.RECIPIENTNOTALLOWED_ERROR,
-        "tokens sent to {0} would be lost: it is a token, a contract of the bridge, or the zero"
-            + " address; specify another recipient");
+        "{0} may not receive tokens: it is a token, a contract of the bridge, or the zero address;"
+            + " specify another recipient");
     add(
         TokenBridge.CALLNOTTAKEN_ERROR,
         "{0} does not accept transfers with a call: it has no code or no onTokenReceived, did not"
@@ -387,7 +387,9 @@ public final class KnownErrors {
     add(Gateway.NOTFAILED_ERROR, "the gateway stores no such failed message: it has been executed");
     add(Gateway.MESSAGENOTACCEPTED_ERROR, "{0} did not return the selector of receiveMessage");
     add(Gateway.NOCREDIT_ERROR, "{0} has no prepaid credit for the application {1}");
-    add(SharedKeys.NOPEER_ERROR, "the contract has no peer on chain {0}: register one");
+    add(
+        SharedKeys.NOPEER_ERROR,
+        "the contract has no peer on chain {0}: register one with _setPeer");
     add(SharedKeys.NOTHINGUNDERWAY_ERROR, "the contract has no pending message {1} to chain {0}");
   }
 
