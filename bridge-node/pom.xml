@@ -246,6 +246,30 @@
 
   <profiles>
     <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-web-types</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>node</executable>
+                  <commandlineArgs>node_modules/typescript/bin/tsc --project . --noEmit</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- What a validator installs: target/mallard-VERSION-linux-x64.tar.gz and -linux-arm64.tar.gz. -->
       <id>tarball</id>
       <activation>

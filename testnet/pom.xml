@@ -107,7 +107,8 @@
               <groups>compute</groups>
               <excludedGroups>${compute.excludedGroups}</excludedGroups>
               <argLine>${tests.jvm}</argLine>
-              <forkCount>2</forkCount>
+              <!-- A second JVM would optimize the same code again, which costs as much as the tests. -->
+              <forkCount>1</forkCount>
               <runOrder>reversealphabetical</runOrder>
             </configuration>
           </execution>

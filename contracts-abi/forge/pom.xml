@@ -37,7 +37,7 @@
           <skip>${contracts.skipTests}</skip>
           <workingDirectory>${project.basedir}/..</workingDirectory>
           <!-- Not through npm's launcher: that one reports success whatever happened. -->
-          <commandlineArgs>node_modules/@foundry-rs/forge-linux-amd64/bin/forge test</commandlineArgs>
+          <commandlineArgs>-n 19 node_modules/@foundry-rs/forge-linux-amd64/bin/forge test</commandlineArgs>
           <!-- No module waits for this one, so it takes the time that the others leave. -->
           <executable>nice</executable>
         </configuration>
@@ -48,6 +48,12 @@
             <goals>
               <goal>exec</goal>
             </goals>
+            <configuration>
+              <environmentVariables>
+                <!-- With all the runs of foundry.toml, invariant tests are slow, so that is left to -Psystem. -->
+                <FOUNDRY_INVARIANT_RUNS>16</FOUNDRY_INVARIANT_RUNS>
+              </environmentVariables>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -63,6 +69,12 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
+              <execution>
+                <id>test-contracts</id>
+                <configuration>
+                  <environmentVariables combine.self="override"/>
+                </configuration>
+              </execution>
               <execution>
                 <id>check-compiled-contracts</id>
                 <phase>verify</phase>

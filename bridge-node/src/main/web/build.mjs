@@ -1,5 +1,5 @@
 // Builds the page that a node serves, and the client's package. Called by Maven when something here has changed.
-// `node build.mjs page` builds the page alone, in a blink and without checking types.
+// `node build.mjs page` builds the page alone, which is much faster.
 //
 //   target/classes/dev/mallard/page/   the page, each file with a compressed one beside it
 //   target/mallard-client-VERSION.tgz  the client, for `npm install`
@@ -43,14 +43,14 @@ async function buildPage() {
   }
 }
 
-/** Checks the types of everything, and writes the client as it is published. */
+/** Writes the client as it is published. `./mvnw verify -Plint` checks the types. */
 async function buildClient() {
   const hex = typescript.factory.createTypeReferenceNode('`0x${string}`');
   const transform = ({ pattern }) => (pattern?.startsWith('^0x') ? hex : undefined);
   const types = await openapiTypes(pathToFileURL(openapi), { transform });
   fs.writeFileSync(path.join(client, 'api.d.ts'), astToString(types));
   const tsc = path.join(here, 'node_modules/typescript/bin/tsc');
-  await run(process.execPath, [tsc, '--project', here, '--outDir', path.dirname(client)]);
+  await run(process.execPath, [tsc, '--project', here, '--noCheck', '--outDir', path.dirname(client)]);
   for (const name of ['package.json', 'README.md'])
     fs.copyFileSync(path.join(here, 'client', name), path.join(client, name));
   await run('npm', ['pack', '--silent', '--pack-destination', target], { cwd: client });

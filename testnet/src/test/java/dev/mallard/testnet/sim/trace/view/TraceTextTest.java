@@ -25,6 +25,7 @@ class TraceTextTest {
   private static final String FOLDED = TraceText.of(RUN, TraceText.Detail.FOLDED);
 
   @Test
+  @Tag("system")
   void tracingChangesNothing() {
     Simulation.Result untraced = Simulation.run(Runs.plan(), Mutant.NONE, false);
     assertEquals(untraced.digest(), RUN.digest());
