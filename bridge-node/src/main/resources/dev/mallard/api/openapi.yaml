@@ -711,7 +711,7 @@ components:
             recipient: { $ref: "#/components/schemas/Address" }
             callGas: { type: integer }
             data: { type: string, description: The account's 32 bytes in hex. }
-        seconds: { type: integer, description: "The median latency of recent messages from sending to execution. Absent if there were none, or if this direction is halted or has an overdue message." }
+        seconds: { type: integer, description: "The median latency of recent messages from sending to execution. Absent if there were none, if this direction is halted or has an overdue message, or if the node reaches too few validators of either chain." }
         limitSeconds:
           type: integer
           description: How long the destination's rate limit would delay the payout, in addition to `seconds`. It accounts for payouts that are already delayed, but not for transfers in flight. Absent if there is no delay.
@@ -1003,6 +1003,11 @@ components:
             isUnpayable:
               type: boolean
               description: Present if Algorand could not pay a refund, as when its owner has opted out of the asset. `why` is then `pause`.
+        wasDelayed:
+          type: boolean
+          description: |
+            Present once a delayed payout or refund has been released. The stages do not show when: `executed` and `receipt`
+            keep the times at which the delay began.
     TransferPage:
       type: object
       required: [transfers]

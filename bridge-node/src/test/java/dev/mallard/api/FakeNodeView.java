@@ -69,6 +69,7 @@ public final class FakeNodeView implements NodeView {
   private final FakeMessageIndex index = new FakeMessageIndex();
   private volatile CoverageStatus coverage = coverageOf(3, 4);
   private volatile boolean isUnhealthy;
+  private volatile NodeStatus.Health failedCheck = FAILED_CHECK;
   private volatile boolean isStatusFailing;
   private volatile String outgoingHalt = "";
   private volatile String incomingHalt = "";
@@ -107,6 +108,12 @@ public final class FakeNodeView implements NodeView {
 
   /** Makes one health check fail. */
   public void becomeUnhealthy() {
+    isUnhealthy = true;
+  }
+
+  /** Makes the check of a chain's connected stake the one that fails. */
+  void loseQuorum(RsmId chain) {
+    failedCheck = NodeStatus.Health.failing("peers " + chain, "unreachable: secret.example", "");
     isUnhealthy = true;
   }
 
@@ -174,7 +181,7 @@ public final class FakeNodeView implements NodeView {
     }
     NodeStatus.Health passedCheck = new NodeStatus.Health("store", true, "all commits durable", "");
     List<NodeStatus.Health> health =
-        new ArrayList<>(isUnhealthy ? List.of(passedCheck, FAILED_CHECK) : List.of(passedCheck));
+        new ArrayList<>(isUnhealthy ? List.of(passedCheck, failedCheck) : List.of(passedCheck));
     overdue.forEach(late -> health.add(late.notice()));
     return new NodeStatus(
         new NodeStatus.Identity(

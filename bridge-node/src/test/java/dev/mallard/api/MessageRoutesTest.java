@@ -126,6 +126,8 @@ final class MessageRoutesTest {
           addDelayedAndGet(stream, 2, last, Outcome.EXECUTED, TransferDelay.State.RELEASED);
       assertEquals(last.name().toLowerCase(Locale.ROOT), paid.getString("state"));
       assertFalse(paid.getJsonObject("transfer").containsKey("waits"));
+      assertEquals(true, paid.getJsonObject("transfer").getBoolean("wasDelayed"));
+      assertFalse(waits.getJsonObject("transfer").containsKey("wasDelayed"));
       JsonObject forged =
           addDelayedAndGet(stream, 3, last, Outcome.EXECUTED, TransferDelay.State.CANCELLED);
       assertEquals("failed", forged.getString("state"));

@@ -10,6 +10,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.replica.source.SourceStatus;
+import dev.mallard.stake.RsmId;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
@@ -141,6 +142,24 @@ final class WarningRoutesTest {
     rest.view().setOverdue(false);
     assertEquals(List.of("limit"), codes(rest.json(transfer)));
     assertEquals(6, rest.json(transfer).getLong("seconds"));
+  }
+
+  @Test
+  void withoutAQuorumAtEitherEndAQuoteHasNoTime() throws Exception {
+    rest.view()
+        .index()
+        .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
+    String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
+    for (RsmId chain : List.of(FakeNodeView.LOCAL, FakeNodeView.REMOTE)) {
+      rest.view().loseQuorum(chain);
+      JsonObject quote = rest.json(transfer);
+      assertEquals(List.of("limit", "node-unwell"), codes(quote));
+      assertTrue(quote.encode().contains("too few validators of chain " + chain), quote::encode);
+      assertFalse(quote.containsKey("seconds"));
+      assertFalse(quote.encode().contains("secret"));
+    }
+    rest.view().loseQuorum(new RsmId(3));
+    assertEquals(6, rest.json(transfer).getLong("seconds"), "a third chain does not matter");
   }
 
   @Test

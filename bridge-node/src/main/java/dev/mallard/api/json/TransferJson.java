@@ -24,6 +24,7 @@ public record TransferJson(
     BridgeAddress refundTo,
     boolean hasCall,
     Optional<Delay> waits,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean wasDelayed,
     Optional<BridgeAddress> ticket,
     Optional<Display> display) {
   record Token(long homeChain, BridgeAddress homeToken, Optional<String> asset) {}
@@ -63,16 +64,19 @@ public record TransferJson(
         owner.flatMap(source.notation()::parseAddress).orElse(transfer.refundTo()),
         transfer.hasCall() && !destination.hasLongAccounts(),
         Optional.empty(),
+        /* wasDelayed= */ false,
         Optional.of(transfer.refundTo()).filter(_ -> source.hasLongAccounts()),
         sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
   }
 
-  /** Adds the message's open delay, if it has one. */
+  /** Adds the message's open delay, or the fact that a delayed payout was released. */
   TransferJson withDelay(MessageRecord message, BridgeTraits traits) {
     Optional<Delay> open =
         message.delayedOn().map(chain -> delay(message, chain, traits.of(chain)));
+    boolean isReleased =
+        message.status().delay().filter(d -> d.state() == TransferDelay.State.RELEASED).isPresent();
     return new TransferJson(
-        token, amount, sender, recipient, refundTo, hasCall, open, ticket, display);
+        token, amount, sender, recipient, refundTo, hasCall, open, isReleased, ticket, display);
   }
 
   private Delay delay(MessageRecord message, RsmId chain, ChainTraits traits) {

@@ -18,6 +18,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageRecord;
 import java.math.BigInteger;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -161,11 +163,14 @@ public final class ChainRoutes {
         view.status().sources().stream()
             .anyMatch(source ->
                 source.stream().equals(stream) && source.halted().startsWith(SourceStatus.REORG));
+    List<Health> failing = view.unhealthy();
+    Optional<Quote.Warning> noQuorum = noQuorum(stream, failing);
     if (isHalted) {
       warnings.add(HALTED);
-    } else if (!view.unhealthy().isEmpty()) {
-      warnings.add(NODE_UNHEALTHY);
+    } else if (!failing.isEmpty()) {
+      warnings.add(noQuorum.orElse(NODE_UNHEALTHY));
     }
+    boolean isHeldUp = isHalted || overdue.isPresent() || noQuorum.isPresent();
     Optional<Quote.Transfer> transfer = quote.transfer();
     return new QuoteJson(
         quote.price().map(Quote.Price::fee),
@@ -174,7 +179,7 @@ public final class ChainRoutes {
         transfer.map(Quote.Transfer::amount),
         transfer.map(Quote.Transfer::dust).filter(dust -> dust.signum() > 0),
         transfer.flatMap(Quote.Transfer::call),
-        isHalted || overdue.isPresent() ? OptionalLong.empty() : latency.seconds(stream),
+        isHeldUp ? OptionalLong.empty() : latency.seconds(stream),
         quote.limitSeconds() == 0 ? OptionalLong.empty() : OptionalLong.of(quote.limitSeconds()),
         quote
             .arrives()
@@ -188,6 +193,20 @@ public final class ChainRoutes {
         quote.allowance(),
         quote.balanceThere(),
         warnings);
+  }
+
+  /** Returns a warning if this node reaches too few validators at either end of a stream. */
+  private static Optional<Quote.Warning> noQuorum(StreamId stream, List<Health> failing) {
+    List<String> components = failing.stream().map(Health::component).toList();
+    return Stream.of(stream.source(), stream.destination())
+        .filter(chain -> components.contains(Health.peersOf(chain)))
+        .findFirst()
+        .map(chain ->
+            new Quote.Warning(
+                Quote.Warning.NODE_UNHEALTHY,
+                "This node reaches too few validators of chain " + chain + ".",
+                "If they are offline, what you send waits until they return; it is not lost.",
+                false));
   }
 
   private void details(Exchange exchange) {

@@ -154,7 +154,8 @@ final class QuoteParameters {
         chain.map(id -> new BridgeTraits(Map.of(id, traits.of(id)))).orElse(traits);
     return parameters.optional(
         name,
-        allowed.remedy("pass an address: 0x and 40 hex digits, with a correct checksum"),
+        allowed.remedy(
+            "pass an address: 0x and 40 hex digits, not all zero, with a correct checksum"),
         text ->
             Eip55.read(text)
                 .map(address -> new Party(address, Optional.empty()))

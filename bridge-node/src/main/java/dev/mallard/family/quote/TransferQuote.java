@@ -146,7 +146,6 @@ public final class TransferQuote {
 
   private Warning delayed(LimitBucket bucket, long seconds) {
     boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;
-    long minutes = Math.ceilDiv(seconds, 60);
     return new Warning(
         "limit",
         String.format(
@@ -154,13 +153,23 @@ public final class TransferQuote {
             "Chain %s has a rate limit on this token%s: your transfer would wait there for %s%s.",
             request.to(),
             isFull ? ", and earlier transfers have exhausted it" : "",
-            minutes == 1 ? "a minute" : minutes + " minutes",
+            roundedUp(seconds),
             bucket.isExact() ? "" : " or longer"),
         (isFull ? "Send later" : "Send less")
             + (request.isCall()
                 ? ", or without a call: a call cannot be delayed."
                 : ", or wait; then any account can release it."),
         request.isCall());
+  }
+
+  /** Formats a wait, rounded up to whole minutes, hours or days. */
+  private static String roundedUp(long seconds) {
+    long minutes = Math.ceilDiv(seconds, 60);
+    if (minutes < 120) {
+      return minutes == 1 ? "a minute" : minutes + " minutes";
+    }
+    long hours = Math.ceilDiv(minutes, 60);
+    return hours < 48 ? hours + " hours" : Math.ceilDiv(hours, 24) + " days";
   }
 
   private Warning noSlot() {

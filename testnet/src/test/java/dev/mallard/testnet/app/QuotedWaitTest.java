@@ -85,7 +85,7 @@ final class QuotedWaitTest extends HolderTestBase {
     HolderBridge bridge = version(major);
     limit(bridge, PER_SECOND);
     assertEquals(0, quotedSeconds(bridge, 1));
-    sendAsQuoted(bridge, 11).expect(0, "wait there for 167 minutes.");
+    sendAsQuoted(bridge, 11).expect(0, "wait there for 3 hours.");
     chains.b.advanceTime(Duration.ofMinutes(30));
     sendAsQuoted(bridge, 1).expect(0, "earlier transfers have exhausted it");
   }
@@ -94,7 +94,7 @@ final class QuotedWaitTest extends HolderTestBase {
   @ValueSource(ints = {1, 2})
   void theWaitIsAWeekAtMost(int major) throws Exception {
     limit(version(major), BigInteger.ONE);
-    sendAsQuoted(version(major), 2).expect(0, "wait there for 10080 minutes.");
+    sendAsQuoted(version(major), 2).expect(0, "wait there for 7 days.");
   }
 
   @Test

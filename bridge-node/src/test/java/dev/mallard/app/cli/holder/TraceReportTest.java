@@ -128,6 +128,7 @@ final class TraceReportTest {
             account,
             false,
             Optional.empty(),
+            false,
             Optional.empty(),
             Optional.empty());
     Lookup<Arrival> arrival = new Lookup.Found<>(new Arrival(MARK, outcome, ""));

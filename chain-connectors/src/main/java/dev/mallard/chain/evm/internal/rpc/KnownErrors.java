@@ -216,8 +216,7 @@ public final class KnownErrors {
             + " recipient");
     add(
         TokenBridge.RECIPIENTNOTALLOWED_ERROR,
-        "{0} may not receive tokens: it is a token, a contract of the bridge, or the zero address;"
-            + " specify another recipient");
+        "{0} may not receive tokens: it is a token, a contract of the bridge, or the zero address");
     add(
         TokenBridge.CALLNOTTAKEN_ERROR,
         "{0} does not accept transfers with a call: it has no code or no onTokenReceived, did not"
