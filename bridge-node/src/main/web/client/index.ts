@@ -351,9 +351,10 @@ export class Mallard {
       throw new MallardError('refused', `This bridge does not know chain ${id}.`, 'Choose one of `deployment.chains`.');
     if (!isEvm(chain))
       throw new MallardError('refused', `This client cannot sign on ${chain.name}.`, 'Use mallard-client/algorand.');
-    if (!this.#wallet) throw new MallardError('no-wallet', 'There is no wallet.', 'Connect one first.');
-    if (typeof this.#wallet.request !== 'function')
-      throw new MallardError('no-wallet', 'The wallet is no EIP-1193 provider.', 'For a private key, use `fromKey`.');
+    if (typeof this.#wallet?.request !== 'function') {
+      const remedy = this.#wallet ? 'Give an EIP-1193 provider, or a private key through `fromKey`.' : 'Connect one first.';
+      throw new MallardError('no-wallet', 'There is no wallet.', remedy);
+    }
     const abi = [...this.deployment.abi.bridge, ...this.deployment.abi.outbox, ...this.deployment.abi.inbox];
     const wallet = new WalletChain(this.#wallet, chain, nativeTokenOf(this.deployment, id), abi);
     return { wallet, chain, account: await wallet.account() };

@@ -2,11 +2,11 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { type Hex as HexText, hexToBytes, slice } from 'viem';
 import type { MallardError, Message, MessageDetails, NativeToken } from '../client/index.js';
-import { isSame, nativeTokenOf } from '../client/index.js';
+import { isSame } from '../client/index.js';
 import { sleep } from '../client/message.js';
 import { bridge, toError } from './bridge.js';
 import { useCell } from './cell.js';
-import { amountOf, chainOf, clock, coinsOf, count, endsOf, nameOf, recipientOf, symbolOf, tokenOf } from './format.js';
+import { amountOf, chainOf, clock, coinOf, coinsOf, count, endsOf, nameOf, recipientOf, symbolOf, tokenOf } from './format.js';
 import { isAtGateway } from './gateway.js';
 import { Hex } from './parts.js';
 import { outcomeOf, type Shown } from './words.js';
@@ -56,7 +56,7 @@ export function Details({ message, details, error }: { message: Shown } & Detail
   const [here, there] = [nameOf(deployment, source), nameOf(deployment, destination)];
   const { transfer, display, sourceFamily, destinationFamily } = message;
   const token = tokenOf(deployment, message);
-  const coin = nativeTokenOf(deployment, source);
+  const coin = coinOf(deployment, source);
   const hex = (value: string | false | undefined, chain: number) => value && <Hex value={value} chain={chain} />;
   // Without a call, only the source chain says who has sent a transfer.
   const sender = transfer ? (transfer.hasCall ? transfer.sender : details?.transferSender) : message.sender;
@@ -84,7 +84,7 @@ export function Details({ message, details, error }: { message: Shown } & Detail
     [`Transaction on ${here}`, hex(display?.sourceTransaction ?? message.sourceTransaction, source)],
     [`Gas used on ${here}`, !sourceFamily && details && costOf(details.source, coin)],
     [`Transaction on ${there}`, hex(display?.deliveryTransaction ?? message.deliveryTransaction, destination)],
-    [`Gas used on ${there}`, deliveryCost && costOf(deliveryCost, nativeTokenOf(deployment, destination))],
+    [`Gas used on ${there}`, deliveryCost && costOf(deliveryCost, coinOf(deployment, destination))],
     ['Receipt transaction', hex(display?.receiptTransaction ?? message.receiptTransaction, source)],
   ];
   return (

@@ -1,10 +1,9 @@
 import type { JSX } from 'preact';
 import { zeroAddress } from 'viem';
 import type { Deployment, EscrowCover, NativeToken } from '../client/index.js';
-import { nativeTokenOf } from '../client/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
-import { amountOf, coinsOf, nameOf } from './format.js';
+import { amountOf, coinOf, coinsOf, nameOf } from './format.js';
 import { Notice, Trouble, Waiting } from './parts.js';
 
 const POLL_MILLIS = 15_000;
@@ -59,7 +58,7 @@ function Connection({ cover, deployment }: { cover: EscrowCover; deployment: Dep
           return (
             <div key={address}>
               <dt>{isNative ? 'Native token' : 'Token'}</dt>
-              <dd>{`${amountOf(amount, decimals)} ${isNative ? nativeTokenOf(deployment, cover.chain).symbol : symbol}`}</dd>
+              <dd>{`${amountOf(amount, decimals)} ${isNative ? coinOf(deployment, cover.chain).symbol : symbol}`}</dd>
             </div>
           );
         })}
@@ -83,14 +82,14 @@ function stakeOf(units: string, token: NativeToken): string {
 
 function slashableOf({ slashableStake, remote, basis }: EscrowCover, deployment: Deployment): string {
   if (slashableStake === undefined) return basis === 'unknown' ? 'Unknown' : 'No quorum';
-  return slashableStake === '0' ? 'None' : stakeOf(slashableStake, nativeTokenOf(deployment, remote));
+  return slashableStake === '0' ? 'None' : stakeOf(slashableStake, coinOf(deployment, remote));
 }
 
 function Comparison({ cover, deployment }: { cover: EscrowCover; deployment: Deployment }): JSX.Element {
   const { comparison } = cover;
   if (!comparison) return <p class="soft">No exchange rate is known, so the escrow is not compared with the stake.</p>;
-  const own = nativeTokenOf(deployment, cover.chain);
-  const other = nativeTokenOf(deployment, cover.remote);
+  const own = coinOf(deployment, cover.chain);
+  const other = coinOf(deployment, cover.remote);
   const there = nameOf(deployment, cover.remote);
   const rate = comparison.rate.toLocaleString('en', { maximumSignificantDigits: 6 });
   const hasOthers = cover.escrow.some(({ address }) => address !== zeroAddress);

@@ -75,6 +75,8 @@ export function readRecipient(text: string, isAlgorand: boolean) {
     return { address: account?.address, problem, isTyped };
   }
   const { address, problem } = parseAddress(typed);
+  if (address === zeroAddress)
+    return { address: undefined, problem: 'It is the zero address, which nobody controls.', isTyped: true };
   return { address: address && getAddress(address), problem, isTyped: typed.length >= zeroAddress.length };
 }
 

@@ -44,7 +44,8 @@ export function roughly(seconds: number): string {
   if (seconds < 1.5) return 'about a second';
   if (seconds < 90) return `about ${Math.round(seconds)} seconds`;
   if (seconds < 7_200) return `about ${Math.round(seconds / 60)} minutes`;
-  return `about ${Math.round(seconds / 3_600)} hours`;
+  if (seconds < 172_800) return `about ${Math.round(seconds / 3_600)} hours`;
+  return `about ${Math.round(seconds / 86_400)} days`;
 }
 
 /** "1 bundle", "1,204 bundles". */
@@ -89,6 +90,18 @@ export function briefOf(value: string): string {
 
 export function nameOf(deployment: Deployment, id: number): string {
   return chainOf(deployment, id)?.name ?? `Chain ${id}`;
+}
+
+/** Replaces "chain 31337" in a node's text by that chain's name, where it is known. */
+export function withChainNames(deployment: Deployment, text: string): string {
+  return text.replace(/\bchain (\d+)\b/gi, (words, id: string) => chainOf(deployment, Number(id))?.name ?? words);
+}
+
+/** Returns a chain's native token. It has no symbol until the node has described that chain. */
+export function coinOf(deployment: Deployment, chain: number): NativeToken {
+  const coin = nativeTokenOf(deployment, chain);
+  const isListed = deployment.tokens.some(({ home }) => home.chain === chain && home.address === zeroAddress);
+  return isListed || chainOf(deployment, chain) ? coin : { ...coin, symbol: 'native tokens' };
 }
 
 /** Names a stream by its chains, as in "Alpha → Beta". */

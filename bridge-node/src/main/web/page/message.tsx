@@ -8,7 +8,7 @@ import { Release } from './algorand/actions.js';
 import { bridge, isAway, toError } from './bridge.js';
 import { useCell } from './cell.js';
 import { Details, useDetails } from './details.js';
-import { addressOn, clock, duration, endsOf, nameOf, roughly, sentence, subjectOf, symbolOf, tokenOf } from './format.js';
+import { addressOn, chainOf, clock, duration, endsOf, nameOf, roughly, sentence, subjectOf, symbolOf, tokenOf } from './format.js';
 import { withGatewayOutcome } from './gateway.js';
 import { noteSent } from './own.js';
 import { Hex, Notice, Track, Trouble, useNow, Waiting } from './parts.js';
@@ -24,7 +24,7 @@ export function MessageView({ id }: { id: string }) {
   const { query } = useCell(route);
   const transaction = query.get('tx') as HexText | null;
   const { address } = parseAddress(query.get('account') ?? '');
-  if (id.startsWith('0x'))
+  if (isHash(id) || (id.startsWith('0x') && query.has('from')))
     return <Unnumbered transaction={id as HexText} from={Number(query.get('from'))} account={address} />;
   return <Numbered id={id} transaction={transaction ?? undefined} />;
 }
@@ -122,6 +122,7 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
   const [message = followed] = useRefreshed(followed?.isFinal ? [followed] : []);
   const began = useState(Date.now)[0];
   const now = useNow(!message?.isFinal);
+  const { deployment } = useCell(bridge);
   if (error && !message) {
     return (
       <article class="message">
@@ -131,13 +132,19 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
     );
   }
   if (!message) {
+    const isLate = now - began > 4_000;
+    const unlisted = id.split('-', 2).find((chain) => deployment.chains.length && !chainOf(deployment, Number(chain)));
     return (
       <article class="message">
         <h1>Message {id}</h1>
-        <Waiting rows={4} label="Loading the message" />
-        {now - began > 4_000 && (
-          <p class="soft">The node has not seen it yet. This page shows it as soon as it does.</p>
+        {isLate && unlisted ? (
+          <Notice mood="bad" title={`This node does not list chain ${unlisted}.`}>
+            Check the message ID, or use a node of that chain.
+          </Notice>
+        ) : (
+          <Waiting rows={4} label="Loading the message" />
         )}
+        {isLate && !unlisted && <p class="soft">The node has not seen it yet. This page shows it as soon as it does.</p>}
       </article>
     );
   }
@@ -313,7 +320,7 @@ function Life({ message }: { message: Message }) {
             </li>
           );
         })}
-        {message.waitsOn && (
+        {message.waitsOn && !message.transfer?.waits && (
           <li class="next">
             <span>Now</span>
             <span>{sentence(message.waitsOn)}</span>

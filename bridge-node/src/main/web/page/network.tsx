@@ -1,8 +1,7 @@
 import type { Coverage, Deployment, Health, Overdue, Peers, Status, Stream } from '../client/index.js';
-import { nativeTokenOf } from '../client/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
-import { coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
+import { coinOf, coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
 import { Hex, Trouble, useNow, Waiting } from './parts.js';
 import { describeState, findWarnings } from './warnings.js';
 
@@ -33,13 +32,17 @@ export function Network() {
   }
   const { status, peers } = value;
   const { deployment } = mallard;
-  const problems = findProblems(deployment, status, peers);
+  // Until it has started, a node knows no validators and no routes.
+  const isStarting = status.health.some(({ component }) => component === 'start');
+  const sides = isStarting ? [] : peers.sides;
+  const problems = findProblems(deployment, status, sides);
   const warnings = findWarnings(deployment, status);
-  const calm = status.overdue?.length ? 'Messages are overdue' : warnings.length ? 'An RPC is faulty' : 'All systems operational';
+  const calm = status.overdue?.length ? 'Messages are overdue' : warnings.length ? 'An RPC is faulty' : 'This node sees no problem';
   const needs = problems.length === 1 ? '1 issue needs attention' : `${problems.length} issues need attention`;
+  const headline = isStarting ? 'This node is starting' : problems.length ? needs : calm;
   return (
     <section class="network" aria-labelledby="title">
-      <h1 id="title">{error ? 'Status unavailable' : problems.length ? needs : calm}</h1>
+      <h1 id="title">{error ? 'Status unavailable' : headline}</h1>
       {error && <p class="lead">Showing the last status that the node reported.</p>}
       {problems.length + warnings.length > 0 && (
         <ul class="problems">
@@ -53,11 +56,11 @@ export function Network() {
         </ul>
       )}
       <div class="chains">
-        {peers.sides.map((side) => (
+        {sides.map((side) => (
           <ChainPanel key={side.rsm} side={side} status={status} peers={peers} deployment={deployment} />
         ))}
       </div>
-      <h2>Routes</h2>
+      {!isStarting && <h2>Routes</h2>}
       <ul class="streams">
         {status.streams.map((stream) => (
           <StreamRow
@@ -68,15 +71,16 @@ export function Network() {
           />
         ))}
       </ul>
+      {!isStarting && <p class="soft">A halt of another chain shows here only once a message to it is overdue.</p>}
       <NodePanel status={status} deployment={deployment} />
     </section>
   );
 }
 
 /** What the node says that is wrong, and chains that have lost too many validators. */
-function findProblems(deployment: Deployment, { health }: Status, { sides }: Peers): Health[] {
-  const missing = sides
-    .filter(({ isEnough }) => !isEnough)
+function findProblems(deployment: Deployment, { health }: Status, sides: Peers['sides']): Health[] {
+  const lacking = sides.filter(({ isEnough }) => !isEnough);
+  const missing = lacking
     .map(({ rsm, stake, connectedStake }) => ({
       component: 'validators',
       ok: false,
@@ -86,7 +90,9 @@ function findProblems(deployment: Deployment, { health }: Status, { sides }: Pee
       remedy:
         'Messages are queued until a quorum reconnects. Start the offline nodes, or contact their operators.',
     }));
-  return [...missing, ...health.filter(({ ok }) => !ok)];
+  const isRepeated = ({ component, detail }: Health) =>
+    detail.startsWith('connected stake') && lacking.some(({ rsm }) => component === `peers ${rsm}`);
+  return [...missing, ...health.filter((check) => !check.ok && !isRepeated(check))];
 }
 
 interface Validator {
@@ -200,7 +206,7 @@ function StreamRow(props: { stream: Stream; overdue: Overdue | undefined; deploy
 function NodePanel({ status, deployment }: { status: Status; deployment: Deployment }) {
   const { node, version, uptimeSeconds, chain, health } = status;
   const { submitter } = chain;
-  const coin = nativeTokenOf(deployment, node.rsm);
+  const coin = coinOf(deployment, node.rsm);
   const deliveries =
     submitter && BigInt(submitter.deliveryWei) > 0n
       ? BigInt(submitter.balanceWei) / BigInt(submitter.deliveryWei)
@@ -211,7 +217,7 @@ function NodePanel({ status, deployment }: { status: Status; deployment: Deploym
       <dl class="facts">
         <div>
           <dt>Identity</dt>
-          <dd>{`Validator ${node.index} of ${nameOf(deployment, node.rsm)}, ${shorten(node.key)}`}</dd>
+          <dd>{`${node.index < 0 ? 'Node' : `Validator ${node.index}`} of ${nameOf(deployment, node.rsm)}, ${shorten(node.key)}`}</dd>
         </div>
         <div>
           <dt>Version</dt>

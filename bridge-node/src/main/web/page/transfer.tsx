@@ -12,7 +12,7 @@ import { algorandConnection } from './algorand/wallets.js';
 import { bridge, deploymentError, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
 import { crosses, type Fields, readAmount, readFields, readRecipient } from './fields.js';
-import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, shorten, tokenChainsOf } from './format.js';
+import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, shorten, tokenChainsOf, withChainNames } from './format.js';
 import { noteSent } from './own.js';
 import { Account, Notice, Trouble, Waiting } from './parts.js';
 import { Recent } from './recent.js';
@@ -117,7 +117,7 @@ function Form({ deployment }: { deployment: Deployment }) {
   };
   const submit = async (event: Event) => {
     event.preventDefault();
-    setChecked(!!account || !algorandEnd);
+    setChecked(!!account);
     if (!account) return chooseWalletFor(fromAlgorand);
     if (!request || !units || isRecipientWrong) return document.getElementById(units ? 'recipient' : 'amount')?.focus();
     setError(undefined);
@@ -328,8 +328,8 @@ function Form({ deployment }: { deployment: Deployment }) {
       {warnings
         .filter((warning) => warning !== ownOptIn)
         .map(({ code, text, remedy, isFatal }) => (
-          <Notice key={code} mood={isFatal ? 'bad' : 'waits'} title={text}>
-            {remedy}
+          <Notice key={code} mood={isFatal ? 'bad' : 'waits'} title={withChainNames(deployment, text)}>
+            {withChainNames(deployment, remedy)}
           </Notice>
         ))}
       {ownOptIn && toAlgorand && assetThere && names && (
@@ -391,6 +391,7 @@ function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
   if (warnings.some(({ code }) => code === 'paused')) return 'unknown: the bridge is paused';
   if (!quote) return '…';
   const { seconds, limitSeconds } = quote;
+  if (!seconds && warnings.some(({ code }) => code === 'node-unwell')) return 'unknown: see the warning below';
   if (limitSeconds) return `${roughly(limitSeconds + (seconds ?? 0))}, because of the rate limit`;
   return seconds ? roughly(seconds) : 'a few seconds after finality';
 }

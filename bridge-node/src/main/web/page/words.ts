@@ -66,6 +66,8 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
   const outcome = outcomeOf(message);
   const isBad = outcome === 'failed' || outcome === 'expired';
   const at = (...names: Stage['stage'][]) => timeOf(message, ...names);
+  // No stage records when a delayed payout was released.
+  const paidAt = (stage: Stage['stage']) => (transfer?.wasDelayed ? undefined : at(stage));
   const isDelivered = transfer?.waits || isPayoutUnconfirmed(message);
   const reached = message.gateway === 'unknown' ? 3 : outcome ? 4 : isDelivered ? 3 : state === 'sent' ? 1 : 2;
   const ending = reached === 4 && outcome && { executed: 'Arrived', failed: 'Failed', expired: 'Expired' }[outcome];
@@ -73,7 +75,7 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
     { label: 'Sent', millis: at('sent') },
     { label: 'Finalized', millis: at('finalized', 'certified') },
     { label: reached > 2 ? 'Relayed' : 'Relaying', millis: at('crossed', 'held', 'quacked') },
-    ending ? { label: ending, millis: at('executed') } : { label: transfer ? 'Payout' : 'Execution' },
+    ending ? { label: ending, millis: isBad ? at('executed') : paidAt('executed') } : { label: transfer ? 'Payout' : 'Execution' },
   ].map((step, i) => ({ ...step, state: i < reached ? 'done' : i === reached ? 'now' : 'ahead' }));
   const last = steps[3] as Step;
   if (isBad) last.state = 'bad';
@@ -83,7 +85,7 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
     const isDone = at('receipt') && !isHeldUp;
     const [open, done] = transfer ? ['Refund', 'Refunded'] : ['Notification', 'Sender notified'];
     const label = isDone ? done : open;
-    steps.push({ label, state: isHeldUp ? 'waits' : isDone ? 'done' : 'now', millis: at('receipt') });
+    steps.push({ label, state: isHeldUp ? 'waits' : isDone ? 'done' : 'now', millis: paidAt('receipt') });
   }
   return { steps, ...tell(deployment, message, outcome, !!at('receipt')) };
 }
@@ -123,7 +125,7 @@ function tell(
   }
   if (outcome === 'executed') {
     const text = transfer ? `The recipient has the tokens on ${destination}.` : `It was executed on ${destination}.`;
-    return { mood: 'good', headline: 'Arrived', text };
+    return { mood: 'good', headline: 'Arrived', text: transfer?.wasDelayed ? `${text} They were released after a delay.` : text };
   }
   if (isBad && (!transfer || message.isReportedByClaim)) {
     const effect = transfer ? 'it is refunded' : 'its sender is notified';

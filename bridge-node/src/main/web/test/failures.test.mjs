@@ -1,7 +1,7 @@
 // What the page says when something beside the message fails, in a real browser against a fake node.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { zeroHash } from 'viem';
+import { zeroAddress, zeroHash } from 'viem';
 import { importClient, openPage, startBrowser } from './browser.mjs';
 import { ACCOUNT, showAlgorand, TRANSACTION } from './fake-algorand.mjs';
 import { startFakeNode } from './fake-node.mjs';
@@ -106,7 +106,7 @@ test('a transfer whose outcome cannot be found is not called unsent', async () =
 
 test('the network view shows an overdue message and each endpoint’s state', async () => {
   const page = await open('#/network');
-  await page.getByRole('heading', { name: 'All systems operational' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'This node sees no problem' }).waitFor(PATIENCE);
   const status = await (await fetch(`${node.url}/v1/status`)).json();
   await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
 
@@ -125,6 +125,56 @@ test('the network view shows an overdue message and each endpoint’s state', as
   await close(page);
 });
 
+test('a starting node shows no validators, and a lost quorum counts once', async () => {
+  const page = await open('#/network');
+  const [status, peers] = await Promise.all(['status', 'peers'].map(async (name) => (await fetch(`${node.url}/v1/${name}`)).json()));
+  await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
+  await page.route(/\/v1\/peers/, (route) => route.fulfill({ json: peers }));
+
+  Object.assign(peers.sides[0], { connectedStake: '50', isEnough: false });
+  status.health = [{ component: 'peers 31337', ok: false, detail: `connected stake 50 %, ${zeroHash}`, remedy: '' }];
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.getByText('Health checks (1)').click(PATIENCE);
+  await page.getByText('50 % of the validator stake of Northchain is unreachable.').waitFor(PATIENCE);
+  assert.equal(await page.getByRole('heading', { level: 1 }).innerText(), '1 issue needs attention');
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'it fits a phone');
+
+  status.health = [{ component: 'start', ok: false, detail: 'starting', remedy: 'wait a moment' }];
+  status.node.index = -1;
+  await page.getByRole('heading', { name: 'This node is starting' }).waitFor(PATIENCE);
+  assert.doesNotMatch(await page.locator('main').innerText(), /Validator|unreachable|Routes/);
+  await close(page);
+});
+
+test('no symbol is guessed before the node has described its chain', async () => {
+  const page = await open('#/network');
+  await page.route(/\/v1\/deployment/, (route) => route.abort());
+  await page.reload();
+  await page.getByText(/with 9.9981 native tokens/).waitFor(PATIENCE);
+  await close(page);
+});
+
+test('the form gives no time without a quorum, names the chain, and refuses the zero address', async () => {
+  const page = await open('#/network');
+  const text = 'This node reaches too few validators of chain 31338.';
+  const warnings = [{ code: 'node-unwell', text, remedy: '', isFatal: false }];
+  await page.route(/\/v1\/quote/, (route) => route.fulfill({ json: { fee: '1', value: '1', warnings } }));
+  await page.goto(`${node.url}/#/transfer?amount=2&recipient=${zeroAddress}`);
+  await page.getByText('too few validators of Southchain.').waitFor(PATIENCE);
+  await page.getByText('unknown: see the warning below').waitFor(PATIENCE);
+  await page.getByText('It is the zero address').waitFor(PATIENCE);
+  await close(page);
+});
+
+test('an ID that no message can have is not waited for', async () => {
+  const page = await open('#/message/1-2-3');
+  await page.getByText('This node does not list chain 1.').waitFor(PATIENCE);
+  await page.goto(`${node.url}/#/message/0x1234`);
+  await page.getByRole('heading', { name: 'Message 0x1234' }).waitFor(PATIENCE);
+  await page.getByRole('alert').waitFor(PATIENCE);
+  await close(page);
+});
+
 test('the network view shows the coverage of the node’s own chain', async () => {
   const page = await open('#/network');
   const note = page.getByRole('region', { name: 'Northchain' }).locator('.coverage');
@@ -137,7 +187,7 @@ test('the network view shows the coverage of the node’s own chain', async () =
   const half = "50 % of the chain's stake runs a bridge node";
   status.coverage = { state: 'known', source: 'sonic_sfc', share: 0.5, isBelowTwoThirds: true, summary: half };
   await shows(`${half}. That is less than two thirds, so the bridge is weaker than its chain.`);
-  await page.getByRole('heading', { name: 'All systems operational' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'This node sees no problem' }).waitFor(PATIENCE);
 
   const unknown = "share of the chain's stake that runs a bridge node is unknown: the last read failed";
   status.coverage = { state: 'unknown', source: 'custom', isBelowTwoThirds: false, summary: `the ${unknown}` };
@@ -163,7 +213,7 @@ test('the form warns of an overdue message in its direction while no quote arriv
   await page.route(/\/v1\/quote/, () => undefined);
   await page.goto(`${node.url}/#/transfer?amount=1`);
   await page.getByRole('heading', { name: 'Transfer tokens' }).waitFor(PATIENCE);
-  const warning = page.getByText('has waited for 75 s: it waits for chain 31338');
+  const warning = page.getByText('has waited for 75 s: it waits for Southchain');
   await warning.waitFor(PATIENCE);
   assert.match(await page.locator('dt:text-is("Estimated time") + dd').innerText(), /^unknown:/);
   await page.getByRole('button', { name: 'Swap the chains' }).click();

@@ -167,6 +167,7 @@ export async function startFakeNode({ port = 0, history } = {}) {
       const chain = Number(fields.stream.split('-')[isRefused ? 0 : 1]);
       answer.transfer = { ...fields.transfer, waits: { until, untilMillis, why: 'limit', id: '7', chain } };
     }
+    if (isReleased) answer.transfer = { ...fields.transfer, wasDelayed: true };
     if (fields.isRetryable) state = 'failed';
     if (state === 'receipt') {
       answer.receiptTransaction = keccak256(numberToHex(sentMillis + 2));
@@ -284,6 +285,7 @@ export async function startFakeNode({ port = 0, history } = {}) {
       case '/openapi.yaml':
         return response.end(fs.readFileSync(openapi));
     }
+    if (pathname.startsWith('/v1/messages/')) return fail(response, 400, 'This is no message ID.');
     const name = pathname === '/' ? 'index.html' : path.basename(pathname);
     const file = path.join(page, name);
     if (!fs.existsSync(file)) return fail(response, 404, 'There is nothing here.');

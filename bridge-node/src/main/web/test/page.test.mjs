@@ -296,6 +296,8 @@ test('a transfer over the limit waits, and is paid out then', async () => {
   await takePicture(page, 'limit');
   await page.getByRole('button', { name: 'Release tokens' }).click(PATIENCE);
   await page.getByRole('status').getByText('Arrived', { exact: true }).waitFor(PATIENCE);
+  await page.getByText('They were released after a delay.').waitFor(PATIENCE);
+  assert.doesNotMatch(await page.getByRole('listitem').filter({ hasText: 'Arrived' }).innerText(), /\d/, 'no time');
   await page.getByRole('button', { name: /^Add .* to wallet$/ }).waitFor(PATIENCE);
   await close(page);
 });
@@ -379,14 +381,14 @@ test('the page survives a node that is started again', async () => {
 
 test('a chain that has lost half of its validators is seen at once', async () => {
   const page = await open('#/network');
-  await page.getByRole('heading', { name: 'All systems operational' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'This node sees no problem' }).waitFor(PATIENCE);
   await takePicture(page, 'well');
   await world.loseHalf();
   await page.getByText(/^50 % of the validator stake of .* is unreachable/).waitFor(PATIENCE);
   await takePicture(page, 'half');
   await checkAccess(page, 'half of a network');
   await world.bringBack();
-  await page.getByRole('heading', { name: 'All systems operational' }).waitFor(PATIENCE);
+  await page.getByRole('heading', { name: 'This node sees no problem' }).waitFor(PATIENCE);
   await close(page);
 });
 
