@@ -76,7 +76,7 @@ export function readRecipient(text: string, isAlgorand: boolean) {
   }
   const { address, problem } = parseAddress(typed);
   if (address === zeroAddress)
-    return { address: undefined, problem: 'It is the zero address, which nobody controls.', isTyped: true };
+    return { address: undefined, problem: 'It is the zero address, which cannot receive tokens.', isTyped: true };
   return { address: address && getAddress(address), problem, isTyped: typed.length >= zeroAddress.length };
 }
 

@@ -184,6 +184,7 @@ function Form({ deployment }: { deployment: Deployment }) {
   const warnings = withOverdue(deployment, quoted, late);
   const ownOptIn = payee === accountThere && warnings.find(({ code }) => code === 'recipient-not-opted-in');
   const assetThere = token && assetOn(token, to)?.id;
+  const lacksQuorum = warnings.some(({ code }) => code === 'no-quorum');
   const isStopped = !!units && warnings.some(({ isFatal }) => isFatal);
   const fieldError = isChecked && problem;
   return (
@@ -326,7 +327,7 @@ function Form({ deployment }: { deployment: Deployment }) {
         </Notice>
       )}
       {warnings
-        .filter((warning) => warning !== ownOptIn)
+        .filter((warning) => warning !== ownOptIn && !(warning.code === 'node-unwell' && lacksQuorum))
         .map(({ code, text, remedy, isFatal }) => (
           <Notice key={code} mood={isFatal ? 'bad' : 'waits'} title={withChainNames(deployment, text)}>
             {withChainNames(deployment, remedy)}
@@ -388,10 +389,10 @@ function useLook(changes: number, isFilled: boolean): { isSeen: boolean; isChang
 function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
   if (warnings.some(({ code }) => code === 'stream-halted')) return 'unknown: this route is halted';
   if (warnings.some(({ code }) => code === 'overdue')) return 'unknown: earlier messages are overdue';
+  if (warnings.some(({ code }) => code === 'no-quorum')) return 'unknown: too few validators are reachable';
   if (warnings.some(({ code }) => code === 'paused')) return 'unknown: the bridge is paused';
   if (!quote) return '…';
   const { seconds, limitSeconds } = quote;
-  if (!seconds && warnings.some(({ code }) => code === 'node-unwell')) return 'unknown: see the warning below';
   if (limitSeconds) return `${roughly(limitSeconds + (seconds ?? 0))}, because of the rate limit`;
   return seconds ? roughly(seconds) : 'a few seconds after finality';
 }

@@ -1,6 +1,7 @@
 package dev.mallard.guide;
 
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.util.List;
@@ -123,11 +124,23 @@ public record Quote(
     /** The warning code for a node that fails a health check. */
     public static final String NODE_UNHEALTHY = "node-unwell";
 
+    /** The warning code for a chain of which a node reaches too few validators. */
+    public static final String NO_QUORUM = "no-quorum";
+
     /** The warning code for a recipient that must first opt in to the token. */
     public static final String NOT_OPTED_IN = "recipient-not-opted-in";
 
     /** The warning code for a recipient whose full address is missing. */
     public static final String RECIPIENT_INCOMPLETE = "recipient-incomplete";
+
+    /** Returns a warning that this node reaches too few validators of a chain. */
+    public static Warning noQuorum(RsmId chain) {
+      return new Warning(
+          NO_QUORUM,
+          "This node reaches too few validators of chain " + chain + ".",
+          "If they are offline, what you send waits until they return; it is not lost.",
+          false);
+    }
 
     /**
      * Returns a warning that a new message would queue behind an overdue message.

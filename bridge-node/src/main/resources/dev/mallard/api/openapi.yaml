@@ -746,6 +746,7 @@ components:
             - recipient-not-allowed
             - balance
             - backlog
+            - no-quorum
             - node-unwell
             - unknown-token
             - old-contracts

@@ -70,6 +70,7 @@ public final class FakeNodeView implements NodeView {
   private volatile CoverageStatus coverage = coverageOf(3, 4);
   private volatile boolean isUnhealthy;
   private volatile NodeStatus.Health failedCheck = FAILED_CHECK;
+  private volatile boolean isRemoteMajorityOnline = true;
   private volatile boolean isStatusFailing;
   private volatile String outgoingHalt = "";
   private volatile String incomingHalt = "";
@@ -115,6 +116,11 @@ public final class FakeNodeView implements NodeView {
   void loseQuorum(RsmId chain) {
     failedCheck = NodeStatus.Health.failing("peers " + chain, "unreachable: secret.example", "");
     isUnhealthy = true;
+  }
+
+  /** Disconnects the remote validator with 70 % of the stake, without a failing health check. */
+  void disconnectRemoteMajority() {
+    isRemoteMajorityOnline = false;
   }
 
   /** Sets whether a message of the outgoing stream is overdue. */
@@ -238,7 +244,7 @@ public final class FakeNodeView implements NodeView {
     return List.of(
         peer(LOCAL, 1, true, 35),
         peer(LOCAL, 2, false, 25),
-        peer(REMOTE, 0, true, 70),
+        peer(REMOTE, 0, isRemoteMajorityOnline, 70),
         peer(REMOTE, 1, true, 30));
   }
 

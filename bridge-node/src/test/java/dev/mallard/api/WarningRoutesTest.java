@@ -145,21 +145,28 @@ final class WarningRoutesTest {
   }
 
   @Test
-  void withoutAQuorumAtEitherEndAQuoteHasNoTime() throws Exception {
+  void withoutAQuorumAtTheDestinationAQuoteHasNoTime() throws Exception {
     rest.view()
         .index()
         .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
     String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
-    for (RsmId chain : List.of(FakeNodeView.LOCAL, FakeNodeView.REMOTE)) {
-      rest.view().loseQuorum(chain);
-      JsonObject quote = rest.json(transfer);
-      assertEquals(List.of("limit", "node-unwell"), codes(quote));
-      assertTrue(quote.encode().contains("too few validators of chain " + chain), quote::encode);
-      assertFalse(quote.containsKey("seconds"));
-      assertFalse(quote.encode().contains("secret"));
-    }
     rest.view().loseQuorum(new RsmId(3));
     assertEquals(6, rest.json(transfer).getLong("seconds"), "a third chain does not matter");
+
+    rest.view().loseQuorum(FakeNodeView.REMOTE);
+    JsonObject quote = rest.json(transfer);
+    assertEquals(List.of("limit", "no-quorum", "node-unwell"), codes(quote));
+    assertTrue(quote.encode().contains("too few validators of chain 2"), quote::encode);
+    assertFalse(quote.containsKey("seconds"));
+    assertFalse(quote.encode().contains("secret"));
+  }
+
+  @Test
+  void aHealthyNodeWarnsOfASourceThatCannotCertify() throws Exception {
+    rest.view().disconnectRemoteMajority();
+    assertEquals(
+        List.of("limit", "no-quorum"), codes(rest.json("/v1/quote?from=2&to=1" + NATIVE_AMOUNT)));
+    assertEquals(List.of("limit"), codes(rest.json("/v1/quote?from=1&to=2" + NATIVE_AMOUNT)));
   }
 
   @Test

@@ -20,6 +20,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
+import dev.mallard.status.PeerSide;
 import dev.mallard.store.index.MessageRecord;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -165,10 +165,11 @@ public final class ChainRoutes {
                 source.stream().equals(stream) && source.halted().startsWith(SourceStatus.REORG));
     List<Health> failing = view.unhealthy();
     Optional<Quote.Warning> noQuorum = noQuorum(stream, failing);
+    noQuorum.ifPresent(warnings::add);
     if (isHalted) {
       warnings.add(HALTED);
     } else if (!failing.isEmpty()) {
-      warnings.add(noQuorum.orElse(NODE_UNHEALTHY));
+      warnings.add(NODE_UNHEALTHY);
     }
     boolean isHeldUp = isHalted || overdue.isPresent() || noQuorum.isPresent();
     Optional<Quote.Transfer> transfer = quote.transfer();
@@ -195,18 +196,20 @@ public final class ChainRoutes {
         warnings);
   }
 
-  /** Returns a warning if this node reaches too few validators at either end of a stream. */
-  private static Optional<Quote.Warning> noQuorum(StreamId stream, List<Health> failing) {
-    List<String> components = failing.stream().map(Health::component).toList();
-    return Stream.of(stream.source(), stream.destination())
-        .filter(chain -> components.contains(Health.peersOf(chain)))
-        .findFirst()
-        .map(chain ->
-            new Quote.Warning(
-                Quote.Warning.NODE_UNHEALTHY,
-                "This node reaches too few validators of chain " + chain + ".",
-                "If they are offline, what you send waits until they return; it is not lost.",
-                false));
+  /**
+   * Returns a warning if this node reaches too few validators at either end of a stream. The source
+   * needs enough stake for a certificate, which is more than a remote chain's health check demands.
+   */
+  private Optional<Quote.Warning> noQuorum(StreamId stream, List<Health> failing) {
+    if (PeerSide.of(view.status().identity(), view.peers()).stream()
+        .filter(side -> side.rsm().equals(stream.source()) && side.peers() > 0)
+        .anyMatch(side -> !side.hasQuorum())) {
+      return Optional.of(Quote.Warning.noQuorum(stream.source()));
+    }
+    return failing.stream()
+        .filter(check -> check.component().equals(Health.peersOf(stream.destination())))
+        .findAny()
+        .map(_ -> Quote.Warning.noQuorum(stream.destination()));
   }
 
   private void details(Exchange exchange) {

@@ -268,7 +268,7 @@ final class AlgorandRestTest {
   /** Returns the codes of the warnings that come from the chains. */
   private List<String> warnings(StreamId stream, String query) throws IOException {
     return quote(stream, query).findValuesAsString("code").stream()
-        .filter(code -> !Set.of("node-unwell", "overdue").contains(code))
+        .filter(code -> !Set.of("no-quorum", "node-unwell", "overdue").contains(code))
         .toList();
   }
 

@@ -125,6 +125,7 @@ final class AlgorandTransferOnNodesTest {
         .valueStream()
         .map(warning -> warning.path("code").asString())
         .filter(code -> !code.equals(Quote.Warning.NODE_UNHEALTHY))
+        .filter(code -> !code.equals(Quote.Warning.NO_QUORUM))
         .toList();
   }
 
