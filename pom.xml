@@ -51,6 +51,8 @@
     <jacoco.skip>true</jacoco.skip>
     <!-- A further tag that the system tests omit, unless they are tagged "compute". No test has this default; .ci/run sets "daily". -->
     <system.excludedTag>nothing</system.excludedTag>
+    <!-- Tests tagged "lint" are static checks, which -Plint runs. -->
+    <tests.excludedTag>lint</tests.excludedTag>
     <!-- -Psystem tests the packages. -->
     <skipITs>true</skipITs>
     <!-- The coverage agent; empty where JaCoCo doesn't run. -->
@@ -471,7 +473,7 @@
             <execution>
               <id>default-test</id>
               <configuration>
-                <excludedGroups>system,long,compute,clients</excludedGroups>
+                <excludedGroups>system,long,compute,clients,${tests.excludedTag}</excludedGroups>
                 <forkCount>${tests.forks}</forkCount>
               </configuration>
             </execution>
@@ -689,8 +691,11 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds Error Prone, NullAway, Checkstyle and the format check. CI always uses this profile. -->
+      <!-- Adds Error Prone, NullAway, Checkstyle, the package rules and the format check. CI always uses this profile. -->
       <id>lint</id>
+      <properties>
+        <tests.excludedTag>nothing</tests.excludedTag>
+      </properties>
       <build>
         <plugins>
           <plugin>

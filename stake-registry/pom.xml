@@ -12,4 +12,9 @@
   <artifactId>stake-registry</artifactId>
   <name>Mallard stake registry</name>
   <description>Stakes, quorums and apportionment: who decides what, and how to reach them.</description>
+
+  <properties>
+    <!-- These tests never wait. -->
+    <tests.forks>1</tests.forks>
+  </properties>
 </project>

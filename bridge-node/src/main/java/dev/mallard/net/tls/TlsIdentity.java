@@ -106,7 +106,8 @@ public final class TlsIdentity {
    */
   public SSLContext context() {
     try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
+      // The store stays in memory, so PKCS12's slow key derivation would protect nothing.
+      KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, null);
       Certificate[] chain = {certificate};
       store.setKeyEntry("key", privateKey, KEY_STORE_PASSWORD, chain);

@@ -32,6 +32,7 @@ class PartialFrameBudgetTest {
   private int second;
 
   @ParameterizedTest
+  @Tag("system")
   @CsvSource({"30, 29", "100, 8", "500, 4"})
   void correctPeersOfAllSpeedsAreServedAndNeverClosed(int count, int secondsMax) {
     for (int i = 0; i < count; i++) {

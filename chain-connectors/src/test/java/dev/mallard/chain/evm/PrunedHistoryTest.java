@@ -32,6 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Tests reading the Outbox through an endpoint that has pruned all history before some block. */
 @Tag("CATCH-2")
+@Tag("system")
 final class PrunedHistoryTest {
   @AutoClose private Anvil anvil;
   @AutoClose private MisbehavingRpc proxy;

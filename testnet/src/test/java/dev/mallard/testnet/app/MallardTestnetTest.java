@@ -29,7 +29,7 @@ final class MallardTestnetTest {
   private final StringWriter err = new StringWriter();
 
   private int run(String... args) {
-    CommandLine command = MallardTestnet.commandLine();
+    CommandLine command = MallardTestnet.commandLineFor(args);
     command.setOut(new PrintWriter(out));
     command.setErr(new PrintWriter(err));
     return command.execute(args);

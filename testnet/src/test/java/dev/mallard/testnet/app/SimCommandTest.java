@@ -18,7 +18,7 @@ class SimCommandTest {
   private final StringWriter err = new StringWriter();
 
   private int run(String... arguments) {
-    CommandLine command = MallardTestnet.commandLine();
+    CommandLine command = MallardTestnet.commandLineFor(arguments);
     command.setOut(new PrintWriter(out));
     command.setErr(new PrintWriter(err));
     return command.execute(arguments);

@@ -26,10 +26,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Enforces the dependency rules between packages (docs/adr/0001-modules-and-walls.md). */
+@Tag("lint")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest {
   private static final String[] GENERATED = {
