@@ -43,6 +43,8 @@
     <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=dev.mallard -XepOpt:NullAway:JSpecifyMode=true</nullaway.options>
     <!-- JVMs for untagged tests, many of which mostly wait. -->
     <tests.forks>3</tests.forks>
+    <!-- The order that starts a module's slow tests early, so that its JVMs finish together. -->
+    <tests.order>reversealphabetical</tests.order>
     <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
     <tests.jvm>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm>
     <!-- Most tests end before the optimizing compiler has paid for itself. -->
@@ -475,6 +477,7 @@
               <configuration>
                 <excludedGroups>system,long,compute,clients,${tests.excludedTag}</excludedGroups>
                 <forkCount>${tests.forks}</forkCount>
+                <runOrder>${tests.order}</runOrder>
               </configuration>
             </execution>
           </executions>

@@ -13,6 +13,11 @@
   <name>Mallard chain connectors</name>
   <description>What a node needs from a chain, and one package per family of chains.</description>
 
+  <properties>
+    <!-- Most of these tests wait for anvil. -->
+    <tests.forks>4</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.mallard</groupId>

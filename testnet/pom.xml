@@ -19,6 +19,7 @@
     <compute.skipSurefire>${skipTests}</compute.skipSurefire>
     <compute.skipBackground>${skipTests}</compute.skipBackground>
     <skipTests>false</skipTests>
+    <tests.order>alphabetical</tests.order>
   </properties>
 
   <dependencies>

@@ -287,6 +287,7 @@ final class SubmitterTest {
   @Tag("G-2")
   void transactionOfAnEarlierRunCanBeFollowed() throws Exception {
     Submission.Sent sent = submissions.sent(bridge.delivery(1, 1));
+    submissions.mined(sent); // anvil may mine after it has responded.
     DeliverySubmitter restarted = chain.submitter(bridge.incoming());
     assertInstanceOf(SubmissionStatus.Mined.class, restarted.check(sent));
     Submission.Sent never = new Submission.Sent(dev.mallard.stake.Hash32.ZERO, 9);
