@@ -60,7 +60,12 @@ export function Network() {
           <ChainPanel key={side.rsm} side={side} status={status} peers={peers} deployment={deployment} />
         ))}
       </div>
-      {!isStarting && <h2>Routes</h2>}
+      {!isStarting && (
+        <>
+          <h2>Routes</h2>
+          <p class="soft">A halt of another chain shows here only once a message to it is overdue.</p>
+        </>
+      )}
       <ul class="streams">
         {status.streams.map((stream) => (
           <StreamRow
@@ -71,7 +76,6 @@ export function Network() {
           />
         ))}
       </ul>
-      {!isStarting && <p class="soft">A halt of another chain shows here only once a message to it is overdue.</p>}
       <NodePanel status={status} deployment={deployment} />
     </section>
   );

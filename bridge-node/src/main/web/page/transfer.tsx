@@ -184,7 +184,6 @@ function Form({ deployment }: { deployment: Deployment }) {
   const warnings = withOverdue(deployment, quoted, late);
   const ownOptIn = payee === accountThere && warnings.find(({ code }) => code === 'recipient-not-opted-in');
   const assetThere = token && assetOn(token, to)?.id;
-  const lacksQuorum = warnings.some(({ code }) => code === 'no-quorum');
   const isStopped = !!units && warnings.some(({ isFatal }) => isFatal);
   const fieldError = isChecked && problem;
   return (
@@ -327,7 +326,7 @@ function Form({ deployment }: { deployment: Deployment }) {
         </Notice>
       )}
       {warnings
-        .filter((warning) => warning !== ownOptIn && !(warning.code === 'node-unwell' && lacksQuorum))
+        .filter((warning) => warning !== ownOptIn)
         .map(({ code, text, remedy, isFatal }) => (
           <Notice key={code} mood={isFatal ? 'bad' : 'waits'} title={withChainNames(deployment, text)}>
             {withChainNames(deployment, remedy)}

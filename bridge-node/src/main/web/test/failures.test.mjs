@@ -157,7 +157,7 @@ test('no symbol is guessed before the node has described its chain', async () =>
 test('the form gives no time without a quorum, names the chain, and refuses the zero address', async () => {
   const page = await open('#/network');
   const text = 'This node reaches too few validators of chain 31338.';
-  const warnings = ['no-quorum', 'node-unwell'].map((code) => ({ code, text, remedy: '', isFatal: false }));
+  const warnings = [{ code: 'no-quorum', text, remedy: '', isFatal: false }];
   await page.route(/\/v1\/quote/, (route) => route.fulfill({ json: { fee: '1', value: '1', warnings } }));
   await page.goto(`${node.url}/#/transfer?amount=2&recipient=${zeroAddress}`);
   await page.getByText('too few validators of Southchain.').waitFor(PATIENCE);

@@ -163,7 +163,7 @@ final class NodeHealth {
       }
     }
     Stake needed = isLocal ? quorum.certificate() : quorum.quack();
-    String component = Health.peersOf(table.rsm());
+    String component = "peers " + table.rsm();
     String detail = "connected stake " + StakeText.against(tally.stake(), needed, table.total());
     return tally.reaches(needed)
         ? Health.passing(component, detail)

@@ -94,11 +94,6 @@ public record NodeStatus(
       this(component, ok, detail, remedy, false);
     }
 
-    /** Returns the component of the check that enough of a chain's stake is connected. */
-    public static String peersOf(RsmId chain) {
-      return "peers " + chain;
-    }
-
     /** Returns a passing check. */
     public static Health passing(String component, String detail) {
       return new Health(component, true, detail, "");

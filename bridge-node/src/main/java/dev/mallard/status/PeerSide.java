@@ -62,6 +62,14 @@ public record PeerSide(
   }
 
   /**
+   * Returns whether the connected validators have enough stake for a quack ([QUACK-1]), which is
+   * more than the stake that a certificate can do without.
+   */
+  public boolean canQuack() {
+    return connectedStake.plus(quorum).compareTo(stake) > 0;
+  }
+
+  /**
    * Returns the connected share of the stake, from 0 to 1, rounded down to millionths. It is for
    * display; no threshold uses it.
    */

@@ -69,8 +69,7 @@ public final class FakeNodeView implements NodeView {
   private final FakeMessageIndex index = new FakeMessageIndex();
   private volatile CoverageStatus coverage = coverageOf(3, 4);
   private volatile boolean isUnhealthy;
-  private volatile NodeStatus.Health failedCheck = FAILED_CHECK;
-  private volatile boolean isRemoteMajorityOnline = true;
+  private volatile RsmId weakened;
   private volatile boolean isStatusFailing;
   private volatile String outgoingHalt = "";
   private volatile String incomingHalt = "";
@@ -112,15 +111,9 @@ public final class FakeNodeView implements NodeView {
     isUnhealthy = true;
   }
 
-  /** Makes the check of a chain's connected stake the one that fails. */
-  void loseQuorum(RsmId chain) {
-    failedCheck = NodeStatus.Health.failing("peers " + chain, "unreachable: secret.example", "");
-    isUnhealthy = true;
-  }
-
-  /** Disconnects the remote validator with 70 % of the stake, without a failing health check. */
-  void disconnectRemoteMajority() {
-    isRemoteMajorityOnline = false;
+  /** Leaves 40 % of the local chain's stake connected, or 30 % of the remote chain's. */
+  void weaken(RsmId chain) {
+    weakened = chain;
   }
 
   /** Sets whether a message of the outgoing stream is overdue. */
@@ -187,7 +180,7 @@ public final class FakeNodeView implements NodeView {
     }
     NodeStatus.Health passedCheck = new NodeStatus.Health("store", true, "all commits durable", "");
     List<NodeStatus.Health> health =
-        new ArrayList<>(isUnhealthy ? List.of(passedCheck, failedCheck) : List.of(passedCheck));
+        new ArrayList<>(isUnhealthy ? List.of(passedCheck, FAILED_CHECK) : List.of(passedCheck));
     overdue.forEach(late -> health.add(late.notice()));
     return new NodeStatus(
         new NodeStatus.Identity(
@@ -242,9 +235,9 @@ public final class FakeNodeView implements NodeView {
   @Override
   public List<Peer> peers() {
     return List.of(
-        peer(LOCAL, 1, true, 35),
+        peer(LOCAL, 1, !LOCAL.equals(weakened), 35),
         peer(LOCAL, 2, false, 25),
-        peer(REMOTE, 0, isRemoteMajorityOnline, 70),
+        peer(REMOTE, 0, !REMOTE.equals(weakened), 70),
         peer(REMOTE, 1, true, 30));
   }
 

@@ -10,7 +10,6 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.guide.StakeCoverage;
 import dev.mallard.guide.StakeSource;
 import dev.mallard.replica.source.SourceStatus;
-import dev.mallard.stake.RsmId;
 import dev.mallard.status.CoverageStatus;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
@@ -145,28 +144,27 @@ final class WarningRoutesTest {
   }
 
   @Test
-  void withoutAQuorumAtTheDestinationAQuoteHasNoTime() throws Exception {
+  void aQuoteNeedsACertificateAtItsSourceAndAQuackAtItsDestination() throws Exception {
     rest.view()
         .index()
         .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
-    String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
-    rest.view().loseQuorum(new RsmId(3));
-    assertEquals(6, rest.json(transfer).getLong("seconds"), "a third chain does not matter");
+    String outgoing = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
+    String incoming = "/v1/quote?from=2&to=1" + NATIVE_AMOUNT;
+    assertEquals(6, rest.json(outgoing).getLong("seconds"));
 
-    rest.view().loseQuorum(FakeNodeView.REMOTE);
-    JsonObject quote = rest.json(transfer);
-    assertEquals(List.of("limit", "no-quorum", "node-unwell"), codes(quote));
-    assertTrue(quote.encode().contains("too few validators of chain 2"), quote::encode);
-    assertFalse(quote.containsKey("seconds"));
-    assertFalse(quote.encode().contains("secret"));
+    rest.view().weaken(FakeNodeView.LOCAL);
+    assertNoQuorum(rest.json(outgoing), 1);
+    assertEquals(List.of("limit"), codes(rest.json(incoming)), "40 % can acknowledge");
+
+    rest.view().weaken(FakeNodeView.REMOTE);
+    assertNoQuorum(rest.json(outgoing), 2);
+    assertNoQuorum(rest.json(incoming), 2);
   }
 
-  @Test
-  void aHealthyNodeWarnsOfASourceThatCannotCertify() throws Exception {
-    rest.view().disconnectRemoteMajority();
-    assertEquals(
-        List.of("limit", "no-quorum"), codes(rest.json("/v1/quote?from=2&to=1" + NATIVE_AMOUNT)));
-    assertEquals(List.of("limit"), codes(rest.json("/v1/quote?from=1&to=2" + NATIVE_AMOUNT)));
+  private static void assertNoQuorum(JsonObject quote, int chain) {
+    assertEquals(List.of("limit", "no-quorum"), codes(quote));
+    assertTrue(quote.encode().contains("too few validators of chain " + chain), quote::encode);
+    assertFalse(quote.containsKey("seconds"));
   }
 
   @Test

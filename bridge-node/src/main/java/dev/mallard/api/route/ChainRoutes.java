@@ -18,7 +18,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.PeerSide;
 import dev.mallard.store.index.MessageRecord;
@@ -163,12 +162,11 @@ public final class ChainRoutes {
         view.status().sources().stream()
             .anyMatch(source ->
                 source.stream().equals(stream) && source.halted().startsWith(SourceStatus.REORG));
-    List<Health> failing = view.unhealthy();
-    Optional<Quote.Warning> noQuorum = noQuorum(stream, failing);
+    Optional<Quote.Warning> noQuorum = noQuorum(stream);
     noQuorum.ifPresent(warnings::add);
     if (isHalted) {
       warnings.add(HALTED);
-    } else if (!failing.isEmpty()) {
+    } else if (!view.unhealthy().isEmpty()) {
       warnings.add(NODE_UNHEALTHY);
     }
     boolean isHeldUp = isHalted || overdue.isPresent() || noQuorum.isPresent();
@@ -197,19 +195,17 @@ public final class ChainRoutes {
   }
 
   /**
-   * Returns a warning if this node reaches too few validators at either end of a stream. The source
-   * needs enough stake for a certificate, which is more than a remote chain's health check demands.
+   * Returns a warning if the validators that this node reaches cannot certify a stream's bundles at
+   * its source, or cannot acknowledge them at its destination.
    */
-  private Optional<Quote.Warning> noQuorum(StreamId stream, List<Health> failing) {
-    if (PeerSide.of(view.status().identity(), view.peers()).stream()
-        .filter(side -> side.rsm().equals(stream.source()) && side.peers() > 0)
-        .anyMatch(side -> !side.hasQuorum())) {
-      return Optional.of(Quote.Warning.noQuorum(stream.source()));
-    }
-    return failing.stream()
-        .filter(check -> check.component().equals(Health.peersOf(stream.destination())))
-        .findAny()
-        .map(_ -> Quote.Warning.noQuorum(stream.destination()));
+  private Optional<Quote.Warning> noQuorum(StreamId stream) {
+    return PeerSide.of(view.status().identity(), view.peers()).stream()
+        .filter(side -> side.peers() > 0)
+        .filter(side ->
+            (side.rsm().equals(stream.source()) && !side.hasQuorum())
+                || (side.rsm().equals(stream.destination()) && !side.canQuack()))
+        .findFirst()
+        .map(side -> Quote.Warning.noQuorum(side.rsm()));
   }
 
   private void details(Exchange exchange) {

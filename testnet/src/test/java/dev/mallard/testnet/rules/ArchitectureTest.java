@@ -21,6 +21,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dev.mallard.buffer.PooledBytes;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -131,6 +132,11 @@ final class ArchitectureTest {
         .orShould()
         .dependOnClassesThat()
         .haveNameMatching("java\\.util\\.concurrent\\..*(Executor|Queue|Semaphore).*")
+        .orShould()
+        .dependOnClassesThat()
+        .haveNameMatching("java\\..*(SecureRandom|ThreadLocalRandom|Socket|SocketChannel)")
+        .orShould()
+        .callMethod(Instant.class, "now")
         .orShould()
         .callMethod(System.class, "currentTimeMillis")
         .orShould()
