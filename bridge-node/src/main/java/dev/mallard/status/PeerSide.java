@@ -62,8 +62,8 @@ public record PeerSide(
   }
 
   /**
-   * Returns whether the connected validators have enough stake for a quack ([QUACK-1]), which is
-   * more than the stake that a certificate can do without.
+   * Returns whether the connected validators have enough stake for a quack ([QUACK-1]): u + 1,
+   * where u is the total stake minus {@code quorum}.
    */
   public boolean canQuack() {
     return connectedStake.plus(quorum).compareTo(stake) > 0;

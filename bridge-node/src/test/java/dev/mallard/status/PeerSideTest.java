@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.net.connection.PeerStatus;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,17 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the status applies each chain's own certificate threshold. */
 final class PeerSideTest {
+  @Test
+  void aQuackNeedsMoreThanTheStakeThatMayFail() {
+    assertFalse(remoteWithConnectedPercent(33).canQuack());
+    assertTrue(remoteWithConnectedPercent(34).canQuack());
+  }
+
+  private static PeerSide remoteWithConnectedPercent(long percent) {
+    return new PeerSide(
+        new RsmId(2), /* isLocal= */ false, 3, 1, Stake.of(100), Stake.of(percent), Stake.of(67));
+  }
+
   @Test
   void aMajorityCanCertifyIfOnlyCrashesAreTolerated() {
     assertTrue(canCertify(Tables.cft(1, 1, 1, 1), 2));
