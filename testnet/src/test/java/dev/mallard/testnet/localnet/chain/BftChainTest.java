@@ -1,6 +1,7 @@
 package dev.mallard.testnet.localnet.chain;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainClient;
@@ -30,6 +31,7 @@ import org.web3j.utils.Numeric;
 @Tag("daily")
 public final class BftChainTest {
   private static final long ID = 71;
+  private static final int ATTEMPTS_MAX = 10;
   private static final BigInteger GAS = BigInteger.valueOf(21_000);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -70,18 +72,34 @@ public final class BftChainTest {
       chain.awaitUp();
       try (ChainClient client = ChainClient.open(ID, chain.rpcUrl().toString())) {
         Credentials sender = Wallet.testCredentials(1);
-        submit(client, sender, 0, 3);
-        submit(client, sender, 0, 4);
-        submit(client, sender, 1, 3);
+        long replaced = replaceATransaction(client, sender);
+        assertEquals("", submit(client, sender, replaced + 1, 3));
         waitForProcess(
-            "the sender's nonce to reach 2", TIMEOUT, () -> nonceOf(client, sender) == 2);
+            "both transactions to be mined",
+            TIMEOUT,
+            () -> nonceOf(client, sender) == replaced + 2);
       }
     } finally {
       started.forEach(ChildProcess::close);
     }
   }
 
-  private static void submit(ChainClient client, Credentials sender, long nonce, long gigaWei)
+  /** Returns the replaced nonce. If a block includes the original first, it tries the next one. */
+  private static long replaceATransaction(ChainClient client, Credentials sender)
+      throws IOException {
+    for (long nonce = 0; nonce < ATTEMPTS_MAX; nonce++) {
+      assertEquals("", submit(client, sender, nonce, 3));
+      String error = submit(client, sender, nonce, 4);
+      if (error.isEmpty()) {
+        return nonce;
+      }
+      assertTrue(error.startsWith("nonce too low"), error);
+    }
+    throw new AssertionError("every transaction was mined before it could be replaced");
+  }
+
+  /** Sends a transfer, and returns the chain's error, or an empty string if it was accepted. */
+  private static String submit(ChainClient client, Credentials sender, long nonce, long gigaWei)
       throws IOException {
     BigInteger price = BigInteger.valueOf(gigaWei).multiply(BigInteger.TEN.pow(9));
     RawTransaction transfer =
@@ -96,7 +114,7 @@ public final class BftChainTest {
             price);
     String signed = Numeric.toHexString(TransactionEncoder.signMessage(transfer, sender));
     var response = client.web3j().ethSendRawTransaction(signed).send();
-    assertTrue(!response.hasError(), () -> response.getError().getMessage());
+    return response.hasError() ? response.getError().getMessage() : "";
   }
 
   private static long nonceOf(ChainClient client, Credentials sender) {
