@@ -117,9 +117,7 @@ final class WarningRoutesTest {
 
   @Test
   void aRepeatedQuoteWarnsAtOnceInTheOverdueDirectionAndOmitsTheDuration() throws Exception {
-    rest.view()
-        .index()
-        .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
+    recordALatencySample();
     String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
     assertEquals(6, rest.json(transfer).getLong("seconds"));
     assertEquals(600, rest.json(transfer).getLong("limitSeconds"));
@@ -145,9 +143,7 @@ final class WarningRoutesTest {
 
   @Test
   void aQuoteNeedsACertificateAtItsSourceAndAQuackAtItsDestination() throws Exception {
-    rest.view()
-        .index()
-        .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
+    recordALatencySample();
     String outgoing = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
     String incoming = "/v1/quote?from=2&to=1" + NATIVE_AMOUNT;
     assertEquals(6, rest.json(outgoing).getLong("seconds"));
@@ -161,6 +157,13 @@ final class WarningRoutesTest {
     assertNoQuorum(rest.json(incoming), 2);
   }
 
+  /** Executes an outgoing message, so that quotes in that direction have a time. */
+  private void recordALatencySample() throws Exception {
+    rest.view()
+        .index()
+        .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
+  }
+
   private static void assertNoQuorum(JsonObject quote, int chain) {
     assertEquals(List.of("limit", "no-quorum"), codes(quote));
     assertTrue(quote.encode().contains("too few validators of chain " + chain), quote::encode);
@@ -169,9 +172,7 @@ final class WarningRoutesTest {
 
   @Test
   void aReorgHaltIsFatalInItsDirectionAlthoughNothingIsPending() throws Exception {
-    rest.view()
-        .index()
-        .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
+    recordALatencySample();
     String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
     rest.view().halt(SourceStatus.REORG + "9 was replaced at http://secret.example", "");
     for (String target : List.of(transfer, "/v1/quote?from=1&to=2&gas=100000")) {

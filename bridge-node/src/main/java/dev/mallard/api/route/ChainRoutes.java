@@ -18,6 +18,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.PeerSide;
 import dev.mallard.store.index.MessageRecord;
@@ -158,11 +159,12 @@ public final class ChainRoutes {
     // request therefore checks afresh whether a message of this stream is overdue.
     Optional<Quote.Warning> overdue = overdue(stream);
     overdue.ifPresent(warnings::add);
+    NodeStatus status = view.status();
     boolean isHalted =
-        view.status().sources().stream()
+        status.sources().stream()
             .anyMatch(source ->
                 source.stream().equals(stream) && source.halted().startsWith(SourceStatus.REORG));
-    Optional<Quote.Warning> noQuorum = noQuorum(stream);
+    Optional<Quote.Warning> noQuorum = noQuorum(stream, status.identity());
     noQuorum.ifPresent(warnings::add);
     if (isHalted) {
       warnings.add(HALTED);
@@ -198,8 +200,8 @@ public final class ChainRoutes {
    * Returns a warning if the validators that this node reaches cannot certify a stream's bundles at
    * its source, or cannot acknowledge them at its destination.
    */
-  private Optional<Quote.Warning> noQuorum(StreamId stream) {
-    return PeerSide.of(view.status().identity(), view.peers()).stream()
+  private Optional<Quote.Warning> noQuorum(StreamId stream, NodeStatus.Identity self) {
+    return PeerSide.of(self, view.peers()).stream()
         .filter(side -> side.peers() > 0)
         .filter(side ->
             (side.rsm().equals(stream.source()) && !side.hasQuorum())
