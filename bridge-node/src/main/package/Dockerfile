@@ -5,7 +5,7 @@
 #
 # Both volumes must belong to user 10001.
 FROM eclipse-temurin:25-jre-noble
-ARG VERSION=0.3.0
+ARG VERSION=0.4.0-SNAPSHOT
 ARG TARGETARCH
 RUN --mount=type=bind,target=/build \
     case "$TARGETARCH" in amd64) platform=x64 ;; *) platform=$TARGETARCH ;; esac \

@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.certify.Protection;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.chainfile.ChainFile;
 import dev.mallard.family.ConfiguredChains;
+import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.provider.LedgerChain;
 import java.io.IOException;
@@ -31,11 +34,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedFilesTest {
   private static final Path FIXTURES = Path.of("src/test/fixtures").toAbsolutePath();
   private static final Path WITH_CHAIN_SETTINGS = FIXTURES.resolve("46f7d67f");
+  private static final Path WITH_ALGORAND = FIXTURES.resolve("01c387d3");
 
   @TempDir Path folder;
 
   static List<Path> releases() {
-    return List.of(FIXTURES.resolve("1b2c32ae"), WITH_CHAIN_SETTINGS);
+    return List.of(FIXTURES.resolve("1b2c32ae"), WITH_CHAIN_SETTINGS, WITH_ALGORAND);
+  }
+
+  static List<Path> releasesWithChainSettings() {
+    return List.of(WITH_CHAIN_SETTINGS, WITH_ALGORAND);
   }
 
   @ParameterizedTest
@@ -49,19 +57,58 @@ class ReleasedFilesTest {
         settings(Files.readString(release.resolve("ledger-3.toml"))), settings(ledger().toToml()));
   }
 
-  @Test
-  void aChainFileWithAllSettingsIsReadInFullAndWrittenWithTheReleasedKeys() throws IOException {
-    Path file = WITH_CHAIN_SETTINGS.resolve("chain-5.toml");
+  @ParameterizedTest
+  @MethodSource("releasesWithChainSettings")
+  void aChainFileWithAllSettingsIsReadInFullAndWrittenWithTheReleasedKeys(Path release)
+      throws IOException {
+    Path file = release.resolve("chain-5.toml");
     assertEquals(ChainSettingsSample.chain(), ChainFile.read(file));
     assertEquals(settings(Files.readString(file)), settings(ChainSettingsSample.chain().toToml()));
   }
 
-  @Test
-  void theConfigurationWithAProfileIsReadInFull() throws IOException {
-    NodeConfig config = config(WITH_CHAIN_SETTINGS, "profile-node.toml");
+  @ParameterizedTest
+  @MethodSource("releasesWithChainSettings")
+  void theConfigurationWithAProfileIsReadInFull(Path release) throws IOException {
+    NodeConfig config = config(release, "profile-node.toml");
     EvmChain read = EvmChain.of(config.chain()).orElseThrow();
     assertEquals(ChainSettingsSample.chain().profile(), read.profile());
     assertEquals(List.of(ChainSettingsSample.chain().rpc()), read.rpcUrls());
+    assertEquals(List.of(), ConfiguredChains.errors(config));
+  }
+
+  @Test
+  void anAlgorandChainFileIsReadInFullAndWrittenWithTheReleasedKeys() throws IOException {
+    Path file = WITH_ALGORAND.resolve("chain-6.toml");
+    assertEquals(AlgorandSample.chain(), Families.read(file));
+    assertEquals(settings(Files.readString(file)), settings(AlgorandSample.chain().toToml()));
+  }
+
+  @Test
+  void theAlgorandNodeConfigurationIsReadInFull() throws IOException {
+    NodeConfig config = config(WITH_ALGORAND, "algorand-node.toml");
+    AlgorandChainFile own = AlgorandSample.chain();
+    assertEquals(
+        List.of(
+            new AlgorandChainFile(
+                own.id(),
+                own.rpc(),
+                own.genesisHash(),
+                own.apps(),
+                own.deploymentBlock(),
+                ChainListing.NONE)),
+        AlgorandChainFile.of(config.chain()));
+    assertEquals(List.of(own, chain(2)), ConfiguredChains.read(config));
+    assertEquals(List.of(), ConfiguredChains.errors(config));
+  }
+
+  @Test
+  void theConfigurationWithAnAlgorandRemoteIsReadInFull() throws IOException {
+    NodeConfig config = config(WITH_ALGORAND, "algorand-remote-node.toml");
+    AlgorandChainFile other = AlgorandSample.chain();
+    NodeConfig.Remote remote = config.remotes().getFirst();
+    assertEquals(other.id(), remote.id());
+    assertEquals(other.inbox(), remote.inbox());
+    assertEquals(List.of(chain(2), other), ConfiguredChains.read(config));
     assertEquals(List.of(), ConfiguredChains.errors(config));
   }
 

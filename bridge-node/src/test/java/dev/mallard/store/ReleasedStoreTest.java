@@ -1,6 +1,7 @@
 package dev.mallard.store;
 
 import static dev.mallard.store.FinalizedStateSample.REMOTE;
+import static dev.mallard.store.ReleasedStores.INDEXED_BY_BUNDLE;
 import static dev.mallard.store.ReleasedStores.JOURNAL_2;
 import static dev.mallard.store.ReleasedStores.WITH_FINALIZED_STATE;
 import static dev.mallard.store.ReleasedStores.assertComplete;
@@ -45,7 +46,11 @@ class ReleasedStoreTest {
   @TempDir Path folder;
 
   static List<Path> releases() {
-    return List.of(JOURNAL_2, WITH_FINALIZED_STATE);
+    return List.of(JOURNAL_2, WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE);
+  }
+
+  static List<Path> releasesWithFinalizedState() {
+    return List.of(WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE);
   }
 
   @ParameterizedTest
@@ -65,9 +70,10 @@ class ReleasedStoreTest {
     }
   }
 
-  @Test
-  void theReleasedFinalizedStateIsReadInFull() throws Exception {
-    try (BridgeStore store = open(unpack(WITH_FINALIZED_STATE, folder))) {
+  @ParameterizedTest
+  @MethodSource("releasesWithFinalizedState")
+  void theReleasedFinalizedStateIsReadInFull(Path release) throws Exception {
+    try (BridgeStore store = open(unpack(release, folder))) {
       FinalizedState state = store.finalizedState();
       assertEquals(Optional.of(FinalizedStateSample.registry()), state.registry());
       assertEquals(Optional.of(FinalizedStateSample.origin()), state.origin(REMOTE));
@@ -89,6 +95,15 @@ class ReleasedStoreTest {
     FinalizedStateSample.main(
         new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
     assertSameRecords(WITH_FINALIZED_STATE, fresh);
+  }
+
+  @Test
+  void theIndexByBundleIsEncodedAsTheReleaseEncodedIt() throws Exception {
+    Path fresh = folder.resolve("fresh");
+    FinalizedStateSample.main(
+        new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
+    assertSameRecords(
+        unpack(INDEXED_BY_BUNDLE, folder.resolve("released")), fresh, BridgeStore.FAMILIES);
   }
 
   /** Compares the index's messages after their conversion, and all other records before it too. */

@@ -24,12 +24,17 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ReleasedLedgerTest {
   private static final Path VERSION_1 = Path.of("src/test/fixtures/1b2c32ae");
-  private static final Path VERSION_2 = Path.of("src/test/fixtures/46f7d67f");
 
   @TempDir Path folder;
+
+  static List<Path> releasesWithDigests() {
+    return List.of(Path.of("src/test/fixtures/46f7d67f"), Path.of("src/test/fixtures/01c387d3"));
+  }
 
   @Test
   void theReleasedFileLedgerOpensIntact() throws IOException {
@@ -46,18 +51,20 @@ class ReleasedLedgerTest {
     }
   }
 
-  @Test
-  void theReleasedFileLedgerWithDigestsOpensIntact() throws IOException {
-    assertIntactWithDigests(fileLedger(VERSION_2));
+  @ParameterizedTest
+  @MethodSource("releasesWithDigests")
+  void theReleasedFileLedgerWithDigestsOpensIntact(Path release) throws IOException {
+    assertIntactWithDigests(release, fileLedger(release));
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("releasesWithDigests")
   @Tag("system")
-  void theReleasedEtcdLedgerWithDigestsOpensIntact() throws Exception {
+  void theReleasedEtcdLedgerWithDigestsOpensIntact(Path release) throws Exception {
     try (EtcdMember member = EtcdMember.start(folder);
         EtcdLedger ledger = new EtcdLedger(member.url())) {
-      load(VERSION_2, ledger);
-      assertIntactWithDigests(ledger);
+      load(release, ledger);
+      assertIntactWithDigests(release, ledger);
     }
   }
 
@@ -117,7 +124,7 @@ class ReleasedLedgerTest {
     assertEquals(sent + 1, client.send(LedgerSample.OTHER, List.of(LedgerSample.MESSAGE)));
   }
 
-  private void assertIntactWithDigests(Ledger released) throws IOException {
+  private void assertIntactWithDigests(Path release, Ledger released) throws IOException {
     Path fresh = folder.resolve("fresh");
     LogLedger.create(fresh);
     DigestLedgerSample.write(() -> new LogLedger(fresh), folder.resolve("fresh-payloads"));
@@ -129,7 +136,7 @@ class ReleasedLedgerTest {
             .filter(block -> block.number() > DigestLedgerSample.SWITCH_BLOCK)
             .flatMap(block -> block.sentTo(LedgerSample.OTHER).entries().stream())
             .toList();
-    try (LedgerDesk client = DigestLedgerSample.client(released, copyPayloads(), true)) {
+    try (LedgerDesk client = DigestLedgerSample.client(released, copyPayloads(release), true)) {
       assertEquals(
           Optional.of(DigestLedgerSample.SWITCH_BLOCK), client.digestsFrom(LedgerSample.OTHER));
       assertEquals(
@@ -142,9 +149,9 @@ class ReleasedLedgerTest {
     }
   }
 
-  private Path copyPayloads() throws IOException {
+  private Path copyPayloads(Path release) throws IOException {
     Path copy = Files.createDirectory(folder.resolve("payloads"));
-    try (Stream<Path> files = Files.list(VERSION_2.resolve("payloads"))) {
+    try (Stream<Path> files = Files.list(release.resolve("payloads"))) {
       for (Path file : files.toList()) {
         Files.copy(file, copy.resolve(file.getFileName()));
       }

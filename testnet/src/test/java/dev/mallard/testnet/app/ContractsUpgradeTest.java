@@ -122,7 +122,7 @@ final class ContractsUpgradeTest {
     assertEquals(tokens(10).subtract(fee), wrapped(current.b, current.a));
     assertEquals(BigInteger.ZERO, old.a.bridge().escrowed(NATIVE, chains.b.id).send());
     assertEquals(
-        ReleasedContracts.istanbulBinaryOf20(Migrator.class),
+        ReleasedContracts.istanbulBinary(VERSION_2_0, Migrator.class),
         ContractBuild.code(EvmVersion.ISTANBUL, Migrator.BINARY),
         "`migrate --migrator` must also accept the older build of release 0.2.0");
   }

@@ -112,7 +112,7 @@ final class GatewayCommandsTest {
       FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute(step -> {});
     }
     assertEquals(ReleasedContracts.VERSION_2_0, a.deployed().version());
-    installReleased(ReleasedContracts.istanbulBinaryOf20(Gateway.class));
+    installReleased(ReleasedContracts.istanbulBinary(ReleasedContracts.VERSION_2_0, Gateway.class));
     assertTrue(GatewayContract.find(a.deployed()).isPresent());
     installReleased(ReleasedContracts.binary(ReleasedContracts.VERSION_2_0, Gateway.class));
 

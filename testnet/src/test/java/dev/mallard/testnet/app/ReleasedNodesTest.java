@@ -31,14 +31,11 @@ import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests that nodes of release 0.2.0 work with the current contracts, including the entries that
- * version 2.1 contracts add to a stream themselves, such as the announcement of a validator set
- * replacement.
+ * Tests that nodes of past releases work with the current contracts, including the entries that the
+ * contracts add to a stream themselves, such as the announcement of a validator set replacement.
  */
 @Tag("system")
 final class ReleasedNodesTest {
-  private static final ReleasedProgram RELEASE = ReleasedProgram.V0_2_0;
-
   /**
    * The bit offset of the field {@code weiPerGas} in the first storage word of the Solidity struct
    * {@code Streams.Stream}.
@@ -55,6 +52,16 @@ final class ReleasedNodesTest {
 
   @Test
   void aNoticeArrivesAndAFreeBacklogIsReleased(@TempDir Path temp) throws Exception {
+    relayWith(ReleasedProgram.V0_3_0, temp);
+  }
+
+  @Test
+  @Tag("daily")
+  void olderNodesRelayThemToo(@TempDir Path temp) throws Exception {
+    relayWith(ReleasedProgram.V0_2_0, temp);
+  }
+
+  private static void relayWith(ReleasedProgram release, Path temp) throws Exception {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = "--dir=" + folder.root();
     TestCli.run("testnet", "up", "--stakes=1/1", dir);
@@ -83,7 +90,7 @@ final class ReleasedNodesTest {
         assertEquals(callView(outbox.CALM_GAS()), callView(outbox.backlog(to)));
 
         for (Node node : network.state().nodes()) {
-          RELEASE.run("testnet", "restart", node.process().name(), dir);
+          release.run("testnet", "restart", node.process().name(), dir);
         }
         network.await("the receipt", () -> callView(outbox.backlog(to)).signum() == 0);
         assertTrue(callView(remote.isUnderNotice(BigInteger.valueOf(a.chainId()))));
@@ -92,7 +99,7 @@ final class ReleasedNodesTest {
         }
       }
     } finally {
-      RELEASE.run("testnet", "down", dir);
+      release.run("testnet", "down", dir);
     }
   }
 

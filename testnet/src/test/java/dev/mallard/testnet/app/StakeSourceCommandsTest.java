@@ -379,7 +379,7 @@ final class StakeSourceCommandsTest {
         List.of(
             ReleasedContracts.binary(ContractsVersion.UNVERSIONED, CosmosStaking.class),
             ReleasedContracts.binary(ReleasedContracts.VERSION_2_0, CosmosStaking.class),
-            ReleasedContracts.istanbulBinaryOf20(CosmosStaking.class))) {
+            ReleasedContracts.istanbulBinary(ReleasedContracts.VERSION_2_0, CosmosStaking.class))) {
       String released = chain.client.deploy(chain.admin(), binary, List.of());
       chain.rpc.order("anvil_setCode", STUB.toHex(), chain.client.code(released));
       assertEquals(

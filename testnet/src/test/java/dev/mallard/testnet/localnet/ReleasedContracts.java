@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.chain.algorand.internal.tx.Programs;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -14,25 +15,39 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Deploys released versions of the contracts from jars in the test fixtures: version 1 (commit
- * 1b2c32ae) and version 2.0 (commit 46f7d67f). It can also deploy the current version.
+ * Deploys released versions of the contracts from jars in the test fixtures: version 1 (release
+ * 0.1.0), 2.0 (release 0.2.0) and 2.1 (release 0.3.0). It can also deploy the current version.
  */
 public final class ReleasedContracts {
   /** The contracts version that release 0.2.0 deploys. */
   public static final ContractsVersion VERSION_2_0 = new ContractsVersion(2, 0);
 
-  private static final String JAR_OF_2_0 =
-      "testnet/src/test/fixtures/46f7d67f/contracts-abi-0.2.0.jar";
-  private static final String JAR =
-      "testnet/src/test/fixtures/1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar";
+  /** The contracts version that release 0.3.0 deploys. */
+  public static final ContractsVersion VERSION_2_1 = new ContractsVersion(2, 1);
+
+  private static final Map<ContractsVersion, String> JARS =
+      Map.of(
+          ContractsVersion.UNVERSIONED,
+          "1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar",
+          VERSION_2_0,
+          "46f7d67f/contracts-abi-0.2.0.jar",
+          VERSION_2_1,
+          "01c387d3/contracts-abi-0.3.0.jar");
   private static final List<Class<?>> WRAPPERS =
       List.of(Outbox.class, Inbox.class, StakeRegistry.class, TokenBridge.class);
 
@@ -98,8 +113,7 @@ public final class ReleasedContracts {
 
   /** Returns a contract's creation code in hex, for a released version or the current one. */
   public static String binary(ContractsVersion version, Class<?> wrapper) throws IOException {
-    String path = version.equals(VERSION_2_0) ? JAR_OF_2_0 : JAR;
-    URL[] jar = {Checkout.find(path).orElseThrow().toUri().toURL()};
+    URL[] jar = version.isOutdated() ? new URL[] {jarOf(version).toUri().toURL()} : new URL[0];
     try (URLClassLoader release =
         new URLClassLoader(jar, ReleasedContracts.class.getClassLoader()) {
           @Override
@@ -116,13 +130,46 @@ public final class ReleasedContracts {
     }
   }
 
-  /** Returns a contract's creation code in hex, from the Istanbul build of version 2.0. */
-  public static String istanbulBinaryOf20(Class<?> wrapper) throws IOException {
-    String name = "dev/mallard/contracts/istanbul/" + wrapper.getSimpleName() + ".bin";
-    try (JarFile jar = new JarFile(Checkout.find(JAR_OF_2_0).orElseThrow().toFile())) {
-      byte[] code = jar.getInputStream(jar.getEntry(name)).readAllBytes();
-      return new String(code, StandardCharsets.US_ASCII);
+  /** Returns a contract's creation code in hex, from the Istanbul build of a released version. */
+  public static String istanbulBinary(ContractsVersion version, Class<?> wrapper)
+      throws IOException {
+    return resource(version, "istanbul/" + wrapper.getSimpleName() + ".bin");
+  }
+
+  /**
+   * Returns the JSON text of a file with Algorand programs of release 0.3.0.
+   *
+   * @param name for example {@code Outbox.arc56.json} or {@code logic-signatures.json}
+   */
+  public static String algorandFile(String name) throws IOException {
+    return resource(VERSION_2_1, "algorand/" + name);
+  }
+
+  /**
+   * Returns the programs with which release 0.3.0 creates an Algorand application, such as Outbox.
+   */
+  public static Programs algorandPrograms(String application) throws IOException {
+    JsonNode description = JsonMapper.shared().readTree(algorandFile(application + ".arc56.json"));
+    return new Programs(
+        Bytes.fromBase64String(description.at("/byteCode/approval").asString()),
+        Bytes.fromBase64String(description.at("/byteCode/clear").asString()),
+        description.at("/state/schema/global/ints").asInt(),
+        description.at("/state/schema/global/bytes").asInt());
+  }
+
+  private static String resource(ContractsVersion version, String name) throws IOException {
+    try (JarFile jar = new JarFile(jarOf(version).toFile())) {
+      JarEntry entry = jar.getJarEntry("dev/mallard/contracts/" + name);
+      if (entry == null) {
+        throw new IOException(jar.getName() + " lacks " + name);
+      }
+      return new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
     }
+  }
+
+  private static Path jarOf(ContractsVersion version) throws IOException {
+    String jar = Objects.requireNonNull(JARS.get(version), "no release has contracts " + version);
+    return Checkout.find("testnet/src/test/fixtures/" + jar).orElseThrow();
   }
 
   /** Returns version 1 if {@code major} is 1, and the current version otherwise. */

@@ -78,7 +78,16 @@ final class MirrorUpgradeTest {
    */
   @Test
   void releasedAndCurrentNodesShareALedgerOfDigests(@TempDir Path temp) throws Exception {
-    ReleasedProgram release = ReleasedProgram.V0_2_0;
+    shareALedgerOfDigests(ReleasedProgram.V0_3_0, temp);
+  }
+
+  @Test
+  @Tag("daily")
+  void olderAndCurrentNodesShareALedgerOfDigests(@TempDir Path temp) throws Exception {
+    shareALedgerOfDigests(ReleasedProgram.V0_2_0, temp);
+  }
+
+  private static void shareALedgerOfDigests(ReleasedProgram release, Path temp) throws Exception {
     NetworkFolder folder = new NetworkFolder(temp);
     int port = FreePorts.range(3 * Site.HOST_PORTS);
     try (Site primary = new Site(folder, 1, 2, port);

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /** The {@code mallard} command of a past release, run from the jars committed as test fixtures. */
 public enum ReleasedProgram {
   V0_1_0("1b2c32ae", "0.1.0-SNAPSHOT", 9, "1.0"),
-  V0_2_0("46f7d67f", "0.2.0", 12, "2.0");
+  V0_2_0("46f7d67f", "0.2.0", 12, "2.0"),
+  V0_3_0("01c387d3", "0.3.0", 12, "2.1");
 
   private final String commit;
   private final String version;
@@ -105,11 +106,14 @@ public enum ReleasedProgram {
     try (Stream<Path> jars = Files.list(release)) {
       jars.forEach(jar -> entries.add(jar.toString()));
     }
-    // Past releases need their own Vert.x version, because they implement a transport SPI that
-    // differs in the current one.
-    entries.add(Checkout.find("testnet/target/released-vertx").orElseThrow() + "/*");
+    // Releases before 0.3.0 need their own Vert.x version, because they implement a transport SPI
+    // that differs in the current one.
+    boolean needsOldVertx = compareTo(V0_3_0) < 0;
+    if (needsOldVertx) {
+      entries.add(Checkout.find("testnet/target/released-vertx").orElseThrow() + "/*");
+    }
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      if (isThirdParty(entry) && !entry.contains("/io/vertx/")) {
+      if (isThirdParty(entry) && !(needsOldVertx && entry.contains("/io/vertx/"))) {
         entries.add(entry);
       }
     }

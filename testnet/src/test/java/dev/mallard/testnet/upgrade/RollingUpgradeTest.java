@@ -32,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,11 +60,22 @@ final class RollingUpgradeTest {
 
   private final Set<String> upgraded = new HashSet<>();
 
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path temp;
+
+  @Test
+  void nothingIsLostAndNoStreamPauses() throws Exception {
+    upgradeFrom(ReleasedProgram.V0_3_0);
+  }
+
   @ParameterizedTest
-  @EnumSource
-  void nothingIsLostAndNoStreamPauses(
-      ReleasedProgram release, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temp)
-      throws Exception {
+  @EnumSource(names = "V0_3_0", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("daily")
+  void olderReleasesUpgradeDirectly(ReleasedProgram release) throws Exception {
+    upgradeFrom(release);
+  }
+
+  private void upgradeFrom(ReleasedProgram release) throws Exception {
     assertNotEquals(
         release.version(), Release.version(), "raise the version in pom.xml after a release");
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
