@@ -76,7 +76,8 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
     long seconds = Math.max(0, route.state().blockTime().getEpochSecond() - limit.since());
     BigInteger drained = limit.perSecond().multiply(BigInteger.valueOf(seconds));
     BigInteger used = limit.used().subtract(drained).max(BigInteger.ZERO);
-    return Optional.of(new LimitBucket(limit.capacity(), limit.perSecond(), used, true));
+    return Optional.of(
+        new LimitBucket(limit.capacity(), limit.perSecond(), used, Optional.empty(), true));
   }
 
   @Override

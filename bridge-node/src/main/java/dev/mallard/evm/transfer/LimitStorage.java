@@ -50,6 +50,7 @@ final class LimitStorage {
             limit.capacity(),
             limit.perSecond(),
             used.orElse(limit.capacity().subtract(limit.room())),
+            Optional.empty(),
             used.isPresent() || limit.room().signum() > 0));
   }
 
