@@ -15,6 +15,7 @@ import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
+import dev.mallard.guide.OldContracts;
 import dev.mallard.guide.ReplacementText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -242,12 +243,8 @@ final class GovernanceReader {
   }
 
   private void addWeaknesses() {
-    List<String> weaknesses = pinned.version().weaknesses();
-    if (!weaknesses.isEmpty()) {
-      String text =
-          "the contracts are version " + pinned.version() + ": " + String.join("; ", weaknesses);
-      notices.add(new Notice(Kind.WEAKNESS, Optional.empty(), Optional.empty(), text));
-    }
+    OldContracts.of(pinned.version().toString(), pinned.version().weaknesses())
+        .ifPresent(old -> notices.add(old.notice()));
   }
 
   private void add(Kind kind, RsmId remote, Optional<Instant> time, String text) {

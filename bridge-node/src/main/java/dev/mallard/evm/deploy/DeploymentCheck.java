@@ -14,6 +14,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.Severity;
+import dev.mallard.guide.OldContracts;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -67,12 +68,9 @@ public final class DeploymentCheck {
           Severity.OK,
           "version " + version + ", and their references to each other are consistent",
           "");
-      for (String weakness : version.weaknesses()) {
-        add(
-            Severity.WARNING,
-            "in version " + version + ", " + weakness,
-            "deploy version " + ContractsVersion.CURRENT + ", and see `mallard migrate`");
-      }
+      String remedy = "deploy version " + ContractsVersion.CURRENT + ", and see `mallard migrate`";
+      OldContracts.of(version.toString(), version.weaknesses())
+          .ifPresent(old -> findings.addAll(Finding.weaknesses(part(), old, remedy)));
       if (version.protectsHolders()) {
         checkSafeguards();
       }
@@ -204,6 +202,10 @@ public final class DeploymentCheck {
   }
 
   private void add(Severity severity, String detail, String remedy) {
-    findings.add(new Finding(severity, "contracts of chain " + file.id(), detail, remedy));
+    findings.add(new Finding(severity, part(), detail, remedy));
+  }
+
+  private String part() {
+    return "contracts of chain " + file.id();
   }
 }

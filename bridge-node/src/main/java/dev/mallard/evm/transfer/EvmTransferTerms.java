@@ -13,6 +13,7 @@ import dev.mallard.family.quote.PendingRead;
 import dev.mallard.family.quote.SetTrust;
 import dev.mallard.family.quote.TransferTerms;
 import dev.mallard.family.token.TokenId;
+import dev.mallard.guide.OldContracts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -79,8 +80,6 @@ final class EvmTransferTerms implements TransferTerms {
         set.notice().lapsesAt().filter(_ -> set.isLapsed()).map(ChainTime::instant),
         set.notice().isOnlyRemote(),
         version.has(ContractsFeature.SHARED_NOTICE),
-        version.weaknesses().stream()
-            .findFirst()
-            .map(weakness -> new SetTrust.OldContracts(version.major(), name, weakness)));
+        OldContracts.of(name, version.weaknesses()));
   }
 }

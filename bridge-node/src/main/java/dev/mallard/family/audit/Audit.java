@@ -4,6 +4,7 @@ import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.guide.EscrowCover;
+import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.StakeCoverage;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -80,6 +81,13 @@ public final class Audit {
     Exposure.warning(covers.getFirst(), chains.getLast()).ifPresent(findings.warnings()::add);
     Exposure.warning(covers.getLast(), chains.getFirst()).ifPresent(findings.warnings()::add);
     Comparison.compareBindings(a.view(), b.view()).forEach(this::addFinding);
+    if (chains.stream().anyMatch(chain -> !chain.governance().of(Kind.WEAKNESS).isEmpty())) {
+      findings
+          .warnings()
+          .add(
+              "deployed contracts cannot be upgraded: holders avoid these weaknesses by moving to a"
+                  + " successor bridge, between EVM chains with `mallard migrate`");
+    }
     if (!a.isCanonical() || !b.isCanonical()) {
       return Optional.empty();
     }

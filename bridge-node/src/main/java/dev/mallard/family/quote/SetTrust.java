@@ -1,5 +1,6 @@
 package dev.mallard.family.quote;
 
+import dev.mallard.guide.OldContracts;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,9 +24,6 @@ public record SetTrust(
     boolean isAnnouncedOnlyThere,
     boolean sharesNotices,
     Optional<OldContracts> oldContracts) {
-  /** A version of the contracts with a known weakness. */
-  public record OldContracts(long major, String version, String weakness) {}
-
   boolean isAnnounced() {
     return replaceableAt.isPresent() || lapsedAt.isPresent();
   }

@@ -1,5 +1,6 @@
 package dev.mallard.family.quote;
 
+import dev.mallard.guide.OldContracts;
 import dev.mallard.guide.Quote;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public final class TrustWarnings {
     List<Quote.Warning> warnings = new ArrayList<>();
     both.stream()
         .filter(set -> set.oldContracts().isPresent())
-        .min(Comparator.comparingLong(set -> set.oldContracts().orElseThrow().major()))
+        .max(Comparator.comparingInt(set -> set.oldContracts().orElseThrow().weaknesses().size()))
         .ifPresent(set -> warnings.add(oldContracts(set)));
     // If both chains share notices, the source refuses deposits once it learns that the
     // destination has announced a validator set replacement. The warning is fatal even while that
@@ -59,12 +60,13 @@ public final class TrustWarnings {
   }
 
   private static Quote.Warning oldContracts(SetTrust set) {
-    SetTrust.OldContracts old = set.oldContracts().orElseThrow();
+    OldContracts old = set.oldContracts().orElseThrow();
     return new Quote.Warning(
         OLD_CONTRACTS,
         ("Chain " + set.chain() + " has version " + old.version())
-            + (" contracts: " + old.weakness() + "."),
-        "If the bridge has a successor, move there with `mallard migrate`.",
+            + (" contracts: " + old.weaknesses().getFirst() + "."),
+        "`mallard audit` lists all weaknesses. If the bridge has a successor, move there: between"
+            + " EVM chains, with `mallard migrate`.",
         false);
   }
 
