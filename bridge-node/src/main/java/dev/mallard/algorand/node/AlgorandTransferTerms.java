@@ -51,6 +51,7 @@ record AlgorandTransferTerms(String family, ChainAccess access) implements Trans
           chain.id(),
           remote,
           Optional.of(state.trustedUntil()).filter(_ -> state.isExpired()),
+          /* ownSetExpiredAt= */ Optional.empty(),
           timeOf(Kind.REPLACEMENT, notices),
           timeOf(Kind.LAPSED, notices),
           state.outgoing().isAnnouncedThere() && !state.outgoing().isAnnounced(),

@@ -76,6 +76,7 @@ final class EvmTransferTerms implements TransferTerms {
         chain.id(),
         remote,
         Optional.of(set.end()).filter(_ -> set.isExpired()).map(ChainTime::instant),
+        /* ownSetExpiredAt= */ Optional.empty(),
         set.notice().readyAt().map(ChainTime::instant),
         set.notice().lapsesAt().filter(_ -> set.isLapsed()).map(ChainTime::instant),
         set.notice().isOnlyRemote(),

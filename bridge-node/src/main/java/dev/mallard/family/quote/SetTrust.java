@@ -9,6 +9,8 @@ import java.util.Optional;
  * One chain's trust in the validator set of a remote chain.
  *
  * @param expiredAt the end of the trusting period, if that has passed
+ * @param ownSetExpiredAt when the last set of this chain that the remote chain has confirmed
+ *     expired, if it has and the contracts refuse deposits for that reason
  * @param replaceableAt the time from which an announced replacement is allowed
  * @param lapsedAt when an announcement lapsed unused
  * @param isAnnouncedOnlyThere whether the remote chain has reported an announcement, and this chain
@@ -19,6 +21,7 @@ public record SetTrust(
     RsmId chain,
     RsmId remote,
     Optional<Instant> expiredAt,
+    Optional<Instant> ownSetExpiredAt,
     Optional<Instant> replaceableAt,
     Optional<Instant> lapsedAt,
     boolean isAnnouncedOnlyThere,

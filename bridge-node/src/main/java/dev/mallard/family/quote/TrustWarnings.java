@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  */
 public final class TrustWarnings {
   public static final String OLD_CONTRACTS = "old-contracts";
+  private static final String EXPIRED = "set-expired";
   private static final String REPLACEMENT = "set-replacement";
 
   private TrustWarnings() {}
@@ -53,6 +54,12 @@ public final class TrustWarnings {
         set.replaceableAt().ifPresent(readyAt -> warnings.add(announced(set, readyAt, isFatal)));
       }
     }
+    // If the destination could be read, an expiry there is reported above. Otherwise it has a later
+    // set whose confirmation has not arrived, which stops only deposits.
+    if (onSource.ownSetExpiredAt().isPresent()
+        && onDestination.map(set -> isDeposit && set.expiredAt().isEmpty()).orElse(true)) {
+      warnings.add(unconfirmed(onSource, isDeposit));
+    }
     if (onSource.isAnnouncedOnlyThere() && onDestination.filter(SetTrust::isAnnounced).isEmpty()) {
       warnings.add(remoteAnnouncement(onSource, isDeposit));
     }
@@ -72,7 +79,7 @@ public final class TrustWarnings {
 
   private static Quote.Warning expired(SetTrust set, boolean isOnSource, boolean isDeposit) {
     return new Quote.Warning(
-        "set-expired",
+        EXPIRED,
         ("The validator set of chain " + set.remote() + " expired on chain " + set.chain())
             + (" at " + set.expiredAt().orElseThrow())
             + (isOnSource
@@ -81,6 +88,19 @@ public final class TrustWarnings {
         isDeposit
             ? "Deposit nothing until the administrator has replaced the set."
             : "Delivery resumes once the administrator replaces the set.",
+        isDeposit);
+  }
+
+  private static Quote.Warning unconfirmed(SetTrust set, boolean isDeposit) {
+    return new Quote.Warning(
+        EXPIRED,
+        ("The last validator set of chain " + set.chain() + " that chain " + set.remote())
+            + (" has confirmed expired at " + set.ownSetExpiredAt().orElseThrow())
+            + (isDeposit
+                ? ", so the bridge accepts no deposits."
+                : ", so delivery may have stopped."),
+        ("Wait until chain " + set.remote() + " has a later set, and its confirmation")
+            + (" has been delivered to chain " + set.chain() + "."),
         isDeposit);
   }
 

@@ -240,6 +240,7 @@ final class TransferRulesTest {
             chain,
             remote,
             Optional.of(NOW).filter(_ -> isWrapped && isExpired),
+            Optional.empty(),
             Optional.of(NOW).filter(_ -> stream.isAnnounced()),
             Optional.empty(),
             false,
