@@ -19,6 +19,7 @@ import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.GasCosts;
@@ -256,6 +257,15 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
   @Override
   public Optional<BigInteger> replacements(RsmId source) throws IOException {
     return Optional.of(unsigned(source(source).map(SourceBox::replacements).orElse(0L)));
+  }
+
+  /** An address does not show whether it is a multisignature account, so each counts as one key. */
+  @Override
+  public Administrator administrator() throws IOException {
+    var admin = chain.reader().globals().admin();
+    return admin.bytes().isZero()
+        ? new Administrator.None()
+        : new Administrator.Account(admin.toString());
   }
 
   @Override

@@ -57,12 +57,11 @@ public record DeployedSettings(DeployedChain deployment) {
     }
   }
 
-  /** Checks that the StakeRegistry has the given trusting period. */
-  public void requireTrustingPeriod(Duration period) throws IOException {
+  /** Checks that the StakeRegistry has the trusting period that follows from the named option. */
+  public void requireTrustingPeriod(Duration period, String option) throws IOException {
     if (deployment.isDeployed(deployment.registry())
         && callView(deployment.registry().tableSeconds()).longValueExact() != period.toSeconds()) {
-      throw new IOException(
-          "the StakeRegistry was deployed with another --unbonding-days" + REMEDY);
+      throw new IOException("the StakeRegistry was deployed with another " + option + REMEDY);
     }
   }
 

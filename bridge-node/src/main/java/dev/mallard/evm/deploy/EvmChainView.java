@@ -18,6 +18,7 @@ import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.connect.Administrator;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.family.connect.GasCosts;
@@ -245,6 +246,24 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
     return deployment.version().has(REWIND)
         ? Optional.of(callView(deployment.inbox().recoveryOf(number(source))).component5())
         : Optional.empty();
+  }
+
+  /** A replacement needs the administrators of both contracts, so this returns the weaker one. */
+  @Override
+  public Administrator administrator() throws IOException {
+    List<BridgeAddress> admins =
+        List.of(
+            callAddressView(deployment.inbox().admin()),
+            callAddressView(deployment.outbox().admin()));
+    if (admins.contains(BridgeAddress.ZERO)) {
+      return new Administrator.None();
+    }
+    for (BridgeAddress admin : admins) {
+      if (!deployment.chain().isContract(admin.toHex())) {
+        return new Administrator.Account(notation().address(admin));
+      }
+    }
+    return new Administrator.Contract();
   }
 
   @Override

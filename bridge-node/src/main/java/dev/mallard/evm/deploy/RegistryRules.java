@@ -91,7 +91,8 @@ public record RegistryRules(
   /**
    * Returns the rules for a permissioned chain, on which nothing is staked. A validator that was
    * removed has nothing to lose, so its key should stop being trusted as early as possible. The
-   * trusting period is therefore the shortest supported one.
+   * trusting period is therefore the shortest supported one, unless {@link #withTrustingPeriod}
+   * lengthens it.
    */
   public static RegistryRules permissioned(BigInteger bondMin) {
     return withStakingModule(bondMin, UNBONDING_MIN);
@@ -121,6 +122,25 @@ public record RegistryRules(
   public RegistryRules withEpochMin(Duration length) {
     return new RegistryRules(
         stakeLocation, bondMin, validatorsMax, length, epochMax, trustingPeriod, evidencePeriod);
+  }
+
+  /**
+   * Returns these rules with a longer trusting period. The epochs keep their length, so all of the
+   * added time is available to outlast a halt.
+   *
+   * @throws IllegalArgumentException if the period is shorter than the present one, or longer than
+   *     the StakeRegistry accepts
+   */
+  public RegistryRules withTrustingPeriod(Duration period) {
+    if (period.compareTo(trustingPeriod) < 0 || period.compareTo(TRUSTING_PERIOD_MAX) > 0) {
+      throw new IllegalArgumentException(
+          (period.toDays()
+                  + " is not between "
+                  + trustingPeriod.plusDays(1).minusSeconds(1).toDays())
+              + (" and " + TRUSTING_PERIOD_MAX.toDays()));
+    }
+    return new RegistryRules(
+        stakeLocation, bondMin, validatorsMax, epochMin, epochMax, period, evidencePeriod);
   }
 
   /** Returns the weight at which the registry caps a validator's stake in a stake module. */

@@ -36,7 +36,8 @@ public final class EvmDeployments implements Deployments {
         "--stake-module",
         "--validator-contract",
         "--validator",
-        "--unbonding-days");
+        "--unbonding-days",
+        "--trusting-days");
   }
 
   @Override

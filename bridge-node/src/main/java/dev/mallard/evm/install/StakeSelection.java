@@ -13,6 +13,7 @@ import dev.mallard.evm.stake.SourceTrial;
 import dev.mallard.evm.stake.Sources;
 import dev.mallard.evm.stake.StakeTrust;
 import dev.mallard.family.deploy.Feedback;
+import dev.mallard.family.deploy.RuleText;
 import dev.mallard.family.deploy.StakeChoice;
 import dev.mallard.family.deploy.StakeChoice.Place;
 import dev.mallard.guide.StakeCoverage;
@@ -52,6 +53,25 @@ final class StakeSelection {
     if (place == Place.STAKING_MODULE) {
       requireUsableUnbondingDays();
     }
+    RegistryRules _ = permissioned(BigInteger.ONE);
+  }
+
+  /** Returns the rules of a chain on which nothing is staked, with the chosen trusting period. */
+  private RegistryRules permissioned(BigInteger stakeMin) {
+    RegistryRules usual = RegistryRules.permissioned(stakeMin);
+    try {
+      return choice.trustingPeriod().map(usual::withTrustingPeriod).orElse(usual);
+    } catch (IllegalArgumentException outOfRange) {
+      throw feedback.usageError("--trusting-days " + outOfRange.getMessage());
+    }
+  }
+
+  private void warnOfLongTrust(Duration period) {
+    feedback.warn(
+        ("with --trusting-days, other chains trust a validator set for "
+                + RuleText.duration(period))
+            + ", unless its successor reaches them first. Until then, 2/3 of its validators can forge"
+            + " messages, also after they were voted out, and they have no stake to lose");
   }
 
   private void requireUsableUnbondingDays() {
@@ -131,6 +151,8 @@ final class StakeSelection {
     RegistryRules rules;
     if (source.isEmpty()) {
       rules = RegistryRules.defaults(stakeMin);
+    } else if (isDeployed && choice.trustingPeriod().isPresent()) {
+      rules = permissioned(stakeMin);
     } else if (isDeployed) {
       requireUsableUnbondingDays();
       rules =
@@ -152,8 +174,14 @@ final class StakeSelection {
       feedback.require(
           unbondingDays == null,
           "--unbonding-days: nothing is staked on this chain, so it has no unbonding period");
-      return RegistryRules.permissioned(stakeMin);
+      choice.trustingPeriod().ifPresent(this::warnOfLongTrust);
+      return permissioned(stakeMin);
     }
+    feedback.require(
+        choice.trustingPeriod().isEmpty(),
+        "--trusting-days is for permissioned chains, on which nothing is staked. With "
+            + source.describe()
+            + ", the trusting period follows from the unbonding period: leave the option out");
     requireUsableUnbondingDays();
     Duration unbonding;
     if (unbondingDays != null) {
@@ -224,7 +252,10 @@ final class StakeSelection {
       deployed.requireNoMissingAdapter();
     }
     if (unbondingDays != null) {
-      deployed.requireTrustingPeriod(rules.trustingPeriod());
+      deployed.requireTrustingPeriod(rules.trustingPeriod(), "--unbonding-days");
+    }
+    if (choice.trustingPeriod().isPresent()) {
+      deployed.requireTrustingPeriod(choice.trustingPeriod().get(), "--trusting-days");
     }
     if (choice.epochMin().isPresent()) {
       deployed.requireEpochMin(rules.epochMin());

@@ -73,6 +73,14 @@ public final class Audit {
                     + " has no free slot for a delayed payout, so transfers above a rate limit are refunded: see `mallard token slots`");
       }
     }
+    a.view()
+        .administrator()
+        .escrowRisk(a.view().id(), b.view().id())
+        .ifPresent(findings.warnings()::add);
+    b.view()
+        .administrator()
+        .escrowRisk(b.view().id(), a.view().id())
+        .ifPresent(findings.warnings()::add);
     Solvency solvency = Solvency.read(cut);
     List<EscrowCover> covers = readCovers(cut, solvency.tokens());
     solvency.check(findings);

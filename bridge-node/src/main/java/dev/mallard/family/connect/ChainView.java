@@ -109,6 +109,9 @@ public interface ChainView extends AutoCloseable {
    */
   Optional<BigInteger> replacements(RsmId source) throws IOException;
 
+  /** Returns who can replace an expired remote validator set. */
+  Administrator administrator() throws IOException;
+
   /** Returns the address of the token bridge. */
   BridgeAddress tokenBridge() throws IOException;
 

@@ -192,6 +192,7 @@ public final class Connection {
   private Result stop(Result end, List<Finding> findings) throws IOException {
     if (end == Result.ONLY_SHOWN) {
       printWarnings(findings);
+      printEscrowRisks(terms.isHandOverRequested());
       Optional<Gateways> gateways = first.gatewaysWith(second, dialog);
       if (gateways.isPresent()) {
         gateways.get().preview();
@@ -372,6 +373,7 @@ public final class Connection {
       return Result.REFUSED;
     }
     boolean isHandingOver = isDone && terms.isHandOverRequested();
+    printEscrowRisks(isHandingOver);
     Result end = isHandingOver ? handOver() : Result.DONE;
     if (!end.isDone()) {
       return end;
@@ -405,6 +407,18 @@ public final class Connection {
     return dialog.execute(plans);
   }
 
+  /** Warns of each chain whose escrow will still depend on one key after this run. */
+  private void printEscrowRisks(boolean isHandingOver) throws IOException {
+    for (ConnectionSide side : List.of(first, second)) {
+      if (!isHandingOver || !withCouncil().contains(side)) {
+        side.view()
+            .administrator()
+            .escrowRisk(side.id(), remoteOf(side).id())
+            .ifPresent(risk -> dialog.println("Warning: " + risk + "."));
+      }
+    }
+  }
+
   private void printRemainingPowers(boolean isHandedOver) {
     List<ConnectionSide> councils = withCouncil();
     if (!isHandedOver && !councils.isEmpty()) {
@@ -418,7 +432,7 @@ public final class Connection {
       if (!side.hasCouncil()) {
         dialog.println(
             ("Chain " + side.id() + " has no council, so your key remains its administrator.")
-                + " Keep it safe: only it can replace a remote validator set.");
+                + " Back it up, and keep it safe.");
       }
     }
   }

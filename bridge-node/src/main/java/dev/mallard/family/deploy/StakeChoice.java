@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param validatorContract the validator contract of a QBFT chain
  * @param module the operator's own adapter
  * @param validator an operator with stake, with which to test that adapter
+ * @param trustingPeriod the trusting period that a permissioned chain has chosen
  */
 public record StakeChoice(
     Optional<Place> place,
@@ -18,6 +19,7 @@ public record StakeChoice(
     Optional<BridgeAddress> module,
     Optional<BridgeAddress> validator,
     Optional<Integer> unbondingDays,
+    Optional<Duration> trustingPeriod,
     boolean isTestNetwork,
     Optional<Duration> epochMin) {
   /** Where the validators' stake is held. */

@@ -125,6 +125,19 @@ final class ConnectionTest {
   }
 
   @Test
+  void eachChainThatKeepsASingleAdministratorIsNamed() throws IOException {
+    String onEvm = "administers chain 101: if the validator set of chain 102 expires there";
+    String onAlgorand = "administers chain 102: if the validator set of chain 101 expires there";
+    String output = run(USUAL);
+    assertTrue(output.contains(onEvm) && output.contains(onAlgorand), output);
+    assertTrue(output.contains("the escrow is locked forever"), output);
+
+    for (String later : List.of(run(HAND_OVER), run(USUAL))) {
+      assertTrue(!later.contains(onEvm) && later.contains(onAlgorand), later);
+    }
+  }
+
+  @Test
   void refusalsComeBeforeTheFirstStep() {
     assertRefused(priced(Optional.empty(), 100), "give --coin-value");
     assertRefused(priced(RATE, 0), "give at least 100");

@@ -44,6 +44,7 @@ public final class FakeChain implements ChainView, ConnectionSide {
   public Optional<BigInteger> price = Optional.empty();
   public boolean isAdmin = true;
   public boolean hasCouncil = true;
+  public boolean isHandedOver;
   public boolean admitsKeys;
   public boolean hasOpening = true;
   public int validatorsMax = 100;
@@ -340,13 +341,24 @@ public final class FakeChain implements ChainView, ConnectionSide {
   }
 
   @Override
+  public Administrator administrator() {
+    return isHandedOver ? new Administrator.Contract() : new Administrator.Account(account());
+  }
+
+  @Override
   public boolean hasCouncil() {
     return hasCouncil;
   }
 
   @Override
   public Plan planHandOver() {
-    return plan("hand over", false, () -> isAdmin = false);
+    return plan(
+        "hand over",
+        false,
+        () -> {
+          isAdmin = false;
+          isHandedOver = true;
+        });
   }
 
   @Override

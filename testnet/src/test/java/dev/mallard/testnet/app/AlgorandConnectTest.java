@@ -309,7 +309,8 @@ final class AlgorandConnectTest {
     algorand.register(2);
     assertContains(
         TestCli.run(connect(RATE, "--hand-over")),
-        "--hand-over applies only to chain 31441, because chain 4160 has no council");
+        "--hand-over applies only to chain 31441, because chain 4160 has no council",
+        "a single account, " + algorand.admin.address() + ", administers chain 4160");
     assertFalse(evm.chainEnd().isAdmin());
     assertEquals(algorand.admin.address(), algorand.chain.reader().globals().admin());
   }

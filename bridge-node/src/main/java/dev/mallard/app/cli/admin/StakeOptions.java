@@ -57,6 +57,15 @@ final class StakeOptions extends CommandSupport {
   private @Nullable Integer unbondingDays;
 
   @Option(
+      names = "--trusting-days",
+      paramLabel = "DAYS",
+      description =
+          "On a permissioned chain (QBFT): how long other chains trust a validator set, from 10 to"
+              + " 30 (default: 9 1/3). A longer period outlasts a longer halt, but removed"
+              + " validators can stay trusted for longer.")
+  private @Nullable Integer trustingDays;
+
+  @Option(
       names = "--test-network",
       description =
           "Allow an unbonding period under 14 days or longer than the chain's, and --epoch-seconds."
@@ -90,6 +99,7 @@ final class StakeOptions extends CommandSupport {
         Optional.ofNullable(module),
         Optional.ofNullable(validator),
         Optional.ofNullable(unbondingDays),
+        Optional.ofNullable(trustingDays).map(Duration::ofDays),
         isTestNetwork,
         Optional.ofNullable(epochSeconds).map(Duration::ofSeconds));
   }
@@ -110,6 +120,12 @@ final class StakeOptions extends CommandSupport {
       require(
           !choice().usesBonds(),
           "--unbonding-days requires --stake staking-module, --stake chain or --stake-module");
+    }
+    if (trustingDays != null) {
+      require(
+          place == Place.CHAIN || module != null,
+          "--trusting-days is for permissioned chains, and requires --stake chain or --stake-module");
+      require(unbondingDays == null, "give --trusting-days or --unbonding-days, not both");
     }
   }
 }

@@ -1,0 +1,37 @@
+package dev.mallard.family.connect;
+
+import dev.mallard.stake.RsmId;
+import java.util.Optional;
+
+/** Who can replace an expired remote validator set on a chain. */
+public sealed interface Administrator {
+  /**
+   * An account that signs for itself.
+   *
+   * @param address the account in its chain's notation
+   */
+  record Account(String address) implements Administrator {}
+
+  /** A contract, such as the council or a multisignature wallet. */
+  record Contract() implements Administrator {}
+
+  /** The role was given up. */
+  record None() implements Administrator {}
+
+  /**
+   * Returns a sentence, without a capital letter or a full stop, if this administrator puts a
+   * chain's escrow at risk once the remote validator set expires.
+   */
+  default Optional<String> escrowRisk(RsmId chain, RsmId remote) {
+    String expiry = "if the validator set of chain " + remote + " expires there";
+    String loss = ", the set cannot be replaced, and the escrow is locked forever";
+    return switch (this) {
+      case Account(String address) ->
+          Optional.of(
+              ("a single account, " + address + ", administers chain " + chain + ": ")
+                  + (expiry + " and that account's key is lost" + loss));
+      case None _ -> Optional.of("chain " + chain + " has no administrator: " + expiry + loss);
+      case Contract _ -> Optional.empty();
+    };
+  }
+}

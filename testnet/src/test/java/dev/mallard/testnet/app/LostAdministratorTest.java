@@ -1,0 +1,141 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.app.StakeStubs.CUSTOM;
+import static dev.mallard.testnet.app.StakeStubs.STUB;
+import static dev.mallard.testnet.app.StakeStubs.installSonic;
+import static dev.mallard.testnet.app.StakeStubs.seconds;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.deploy.EvmChainView;
+import dev.mallard.family.connect.Finding;
+import dev.mallard.family.connect.TrustedSet;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.datatypes.Address;
+
+/**
+ * Tests what guards against an expired validator set that no administrator can replace: a longer
+ * trusting period for permissioned chains, and the warnings of {@code connect} and {@code audit}.
+ */
+@Tag("system")
+@Tag("EPOCH-5")
+final class LostAdministratorTest {
+  private static final String MONTH = "--trusting-days=30";
+  private static final String LOCKED = "the escrow is locked forever";
+
+  @TempDir private Path folder = Path.of("");
+  private SetupChain chain;
+
+  /** Starts a chain with an adapter that reports, as those for QBFT do, that nothing is staked. */
+  @BeforeEach
+  void start() throws IOException {
+    chain = new SetupChain(folder, 31_491, 0);
+    StubContract.install(chain.rpc, STUB)
+        .answer("stakeOf", new Address(chain.admin().address()), COIN);
+  }
+
+  @AfterEach
+  void stop() {
+    chain.close();
+  }
+
+  @Test
+  void aLongerTrustingPeriodChangesNothingElse() throws Exception {
+    assertFalse(TestCli.run(chain.deployCommand(CUSTOM)).contains("--trusting-days"));
+    assertEquals(seconds(Duration.ofHours(224)), chain.registry().tableSeconds().send());
+    List<Object> usual = otherRulesAndFindings();
+    chain.reset();
+
+    assertContains(
+        TestCli.run(chain.deployCommand(CUSTOM, MONTH)),
+        "the trusting period is 30 days",
+        "also after they were voted out");
+    assertEquals(seconds(Duration.ofDays(30)), chain.registry().tableSeconds().send());
+    assertEquals(seconds(Duration.ofHours(32)), chain.registry().epochSecondsMax().send());
+    assertEquals(usual, otherRulesAndFindings());
+
+    TestCli.run(chain.deployCommand(CUSTOM, MONTH));
+    TestCli.run(chain.deployCommand(CUSTOM));
+    assertContains(
+        TestCli.runFailing(chain.deployCommand(CUSTOM, "--trusting-days=10")),
+        "deployed with another --trusting-days");
+  }
+
+  @Test
+  void otherPeriodsAndOtherSourcesAreRefused() throws IOException {
+    for (int days : List.of(-1, 0, 9, 31, Integer.MAX_VALUE)) {
+      assertRefused(days + " is not between 10 and 30", CUSTOM, "--trusting-days=" + days);
+    }
+    assertRefused("requires --stake chain", MONTH);
+    assertRefused("requires --stake chain", "--stake=staking-module", MONTH);
+    assertRefused("not both", CUSTOM, MONTH, "--unbonding-days=45");
+    installSonic(chain, Duration.ofDays(21));
+    assertRefused("follows from the unbonding period", "--stake=chain", MONTH);
+  }
+
+  @Test
+  void connectAndAuditNameTheRiskUntilTheHandOver() throws Exception {
+    try (SetupChain other = new SetupChain(folder, 31_492, 0)) {
+      chain.deploy(2, CUSTOM, MONTH);
+      other.deploy(2);
+      String[] audit = {"audit", chain.path.toString(), other.path.toString()};
+      String single = "a single account, " + chain.admin().address() + ", administers chain ";
+      for (String output :
+          List.of(connect(other, "--dry-run"), connect(other), TestCli.run(audit))) {
+        assertContains(output, single + chain.id, single + other.id, LOCKED);
+        assertFalse(output.contains("would trust a forged"), output);
+      }
+
+      String snapshot = other.rpc.ask("evm_snapshot");
+      other.send(other.inbox(), other.inbox().setAdmin(BridgeAddress.ZERO.toHex()));
+      assertContains(TestCli.run(audit), "chain 31492 has no administrator");
+      other.rpc.order("evm_revert", snapshot);
+
+      for (String output : List.of(connect(other, "--hand-over"), TestCli.run(audit))) {
+        assertFalse(output.contains(LOCKED), output);
+      }
+
+      chain.advanceTime(Duration.ofDays(28));
+      other.advanceTime(Duration.ofDays(28));
+      assertTrue(
+          TrustedSet.areBothValid(
+              new EvmChainView(chain.deployed()), new EvmChainView(other.deployed())));
+    }
+  }
+
+  private String connect(SetupChain other, String... options) {
+    Stream<String> command =
+        Stream.of(
+            "connect", chain.path.toString(), other.path.toString(), "--key", chain.key, "--yes");
+    return TestCli.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+  }
+
+  private List<Object> otherRulesAndFindings() throws Exception {
+    return List.of(
+        chain.registry().epochSecondsMin().send(),
+        chain.registry().epochSecondsMax().send(),
+        chain.registry().evidenceSeconds().send(),
+        DeploymentCheck.run(chain.deployed()).stream().map(Finding::detail).toList());
+  }
+
+  private void assertRefused(String reason, String... options) {
+    assertContains(TestCli.output(chain.deployCommand(options)), reason);
+    assertEquals(2, TestCli.execute(chain.deployCommand(options)));
+    assertFalse(Files.exists(chain.path));
+  }
+}
