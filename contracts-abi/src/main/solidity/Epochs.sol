@@ -100,17 +100,18 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         tableSeconds = tableSeconds_;
     }
 
-    modifier onlyAdmin() {
+    /// Reverts unless the deployer calls, before the first epoch.
+    function _requireSetUp() private view {
         if (msg.sender != admin) revert OnlyAdmin(msg.sender);
-        _;
+        if (epoch != 0) revert AlreadyActive(epoch);
     }
 
     // --- the first epoch ---
 
     /// @notice Sets the limits of `StakeLimits`, before the first epoch.
     /// @param stakeFloor_ 0 for half of the first epoch's stake
-    function setRules(uint96 stakeFloor_, uint64 growthSeconds_, bool needsAdmission_) external onlyAdmin {
-        if (epoch != 0) revert AlreadyActive(epoch);
+    function setRules(uint96 stakeFloor_, uint64 growthSeconds_, bool needsAdmission_) external {
+        _requireSetUp();
         (stakeFloor, growthSeconds, needsAdmission) = (stakeFloor_, growthSeconds_, needsAdmission_);
         emit RulesSet(stakeFloor_, growthSeconds_, needsAdmission_);
     }
@@ -122,8 +123,8 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
 
     /// @notice Closes registration for an hour, so that the administrator can look at who has registered and activate:
     /// otherwise somebody who registers or leaves just before each activation could keep it off for ever.
-    function closeRegistration() external onlyAdmin {
-        if (epoch != 0) revert AlreadyActive(epoch);
+    function closeRegistration() external {
+        _requireSetUp();
         if (!canClose()) revert ClosedTooRecently(closedUntil + CLOSED_SECONDS);
         closedUntil = uint64(block.timestamp + CLOSED_SECONDS);
         emit RegistrationClosed(closedUntil);
@@ -132,8 +133,8 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
     /// @notice Leaves somebody out of the first epoch, who may withdraw at any time, or come back for a later one
     /// (`addStake`). Otherwise a stranger with most of the stake who comes just before registration closes had his
     /// epoch, or kept off any.
-    function leaveOut(address bridgeKey) external onlyAdmin {
-        if (epoch != 0) revert AlreadyActive(epoch);
+    function leaveOut(address bridgeKey) external {
+        _requireSetUp();
         _leave(bridgeKey);
     }
 
@@ -141,8 +142,8 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
     /// @param validators how many the administrator has looked at; who comes just before the call is not taken in
     /// unseen
     /// @param stakes wei that they have bonded together
-    function activate(uint256 validators, uint256 stakes) external onlyAdmin {
-        if (epoch != 0) revert AlreadyActive(epoch);
+    function activate(uint256 validators, uint256 stakes) external {
+        _requireSetUp();
         uint256[] memory rows = _rows();
         uint256 total = _sum(rows);
         if (rows.length != validators || total != stakes) revert OthersRegistered(rows.length, total);

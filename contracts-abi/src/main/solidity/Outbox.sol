@@ -3,16 +3,19 @@ pragma solidity 0.8.37;
 
 import {Fees} from "./Fees.sol";
 import {Guarded} from "./Guarded.sol";
+import {SystemPayload} from "./SystemPayload.sol";
 import {FLAG_SYSTEM} from "./Types.sol";
 import {FLAG_ANSWER, FLAG_ASK, FLAG_KEEP, FLAG_RECEIPT, IOutbox} from "./app/IOutbox.sol";
 
 /// @title Outbox: where cross-chain messages leave this chain
 /// @notice Keeps a count and a hash chain per destination ([OUT-1]), and asks each message for what it costs to carry.
 contract Outbox is Fees {
-    /// @dev A stake table of this chain that others are told of: how many have yet to take it up, and when the last one did.
+    /// @dev A stake table of this chain that others are told of: how many have yet to take it up, when the last one did, and
+    /// when it expires.
     struct Announcement {
         uint64 missing;
         uint64 confirmedAt;
+        uint64 end;
     }
 
     /// @dev Where validators cut a block's entries into bundles ([OUT-3]).
@@ -103,7 +106,7 @@ contract Outbox is Fees {
     /// @notice The version of this Outbox and the contracts deployed with it. Programs refuse a higher `major` than they know;
     /// a higher `minor` only adds. A deployment without this function is version 1.0.
     function VERSION() external pure returns (uint16 major, uint16 minor) {
-        return (2, 1);
+        return (2, 2);
     }
 
     /// @notice Begins the stream to a chain and names the contracts there, once, before `Inbox.addSource`. From now on
@@ -139,7 +142,7 @@ contract Outbox is Fees {
         bytes32 tableHash = _hash(table);
         for (uint256 i = 0; i < count; i++) _appendSystem(destinations[i], table, tableHash);
         announcedEpoch = epoch;
-        announcements[epoch] = Announcement(uint64(count), uint64(block.timestamp));
+        announcements[epoch] = Announcement(uint64(count), uint64(block.timestamp), SystemPayload.endOfTable(table));
     }
 
     /// @notice Takes note that a chain has taken up the stake table of an epoch, and believes no former one any more. Only
@@ -163,6 +166,13 @@ contract Outbox is Fees {
     function confirmedAt(uint64 epoch) external view returns (uint256) {
         Announcement storage announcement = announcements[epoch];
         return announcement.missing == 0 ? announcement.confirmedAt : 0;
+    }
+
+    /// @notice Returns when the newest validator set of this chain that a destination is known to have expires, in seconds.
+    /// @dev A chain that was connected before the first epoch starts with that epoch's set, and never confirms it.
+    function confirmedSetEnd(uint64 destination) external view returns (uint256) {
+        uint64 epoch = confirmedEpoch[destination];
+        return announcements[epoch == 0 ? 1 : epoch].end;
     }
 
     /// @inheritdoc IOutbox

@@ -1,57 +1,79 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-/// @notice How much of a token from one other chain may be released at once, and how fast room for more comes back.
-/// @param capacity amount that may go at once; 0 for no limit
-/// @param perSecond amount of room that comes back each second
-/// @param used amount released or promised that has not drained yet; may be above the capacity
-/// @param since when `used` was right, in seconds
-struct Limit {
-    uint128 capacity;
-    uint128 perSecond;
-    uint192 used;
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+
+/// @notice The level of a leaky bucket at a time, in seconds.
+struct Bucket {
+    uint192 level;
     uint64 since;
 }
 
-/// @title A leaky bucket that promises a time instead of refusing
-/// @notice Each amount enters once and has its time from then on: neither later ones nor a lower limit push it back.
+/// @notice The rate limit of one token's payouts from one other chain. Nodes read it by storage slot.
+/// @param capacity the most that is paid without a wait; 0 for no limit
+/// @param perSecond the rate at which each bucket drains
+/// @param used the payouts that were due at once, or after a short wait
+/// @param queued all other payouts
+struct Limit {
+    uint128 capacity;
+    uint128 perSecond;
+    Bucket used;
+    Bucket queued;
+}
+
+/// @title Two leaky buckets that give each payout a release time instead of refusing it
+/// @notice Large payouts wait in a bucket of their own, so they do not delay small ones. Only time drains a bucket: if deposits
+/// did, a forger could deposit each payout again to make room for the next. Of the payouts that enter a bucket after any moment,
+/// at most `capacity + perSecond * t` are therefore due within a time t under `WAIT_SECONDS_MAX`.
 library RateLimit {
-    /// @notice Nobody waits longer. What would have to is more than the bucket holds, and is forgotten.
+    /// @notice The longest wait. The queue does not count amounts beyond it.
     uint256 internal constant WAIT_SECONDS_MAX = 7 days;
+    /// @notice The longest wait in the first bucket. Without it, a small payout that just misses the capacity would wait
+    /// behind the whole queue.
+    uint256 internal constant SHORT_WAIT_SECONDS = 1 hours;
 
     error LimitNeverDrains(uint256 capacity);
 
-    /// @notice Sets a limit; what was used under the one before is forgotten.
+    /// @notice Sets a limit, and empties both buckets.
     function set(Limit storage limit, uint128 capacity, uint128 perSecond) internal {
         if (capacity != 0 && perSecond == 0) revert LimitNeverDrains(capacity);
-        (limit.capacity, limit.perSecond, limit.used, limit.since) = (capacity, perSecond, 0, uint64(block.timestamp));
+        (limit.capacity, limit.perSecond) = (capacity, perSecond);
+        // The time makes both slots nonzero, so no arrival pays for a new slot.
+        _store(limit.used, 0);
+        _store(limit.queued, 0);
     }
 
-    /// @notice Takes up an amount, if there is a limit.
-    /// @return readyAt when it may be released, in seconds; not in the future if at once
+    /// @notice Counts a payout, if there is a limit.
+    /// @return readyAt when it may be paid, in seconds; not in the future if it need not wait
     function take(Limit storage limit, uint256 amount) internal returns (uint256 readyAt) {
         (uint256 capacity, uint256 perSecond) = (limit.capacity, limit.perSecond);
         if (capacity == 0) return 0;
-        uint256 used = usedNow(limit);
-        uint256 full = capacity + WAIT_SECONDS_MAX * perSecond;
-        used = amount < full - used ? used + amount : full;
-        (limit.used, limit.since) = (uint192(used), uint64(block.timestamp));
-        if (used <= capacity) return block.timestamp;
-        return block.timestamp + (used - capacity + perSecond - 1) / perSecond;
+        uint256 used = _drained(limit.used, perSecond);
+        if (amount <= capacity + SHORT_WAIT_SECONDS * perSecond - used) {
+            _store(limit.used, used + amount);
+            return _timeFor(Math.saturatingSub(used + amount, capacity), perSecond);
+        }
+        uint256 queued = Math.saturatingAdd(_drained(limit.queued, perSecond), amount);
+        queued = Math.min(queued, capacity + WAIT_SECONDS_MAX * perSecond);
+        _store(limit.queued, queued);
+        // The free capacity shortens the wait, but stays free for small payouts.
+        return _timeFor(queued - Math.saturatingSub(capacity, used), perSecond);
     }
 
-    /// @notice Gives back the room of an amount that leaves again, but nobody saves up more. So going back and forth gains
-    /// nothing: what has come after any moment and is released, less what has left since, stays within the limit.
-    function giveBack(Limit storage limit, uint256 amount) internal {
-        if (limit.capacity == 0) return;
-        uint256 used = usedNow(limit);
-        (limit.used, limit.since) = (uint192(amount < used ? used - amount : 0), uint64(block.timestamp));
+    /// @notice Returns the most that would be paid now without a wait.
+    function room(Limit storage limit) internal view returns (uint256) {
+        return Math.saturatingSub(limit.capacity, _drained(limit.used, limit.perSecond));
     }
 
-    /// @notice What has not drained by now.
-    function usedNow(Limit storage limit) internal view returns (uint256) {
-        uint256 drained = (block.timestamp - limit.since) * limit.perSecond;
-        uint256 used = limit.used;
-        return used > drained ? used - drained : 0;
+    function _timeFor(uint256 excess, uint256 perSecond) private view returns (uint256) {
+        return block.timestamp + Math.min(Math.ceilDiv(excess, perSecond), WAIT_SECONDS_MAX);
+    }
+
+    function _drained(Bucket storage bucket, uint256 perSecond) private view returns (uint256) {
+        return Math.saturatingSub(bucket.level, (block.timestamp - bucket.since) * perSecond);
+    }
+
+    function _store(Bucket storage bucket, uint256 level) private {
+        (bucket.level, bucket.since) = (uint192(level), uint64(block.timestamp));
     }
 }

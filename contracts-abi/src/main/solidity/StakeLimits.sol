@@ -18,9 +18,12 @@ abstract contract StakeLimits {
 
     /// @notice One part in so many of the present stake may be newly bonded at once, and again each `growthSeconds`.
     uint256 public constant GROWTH_PARTS = 10;
+    /// @dev How long stake must stay before it raises the floor. The floor never falls, so a large validator that stayed only
+    /// briefly would otherwise leave the others unable to start an epoch.
+    uint256 private constant FLOOR_SECONDS = 30 days;
 
-    /// @notice Least stake of an epoch: half of the first one's unless the deployer set another, and a quarter of the
-    /// highest that there has been.
+    /// @notice The least total stake of an epoch. It starts at half of the first epoch's, unless the deployer sets another
+    /// amount, and rises to a quarter of the stake that every epoch has had for `FLOOR_SECONDS`.
     uint96 public stakeFloor;
     /// @notice Time in which the allowance for new bonds comes back; 0 if they are not capped.
     uint64 public growthSeconds = 7 days;
@@ -29,6 +32,9 @@ abstract contract StakeLimits {
     /// @notice Owners of the first epoch, and those that the administrator has admitted.
     mapping(address owner => bool) public isAdmitted;
     uint96 private allowance;
+    /// @dev A quarter of the lowest total stake of the epochs that began at `pendingSince` or later.
+    uint96 private pendingFloor;
+    uint64 private pendingSince;
     mapping(uint256 kind => Usage) private usages;
 
     event RulesSet(uint96 stakeFloor, uint64 growthSeconds, bool needsAdmission);
@@ -60,7 +66,13 @@ abstract contract StakeLimits {
         // What has come back so far counts at the former allowance's rate.
         _takeRoom(NEW_STAKE, 0, 0);
         _takeRoom(RETURNING_STAKE, 0, 0);
-        stakeFloor = uint96(stakeFloor == 0 ? Math.ceilDiv(total, 2) : Math.max(stakeFloor, total / 4));
+        uint256 floor = stakeFloor == 0 ? Math.ceilDiv(total, 2) : stakeFloor;
+        uint256 pending = Math.min(pendingFloor, total / 4);
+        // A period that cannot raise the floor ends at once, so that new stake starts its own period without a delay.
+        if (pending <= floor || block.timestamp >= pendingSince + FLOOR_SECONDS) {
+            (floor, pending, pendingSince) = (Math.max(floor, pending), total / 4, uint64(block.timestamp));
+        }
+        (stakeFloor, pendingFloor) = (uint96(floor), uint96(pending));
         allowance = uint96(Math.ceilDiv(total, GROWTH_PARTS));
     }
 

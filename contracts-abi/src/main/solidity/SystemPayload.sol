@@ -101,6 +101,11 @@ library SystemPayload {
         return abi.encodePacked(TABLE, table.epoch, table.end, table.u, table.r, table.rows);
     }
 
+    /// @notice Returns the expiry in a payload of `encodeTable`, which follows the kind and the epoch.
+    function endOfTable(bytes calldata payload) internal pure returns (uint64) {
+        return uint64(uint136(bytes17(payload)));
+    }
+
     /// @return table with no rows, which is never sound, if the payload is no table
     function decodeTable(bytes calldata payload) internal pure returns (StakeTable memory table) {
         bool hasHead = kindOf(payload) == TABLE && payload.length >= TABLE_HEAD_BYTES;

@@ -42,7 +42,6 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
 
     /// @notice Home tokens held for what a chain has minted: it can never get more back.
     mapping(address token => mapping(uint64 chain => uint256)) public escrowed;
-    uint256 private transient sending;
 
     event TransferSent(
         uint64 indexed destination,
@@ -71,13 +70,14 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     error CallNotTaken(address recipient);
     error CallCannotWait();
     error RefundToMissing(address caller);
-    error Reentered();
     /// @notice A forged copy of this very transfer has failed already, so the other chain would skip it. Change the amount.
     error AlreadyAnswered(uint64 index);
     /// @notice The Outbox's refusal of a cancellation: it does not name this bridge (`setBridge`).
     error OnlyBridge(address caller);
     /// @notice Nothing could come back from that chain: the Inbox no longer trusts its validators.
     error RemoteSetExpired(uint64 chain, uint256 end);
+    /// @notice That chain may accept nothing from here: the last validator set that it has confirmed has expired.
+    error OwnSetExpired(uint64 chain, uint256 end);
     /// @notice The administrator of either chain has announced that it will replace the other one's validators.
     error ReplacementPending(uint64 chain);
 
@@ -151,10 +151,10 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         _checkRecipient(recipient, isCall);
         if (paused || readyAt > block.timestamp) {
             if (isCall) revert CallCannotWait();
+            _delay(source, index, Release(token, uint64(readyAt), recipient, source, amount));
             // Who refuses even no coins would refuse what waits, and then they could not go back any more. Tokens are not tried:
             // some refuse transfers of nothing, and would never come home.
             if (token == NATIVE) _pay(NATIVE, recipient, 0);
-            _delay(source, index, Release(token, uint64(readyAt), recipient, source, amount));
             return;
         }
         if (homeChain != chain) {
@@ -183,13 +183,19 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         }
         if (isRefunded[destination][refund]) return;
         (address token, uint256 readyAt) = _admit(destination, isAnyLimited, t.homeChain, t.homeToken, t.amount);
-        if (paused || readyAt > block.timestamp || !_tryPay(token, t.refundTo, t.amount)) {
+        if (paused || readyAt > block.timestamp || !_tryRefund(destination, refund, token, t)) {
             uint256 id = _delay(destination, index, Release(token, uint64(readyAt), t.refundTo, destination, t.amount));
             refunds[id] = refund;
         } else {
-            isRefunded[destination][refund] = true;
             emit TransferRefunded(destination, index, t.refundTo, token, t.amount);
         }
+    }
+
+    /// Records the refund before it pays, because the recipient or the token could release a queued copy of it meanwhile.
+    function _tryRefund(uint64 other, bytes32 refund, address token, Transfer memory t) private returns (bool isPaid) {
+        isRefunded[other][refund] = true;
+        isPaid = _tryPay(token, t.refundTo, t.amount);
+        if (!isPaid) isRefunded[other][refund] = false;
     }
 
     function _record(uint64 destination, uint64 index, bytes memory payload) private {
@@ -251,15 +257,17 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         peerOf[other].checkedUntil = 0;
     }
 
-    /// Refuses a deposit that could never come back, or only by the administrator's grace. The answer stands until the set
-    /// expires, a day at most, or until `recheck`.
+    /// Refuses a deposit that could never arrive or come back, or only by an administrator's grace. The answer stands until
+    /// either chain's set expires, a day at most, or until `recheck`.
     function _checkWayBack(uint64 other) private {
         Peer storage peer = peerOf[other];
         if (block.timestamp < uint256(peer.checkedUntil) * 1 hours) return;
         uint256 end = Inbox(inbox).tableEnd(other);
         if (block.timestamp > end) revert RemoteSetExpired(other, end);
         if (outbox.isUnderNotice(other)) revert ReplacementPending(other);
-        peer.checkedUntil = uint24(Math.min(end, block.timestamp + 1 days) / 1 hours);
+        uint256 ownEnd = outbox.confirmedSetEnd(other);
+        if (block.timestamp > ownEnd) revert OwnSetExpired(other, ownEnd);
+        peer.checkedUntil = uint24(Math.min(Math.min(end, ownEnd), block.timestamp + 1 days) / 1 hours);
     }
 
     /// Finds what stands here for a token that another chain brings, which must be its home unless this one is; takes the
@@ -300,8 +308,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         return msg.value - fee - coins;
     }
 
-    /// Locks what is at home here, and burns what goes home; its room under the rate limit comes back. Says in the transfer what
-    /// it was.
+    /// Locks what is at home here, and burns what goes home. Says in the transfer what it was.
     function _take(Transfer memory t, address token, uint64 destination, address bridge, bool isCalled) private {
         (t.homeChain, t.homeToken) = homeOf(token);
         bool isHome_ = t.homeChain == chain;
@@ -317,7 +324,6 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
             BridgedToken(token).burn(msg.sender, t.amount);
         }
         if (t.amount == 0) revert NothingSent();
-        if (peerOf[destination].limited != 0) limits[token][destination].giveBack(t.amount);
     }
 
     /// Takes home tokens in; counts what has really come.

@@ -138,8 +138,7 @@ abstract contract TokenDirectory is Guarded, ITokenMaker, ITokenBridge {
     }
 
     /// @notice Limits how fast a token that comes from another chain is released here; what is over waits, a week at most, and
-    /// nothing is dropped. Each chain has a limit of its own: with a common one, whoever steals over one chain would make room for
-    /// more by sending the loot on to another.
+    /// nothing is dropped. Each chain has a limit of its own, so one chain's traffic cannot delay another's payouts.
     /// @param other the chain that it comes from: any for a token of this chain, its home for a bridged one
     /// @param capacity amount that may go at once; 0 for no limit, which also frees what waits
     function setLimit(address token, uint64 other, uint128 capacity, uint128 perSecond) external onlyAdmin {
@@ -161,8 +160,7 @@ abstract contract TokenDirectory is Guarded, ITokenMaker, ITokenBridge {
         returns (uint256 capacity, uint256 perSecond, uint256 room)
     {
         Limit storage l = limits[token][other];
-        uint256 used = l.usedNow();
-        return (l.capacity, l.perSecond, used < l.capacity ? l.capacity - used : 0);
+        return (l.capacity, l.perSecond, l.room());
     }
 
     /// @notice The bridge on another chain; zero if none is bound.

@@ -45,11 +45,14 @@ abstract contract TokenPayouts is TokenDirectory {
     mapping(uint64 chain => mapping(bytes32 refund => bool)) public isRefunded;
     /// @dev By `SystemPayload.refundOf`. Only a transfer that was sent is refunded: the other chain answers forged ones too.
     mapping(uint64 chain => mapping(bytes32 refund => Origin)) internal origins;
+    /// @dev Set during `send`, which measures a deposit by this contract's balance. A payout in between would falsify that.
+    uint256 internal transient sending;
 
     event TransferDelayed(uint64 indexed source, uint64 indexed index, uint256 id, uint256 readyAt);
     event DelayedReleased(uint256 indexed id, address indexed recipient, address token, uint256 amount);
     event DelayedCancelled(uint256 indexed id, address indexed recipient, address token, uint256 amount);
 
+    error Reentered();
     error NotDelayed(uint256 id);
     error NotReady(uint256 id, uint256 readyAt);
     /// @notice Its entry was rewound after a forgery, the rewind is not finished, or it repeats a refund.
@@ -84,6 +87,7 @@ abstract contract TokenPayouts is TokenDirectory {
     }
 
     function _release(uint256 id, address to) private {
+        if (sending != 0) revert Reentered();
         Release memory waiting = delayed[id];
         if (waiting.amount == 0) revert NotDelayed(id);
         if (isPaused(waiting.chain)) revert IsPaused();

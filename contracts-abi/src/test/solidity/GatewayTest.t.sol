@@ -191,6 +191,33 @@ contract GatewayTest is HostileWorld {
         atB.sendMessage(to, "", attributes);
     }
 
+    function test_nothingIsSentOnceTheOwnSetHasExpiredUnlessTheSenderAllowsIt() public {
+        expireSetOfB();
+        refused(IGateway.OwnSetExpired.selector);
+        atB.sendMessage(to, "", new bytes[](0));
+        bytes[] memory attributes = new bytes[](1);
+        attributes[0] = abi.encodeWithSignature("allowExpiredSet()");
+        assertTrue(atB.isUnpaid(atB.sendMessage(to, "", attributes)));
+    }
+
+    function test_anOlderOutboxIsNotAskedForItsOwnSet() public {
+        vm.mockCallRevert(address(b.outbox), abi.encodeWithSignature("confirmedSetEnd(uint64)"), "");
+        atB = install(b);
+        link(atB, A, atA);
+        assertTrue(atB.isUnpaid(atB.sendMessage(to, "", new bytes[](0))));
+    }
+
+    /// @dev A's next set reaches B, but B ends no epoch.
+    function expireSetOfB() private {
+        uint256 end = a.inbox.tableEnd(B);
+        pass(14 days);
+        endEpoch(a);
+        settle();
+        vm.warp(end);
+        atB.sendMessage(to, "", new bytes[](0));
+        pass(1);
+    }
+
     function test_aNoticeStopsNoMessage() public {
         a.outbox.announceReplacement(B);
         b.outbox.announceReplacement(A);

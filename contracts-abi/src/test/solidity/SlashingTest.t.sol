@@ -191,10 +191,6 @@ contract SlashingTest is World {
         report(t, abi.encodePacked(signatures, signatures));
         assertEq(reporter.balance, 140 ether / 20);
         for (uint256 i = 0; i < 4; i++) assertEq(isListed(validators[i]), i == 3);
-        vm.expectRevert(abi.encodeWithSignature("BelowStakeFloor(uint256,uint256)", 10 ether, 37.5 ether));
-        registry.endEpoch();
-        hoax(owner);
-        registry.addStake{value: 27.5 ether}(validators[3]);
         endEpoch(a);
         (StakeRegistry.Validator[] memory v,,) = registry.table(3);
         assertEq(v.length, 1);

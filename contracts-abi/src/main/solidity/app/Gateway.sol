@@ -5,6 +5,7 @@ pragma solidity >=0.8.20;
 import {Erc7930} from "./Erc7930.sol";
 import {IGateway} from "./IGateway.sol";
 import {IGatewayBridge} from "./IGatewayBridge.sol";
+import {IGatewayOutbox} from "./IGatewayOutbox.sol";
 import {IMessageReceiver} from "./IMessageReceiver.sol";
 import {FLAG_KEEP, IOutbox, IOutboxErrors} from "./IOutbox.sol";
 
@@ -54,6 +55,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     /// @notice Has created this contract. If by CREATE2, the address proves the creation code, and so the first storage.
     address public immutable installer;
     // solhint-enable immutable-vars-naming
+    bool private immutable KNOWS_OWN_SET;
 
     /// @notice Whether the administrator has given up its role.
     bool public isSealed;
@@ -96,6 +98,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         if (inbox_ == address(0)) revert OnlyInbox(inbox_);
         (outbox, inbox, admin, installer) = (outbox_, inbox_, admin_, msg.sender);
         chainId = IGatewayBridge(address(outbox_)).source();
+        // solhint-disable-next-line avoid-low-level-calls
+        (KNOWS_OWN_SET,) = address(outbox_).staticcall(abi.encodeCall(IGatewayOutbox.confirmedSetEnd, (0)));
     }
 
     /// @notice Names the gateway on a connected chain, permanently. That gateway speaks for every account there.
@@ -223,14 +227,20 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         returns (bytes32 sendId)
     {
         uint256 fee = quote(destination, gas, envelope.length - ADDRESSES_BYTES);
-        if (!allowsExpiredSet) {
-            uint256 end = IGatewayBridge(inbox).tableEnd(destination);
-            if (block.timestamp > end) revert RemoteSetExpired(destination, end);
-        }
+        if (!allowsExpiredSet) _checkSets(destination);
         address payer = _charge(fee);
         if (payer == address(0)) return _defer(destination, uint32(gas), envelope);
         uint64 index = _dispatch(destination, gas, envelope, fee);
         emit MessageDispatched(0, destination, index, payer, fee);
+    }
+
+    /// Reverts if either chain's validator set has expired. An Outbox before version 2.2 cannot tell that of its own chain.
+    function _checkSets(uint64 destination) private view {
+        uint256 end = IGatewayBridge(inbox).tableEnd(destination);
+        if (block.timestamp > end) revert RemoteSetExpired(destination, end);
+        if (!KNOWS_OWN_SET) return;
+        end = IGatewayOutbox(address(outbox)).confirmedSetEnd(destination);
+        if (block.timestamp > end) revert OwnSetExpired(destination, end);
     }
 
     /// Takes a fee from the credit of an account that has caused this call; zero if none has enough.

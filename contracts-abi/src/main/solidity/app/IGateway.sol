@@ -43,6 +43,8 @@ interface IGateway {
     error NotLinked(uint64 chain);
     /// @notice The Inbox no longer trusts that chain's validators, so the chain may be dead, and the gateway has no refunds.
     error RemoteSetExpired(uint64 chain, uint256 end);
+    /// @notice The last validator set of this chain that the destination has confirmed has expired, so it may accept no message.
+    error OwnSetExpired(uint64 chain, uint256 end);
     error NotUnpaid(bytes32 sendId);
     error NotFailed(bytes32 receiveId);
     /// @notice Why a message failed whose recipient did not return the selector of `receiveMessage`.
@@ -54,7 +56,7 @@ interface IGateway {
     /// @param recipient an ERC-7930 address on a linked chain
     /// @param payload up to 8,152 bytes
     /// @param attributes each at most once. `minGasLimit(uint256)`: 10,000 to 1,700,000 gas for the recipient instead of
-    /// 300,000. `allowExpiredSet()`: send even if the destination's validator set has expired
+    /// 300,000. `allowExpiredSet()`: send even if either chain's validator set has expired
     /// @return sendId zero if the message has left
     function sendMessage(bytes calldata recipient, bytes calldata payload, bytes[] calldata attributes)
         external

@@ -8,6 +8,9 @@ interface ISfc {
     /// @dev The SFC returns four more words, which the adapter does not need.
     function getValidator(uint256 id) external view returns (uint256 status, uint256 receivedStake, uint256 auth);
 
+    /// @dev Where the SFC pays an account's rewards and withdrawals since its key was compromised; otherwise zero.
+    function getRedirection(address account) external view returns (address);
+
     function totalActiveStake() external view returns (uint256);
 
     function constsAddress() external view returns (address);

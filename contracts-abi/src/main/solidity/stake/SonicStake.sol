@@ -35,6 +35,7 @@ contract SonicStake is StakeAdapter {
         (uint256 status, uint256 stake, uint256 auth) = SFC.getValidator(id);
         // The SFC is upgradeable, and older ones order these fields differently. A misread field must not become stake.
         if (auth != uint160(validator)) revert UnknownLayout(validator);
-        return status == ACTIVE ? stake : 0;
+        // The SFC keeps a validator active whose `auth` key is compromised, and only redirects its payments.
+        return status == ACTIVE && SFC.getRedirection(validator) == address(0) ? stake : 0;
     }
 }

@@ -3,12 +3,14 @@ pragma solidity 0.8.37;
 
 import {Evidence} from "mallard/Evidence.sol";
 import {Signing} from "mallard/Signing.sol";
+import {ISfc} from "mallard/stake/ISfc.sol";
 import {StakeAdapter} from "mallard/stake/StakeAdapter.sol";
 import {TestValidatorList} from "mallard/testing/TestValidatorList.sol";
 import {RegistryWorld} from "../RegistryWorld.sol";
 
 /// @title A StakeRegistry whose stake comes from one of the shipped adapters
 abstract contract AdapterWorld is RegistryWorld {
+    address internal constant SFC = 0xFC00FACE00000000000000000000000000000000;
     uint256 internal constant WEIGHT = 1 ether;
     uint64 private constant OTHER = 7;
 
@@ -133,6 +135,12 @@ abstract contract AdapterWorld is RegistryWorld {
                 vm.parseJsonBytes(json, string.concat(call, ".result"))
             );
         }
+    }
+
+    /// @dev The recording has no calls of `getRedirection`, so the test answers them: no account is redirected.
+    function replaySfc(string memory phase) internal {
+        replay(recording("sonic-sfc"), phase);
+        vm.mockCall(SFC, abi.encodeWithSelector(ISfc.getRedirection.selector), abi.encode(0));
     }
 
     /// @dev Checks that exactly the validators other than `absent` have a QBFT weight in the adapter.

@@ -8,7 +8,6 @@ import {AdapterWorld} from "./AdapterWorld.sol";
 
 /// SonicStake on the responses of a real SFC.
 contract SonicStakeTest is AdapterWorld {
-    address private constant SFC = 0xFC00FACE00000000000000000000000000000000;
     uint256 private constant STAKE = 5_000_000 ether;
     uint256 private constant DELEGATED = 2_000_000 ether;
     address[] private validators;
@@ -16,7 +15,7 @@ contract SonicStakeTest is AdapterWorld {
     function setUp() public override {
         super.setUp();
         validators = vm.parseJsonAddressArray(recording("sonic-sfc"), ".validators");
-        replay(recording("sonic-sfc"), "before");
+        replaySfc("before");
         install("SonicStake", abi.encode(nextRegistry()));
         beginWith(validators);
     }
@@ -37,7 +36,7 @@ contract SonicStakeTest is AdapterWorld {
     }
 
     function test_recordedDelegationAndWithdrawalAreRead() public {
-        replay(recording("sonic-sfc"), "after");
+        replaySfc("after");
         assertEq(adapter.weightOf(validators[0]), STAKE + DELEGATED);
         assertEq(adapter.weightOf(validators[1]), STAKE);
         assertEq(adapter.weightOf(validators[2]), 0, "its remaining token does not count");
@@ -48,7 +47,7 @@ contract SonicStakeTest is AdapterWorld {
 
     function test_registryFollowsIntoTheNextEpoch() public {
         pass(EPOCH_SECONDS_MIN);
-        replay(recording("sonic-sfc"), "after");
+        replaySfc("after");
         registry.noteLosses(0);
         wakeAll();
         assertEq(stakeOf(vm.addr(1)), STAKE, "the present epoch is unchanged");
@@ -67,6 +66,17 @@ contract SonicStakeTest is AdapterWorld {
             answerForFirst(abi.encode(statuses[i], STAKE, validators[0], 0, 0, 0, 0));
             assertEq(adapter.weightOf(validators[0]), 0);
         }
+    }
+
+    function test_aCompromisedKeyHasNoWeight() public {
+        vm.mockCall(SFC, abi.encodeCall(ISfc.getRedirection, (validators[0])), abi.encode(owner));
+        assertEq(adapter.weightOf(validators[0]), 0);
+        assertEq(adapter.weightOf(validators[1]), STAKE);
+        wake(vm.addr(9));
+        execute(owner, validators[0], replacement(validators[0], 1, 9));
+        endEpoch();
+        assertEq(stakeOf(vm.addr(1)) + stakeOf(vm.addr(9)), 0, "neither its bridge key nor a new one validates");
+        assertEq(stakeOf(vm.addr(2)), STAKE);
     }
 
     /// Fantom's order: status, deactivatedTime, deactivatedEpoch, receivedStake, createdEpoch, createdTime, auth.

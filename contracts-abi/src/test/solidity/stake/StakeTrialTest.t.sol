@@ -49,7 +49,7 @@ contract StakeTrialTest is AdapterWorld {
     }
 
     function test_adapterIsCreatedAndAnswers() public {
-        replay(recording("sonic-sfc"), "before");
+        replaySfc("before");
         address validator = vm.parseJsonAddress(recording("sonic-sfc"), ".validators[0]");
         bytes memory code = bytes.concat(shippedCode("SonicStake"), abi.encode(address(1)));
         assertEq(this.trial(code, address(0), abi.encodeCall(StakeAdapter.weightOf, (validator))), 5_000_000 ether);
