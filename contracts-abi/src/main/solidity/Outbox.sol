@@ -18,6 +18,12 @@ contract Outbox is Fees {
         uint64 end;
     }
 
+    /// @dev The newest validator set of this chain that another chain is known to have, and its expiry, in one slot.
+    struct Confirmed {
+        uint64 epoch;
+        uint64 end;
+    }
+
     /// @dev Where validators cut a block's entries into bundles ([OUT-3]).
     struct BundleLimits {
         uint64 gasMax;
@@ -49,8 +55,7 @@ contract Outbox is Fees {
     /// @notice The epoch of this chain in which another one was connected: its validators certify the first entries that go
     /// there.
     mapping(uint64 destination => uint64 epoch) public firstEpoch;
-    /// @notice The newest epoch of this chain whose stake table another one is known to have; the first one to begin with.
-    mapping(uint64 destination => uint64 epoch) public confirmedEpoch;
+    mapping(uint64 destination => Confirmed) private confirmed;
     /// @notice The Inbox of another chain, as `open` named it or else once it has confirmed a validator set: what validators
     /// sign is bound to it.
     mapping(uint64 destination => address inbox) public inboxAt;
@@ -129,7 +134,7 @@ contract Outbox is Fees {
         if (destinations.length == DESTINATIONS_MAX) revert TooManyDestinations(DESTINATIONS_MAX);
         destinations.push(destination);
         firstEpoch[destination] = announcedEpoch;
-        confirmedEpoch[destination] = announcedEpoch;
+        confirmed[destination] = Confirmed(announcedEpoch, announcements[announcedEpoch].end);
         isConnected[destination] = true;
         emit Connected(destination);
     }
@@ -150,9 +155,9 @@ contract Outbox is Fees {
     /// @param by the Inbox there
     function confirm(uint64 destination, uint64 epoch, address by) external {
         _requireInbox();
-        uint64 last = confirmedEpoch[destination];
+        uint64 last = confirmed[destination].epoch;
         if (epoch <= last || epoch > announcedEpoch) return;
-        confirmedEpoch[destination] = epoch;
+        confirmed[destination] = Confirmed(epoch, announcements[epoch].end);
         if (inboxAt[destination] == address(0)) inboxAt[destination] = by;
         // A table that it passed over is none that it believes.
         while (last < epoch) {
@@ -168,11 +173,16 @@ contract Outbox is Fees {
         return announcement.missing == 0 ? announcement.confirmedAt : 0;
     }
 
+    /// @notice The newest epoch of this chain whose stake table another one is known to have; the first one to begin with.
+    function confirmedEpoch(uint64 destination) external view returns (uint64 epoch) {
+        return confirmed[destination].epoch;
+    }
+
     /// @notice Returns when the newest validator set of this chain that a destination is known to have expires, in seconds.
     /// @dev A chain that was connected before the first epoch starts with that epoch's set, and never confirms it.
     function confirmedSetEnd(uint64 destination) external view returns (uint256) {
-        uint64 epoch = confirmedEpoch[destination];
-        return announcements[epoch == 0 ? 1 : epoch].end;
+        Confirmed storage set = confirmed[destination];
+        return set.epoch == 0 ? announcements[1].end : set.end;
     }
 
     /// @inheritdoc IOutbox

@@ -200,6 +200,13 @@ contract GatewayTest is HostileWorld {
         assertTrue(atB.isUnpaid(atB.sendMessage(to, "", attributes)));
     }
 
+    function test_messagesGoOnAfterTheFirstSetOnceTheNextIsConfirmed() public {
+        atB.sendMessage(to, "", new bytes[](0));
+        live();
+        pass(15 days);
+        assertTrue(atB.isUnpaid(atB.sendMessage(to, "", new bytes[](0))));
+    }
+
     function test_anOlderOutboxIsNotAskedForItsOwnSet() public {
         vm.mockCallRevert(address(b.outbox), abi.encodeWithSignature("confirmedSetEnd(uint64)"), "");
         atB = install(b);

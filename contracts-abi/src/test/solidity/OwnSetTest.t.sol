@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Outbox} from "mallard/Outbox.sol";
 import {TokenBridge} from "mallard/TokenBridge.sol";
 import {HostileWorld} from "./HostileWorld.sol";
 
@@ -36,6 +37,22 @@ contract OwnSetTest is HostileWorld {
         expectExpired();
         deposit();
         assertEq(b.bridge.escrowed(COIN, A), 2 ether);
+    }
+
+    function test_aChainThatIsConnectedLaterStartsWithTheCurrentSet() public {
+        endEpoch(b);
+        b.outbox.open(7, address(7), address(7));
+        assertEq(b.outbox.confirmedSetEnd(7), time() + 30 days);
+        assertEq(b.outbox.confirmedSetEnd(A), firstEnd);
+    }
+
+    function test_aChainThatIsConnectedBeforeTheFirstEpochStartsWithItsSet() public {
+        Outbox outbox = Outbox(deployShipped("Outbox", abi.encode(guardian)));
+        outbox.setWriters(address(b.inbox), address(this));
+        outbox.open(7, address(7), address(7));
+        assertEq(outbox.confirmedSetEnd(7), 0);
+        outbox.announce(1, b.registry.tableUpdate(1));
+        assertEq(outbox.confirmedSetEnd(7), firstEnd);
     }
 
     function test_aSetCountsOnlyOnceItIsConfirmed() public {

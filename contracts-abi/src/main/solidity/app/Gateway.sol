@@ -21,6 +21,13 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         bytes32 entryHash;
     }
 
+    /// @param ownSetEnd the Outbox's `confirmedSetEnd` when it was last read. That value only rises, so messages before this
+    /// time need not read it again
+    struct Link {
+        address gateway;
+        uint64 ownSetEnd;
+    }
+
     /// @notice Gas for the recipient of a message without attributes.
     uint32 public constant DEFAULT_GAS = 300_000;
     /// @notice Bounds of `minGasLimit`. With the gateway's own gas the highest fits the Outbox's limit.
@@ -59,8 +66,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
 
     /// @notice Whether the administrator has given up its role.
     bool public isSealed;
-    /// @inheritdoc IGateway
-    mapping(uint64 chain => address gateway) public links;
+    mapping(uint64 chain => Link) private linkOf;
     /// @inheritdoc IGateway
     mapping(address account => mapping(address app => uint256)) public credit;
     /// @inheritdoc IGateway
@@ -104,10 +110,10 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
 
     /// @notice Names the gateway on a connected chain, permanently. That gateway speaks for every account there.
     function link(uint64 chain, address gateway) external onlyAdmin {
-        if (links[chain] != address(0)) revert AlreadyLinked(chain);
+        if (links(chain) != address(0)) revert AlreadyLinked(chain);
         if (gateway == address(0)) revert NotLinked(chain);
         if (IGatewayBridge(inbox).tableEnd(chain) == 0) revert UnknownSource(chain);
-        links[chain] = gateway;
+        linkOf[chain].gateway = gateway;
         emit Linked(chain, gateway);
     }
 
@@ -163,8 +169,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     /// One that arrives before its chain is linked is stored too, and can run only if its sender becomes the link.
     function onMessageDelivered(uint64 source, uint64 index, address sender, bytes calldata envelope) external {
         if (msg.sender != inbox) revert OnlyInbox(msg.sender);
-        bool isLinked = links[source] != address(0);
-        if ((isLinked && sender != links[source]) || envelope.length < ADDRESSES_BYTES) {
+        bool isLinked = links(source) != address(0);
+        if ((isLinked && sender != links(source)) || envelope.length < ADDRESSES_BYTES) {
             revert NotFromPeer(source, sender);
         }
         _receive(Arrival(source, index, sender, _entryHash(envelope.length)), envelope, isLinked);
@@ -211,6 +217,11 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         return outbox.quote(destination, _entryGas(gas, envelopeBytes), FLAG_KEEP, envelopeBytes);
     }
 
+    /// @inheritdoc IGateway
+    function links(uint64 chain) public view returns (address gateway) {
+        return linkOf[chain].gateway;
+    }
+
     /// Refuses whatever the Outbox would refuse now, also without credit: the caller may have burnt tokens.
     function _post(bytes calldata recipient, bytes calldata payload, bytes[] calldata attributes)
         private
@@ -235,12 +246,13 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     }
 
     /// Reverts if either chain's validator set has expired. An Outbox before version 2.2 cannot tell that of its own chain.
-    function _checkSets(uint64 destination) private view {
+    function _checkSets(uint64 destination) private {
         uint256 end = IGatewayBridge(inbox).tableEnd(destination);
         if (block.timestamp > end) revert RemoteSetExpired(destination, end);
-        if (!KNOWS_OWN_SET) return;
+        if (!KNOWS_OWN_SET || block.timestamp <= linkOf[destination].ownSetEnd) return;
         end = IGatewayOutbox(address(outbox)).confirmedSetEnd(destination);
         if (block.timestamp > end) revert OwnSetExpired(destination, end);
+        linkOf[destination].ownSetEnd = uint64(end);
     }
 
     /// Takes a fee from the credit of an account that has caused this call; zero if none has enough.
@@ -268,7 +280,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     function _dispatch(uint64 destination, uint256 gas, bytes memory envelope, uint256 fee) private returns (uint64) {
         uint32 entryGas = uint32(_entryGas(gas, envelope.length));
         // solhint-disable-next-line check-send-result
-        return outbox.send{value: fee}(destination, links[destination], entryGas, FLAG_KEEP, 0, envelope);
+        return outbox.send{value: fee}(destination, links(destination), entryGas, FLAG_KEEP, 0, envelope);
     }
 
     function _receive(Arrival memory arrival, bytes calldata envelope, bool isLinked) private {
@@ -328,7 +340,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     }
 
     function _linked(uint64 chain) private view returns (address gateway) {
-        gateway = links[chain];
+        gateway = links(chain);
         if (gateway == address(0)) revert NotLinked(chain);
     }
 
