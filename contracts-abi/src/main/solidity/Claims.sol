@@ -6,15 +6,16 @@ import {Notices} from "./Notices.sol";
 import {SystemPayload} from "./SystemPayload.sol";
 import {Entry, FLAG_SYSTEM} from "./Types.sol";
 
-/// @title What is owed for cancelled payouts, to any account that proves that they were genuine ([DLV-6])
-/// @notice Only the chain that sent an entry knows that it did. So a cancellation goes back there, and opens a claim:
-/// a transfer is refunded, an answer or cancellation is sent again. A cancelled refund opens a claim here first, for
-/// its transfer: the other chain answers forged transfers too.
+/// @title Compensates cancelled payouts once any account proves that they were genuine ([DLV-6])
+/// @notice Only the chain that sent an entry can verify that it did. So a cancellation is sent back to that chain, where it
+/// opens a claim. Settling the claim refunds a transfer, or resends an answer or a cancellation. A cancelled refund first
+/// opens a claim on this chain, which requires proof of the original transfer, because the other chain also answers forged
+/// transfers.
 abstract contract Claims is Notices {
-    /// @notice What must be proven for a claim: the hash of an entry sent from here, or its `refundOf`; zero if the
-    /// claim is not open. `cause` is the hash of the entry, from the other chain, on which the claim rests.
+    /// @notice The value that a claimant must prove: the hash of an entry that this chain sent, or that entry's `refundOf`;
+    /// zero if the claim is not open. `cause` is the hash of the other chain's entry that gave rise to the claim.
     mapping(uint64 chain => mapping(bytes32 cause => bytes32 subject)) public claims;
-    /// @notice Whether an entry's payout is cancelled, and its source has yet to be told with `sendCancellation`.
+    /// @notice Whether an entry's payout was cancelled, and `sendCancellation` has yet to report that to the entry's source.
     mapping(uint64 chain => mapping(bytes32 cause => bool)) public isCancellationDeferred;
 
     event CancellationDeferred(uint64 indexed chain, bytes32 indexed cause);
@@ -23,36 +24,36 @@ abstract contract Claims is Notices {
 
     error OnlyBridge(address caller);
     error NoSuchClaim(bytes32 cause);
-    /// @notice The accumulator at this entry is not noted in the StakeRegistry, or the entry was never sent.
+    /// @notice The StakeRegistry has not recorded the accumulator at this index, or the entry was never sent.
     error NotProven(uint64 index);
 
-    /// @notice Reports a cancelled payout; for the TokenBridge.
-    /// @param cause hash of the entry that brought it
-    /// @param refund `SystemPayload.refundOf` the transfer, if the payout was a refund; else zero
+    /// @notice Reports a cancelled payout. Only the TokenBridge may call.
+    /// @param cause the hash of the entry that caused the payout
+    /// @param refund the `SystemPayload.refundOf` value of the original transfer if the payout was a refund; otherwise zero
     function noteCancelled(uint64 chain, bytes32 cause, bytes32 refund) external {
         if (msg.sender != bridge) revert OnlyBridge(msg.sender);
         if (refund != 0) return _open(chain, cause, refund);
         if (!_isRateUsedUp(chain)) return _tellLimited(chain, SystemPayload.encodeCancellation(cause));
-        // Forgers can use up the rate with claims, and that must not save their payouts.
+        // Defer instead of reverting: forgers could exhaust the rate limit with claims, and so block the cancellation.
         isCancellationDeferred[chain][cause] = true;
         emit CancellationDeferred(chain, cause);
     }
 
-    /// @notice Sends a cancellation that had no room when it was made. Permissionless.
+    /// @notice Sends a cancellation that was deferred by the rate limit on governance entries. Any account may call.
     function sendCancellation(uint64 chain, bytes32 cause) external {
         if (!isCancellationDeferred[chain][cause]) revert NoSuchClaim(cause);
         delete isCancellationDeferred[chain][cause];
         _tellLimited(chain, SystemPayload.encodeCancellation(cause));
     }
 
-    /// @notice Opens a claim, because the other chain has cancelled the payout of an entry; for the Inbox.
+    /// @notice Opens a claim, because the other chain has cancelled the payout of an entry. Only the Inbox may call.
     function receiveCancellation(uint64 chain, bytes32 cause, bytes32 entryHash) external {
         _requireInbox();
         _open(chain, cause, entryHash);
     }
 
-    /// @notice Closes a claim against proof that the entry was sent; for `Inbox.claim`.
-    /// @return isRefund whether the entry's sender is owed a failure receipt now
+    /// @notice Closes a claim, given proof that this chain sent the entry. Only the Inbox may call, from `Inbox.claim`.
+    /// @return isRefund whether the Inbox must now give the entry's sender a failure receipt
     function settleClaim(uint64 chain, bytes32 cause, Entry calldata e, bytes32 accBefore)
         external
         returns (bool isRefund)

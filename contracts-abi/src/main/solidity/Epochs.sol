@@ -9,16 +9,18 @@ import {StakeLimits} from "./StakeLimits.sol";
 import {SystemPayload} from "./SystemPayload.sol";
 import {StakeTable} from "./Types.sol";
 
-/// @title When an epoch ends, and which validator set follows ([EPOCH-1], [EPOCH-2])
+/// @title Decides when an epoch ends, and selects the next validator set ([EPOCH-1], [EPOCH-2])
 abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimits {
     struct Epoch {
         address table;
         uint64 startedAt;
     }
 
-    /// @param awakeAt when it last showed that it runs, in seconds
-    /// @param bondedAt when stake was last bonded for it, or more was noted than before, in seconds
-    /// @param inherited stake that the key had which it replaced, in the table of the epoch `inheritedIn`
+    /// @dev The state of a bridge key. A validator is "awake" if it has called `awake` (a heartbeat) within `AWAKE_SECONDS`,
+    /// and "silent" if it has sent no heartbeat for `SILENT_SECONDS`.
+    /// @param awakeAt the time of the last heartbeat, in seconds
+    /// @param bondedAt when stake was last bonded for the key, or an increase in the staking module was recorded, in seconds
+    /// @param inherited the stake that this key's predecessor had in the validator set of the epoch `inheritedIn`
     struct Node {
         uint48 awakeAt;
         uint48 bondedAt;
@@ -26,11 +28,11 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         uint96 inherited;
     }
 
-    /// @dev A stake table that might follow.
-    /// @param awake stake of those in it who are awake
-    /// @param total stake of all in it, and of those who are left out after a long silence
-    /// @param silent stake of those who are left out
-    /// @param kept stake that it has in common with the present one
+    /// @dev A proposed next validator set, with the sums that decide whether the epoch may end.
+    /// @param awake the stake of its members that have a recent heartbeat
+    /// @param total the stake of all its members, plus `silent`
+    /// @param silent the stake of the validators that are excluded because their heartbeats stopped
+    /// @param kept the stake that it has in common with the current set
     struct Next {
         uint256[] rows;
         uint256 awake;
@@ -39,44 +41,46 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         uint256 kept;
     }
 
-    /// @notice How long registration is closed, and then open at the least, before the first epoch.
+    /// @notice How long `closeRegistration` closes registration, and the minimum time that it then stays open.
     uint256 public constant CLOSED_SECONDS = 1 hours;
-    /// @notice How long a node counts as awake after it has called `awake`.
+    /// @notice How long a heartbeat (a call of `awake`) remains valid.
     uint256 public constant AWAKE_SECONDS = 1 days;
-    /// @notice How long a member whose node sleeps stays in the stake table. No table counts longer.
+    /// @notice How long a validator stays in the set without a heartbeat. No trusting period may be longer.
     uint256 public constant SILENT_SECONDS = 30 days;
-    /// @notice An epoch ends early only if one part in so many of the stake comes, goes or changes its key.
+    /// @notice An epoch can end before `epochSecondsMax` only if the stake that joins plus the stake that leaves is at least
+    /// 1/`CHANGE_PARTS` of the current total. A key replacement counts as both.
     uint256 public constant CHANGE_PARTS = 20;
 
     // The released ABI fixes these names.
     // solhint-disable immutable-vars-naming
-    /// @notice Who activates the first epoch.
+    /// @notice The deployer, which sets the stake rules and activates the first epoch.
     address public immutable admin;
-    /// @notice How long an epoch lasts at the least: every other chain pays for a new stake table. So long new stake
-    /// waits too, so that others can answer it.
+    /// @notice The minimum length of an epoch, because every connected chain pays gas for each new validator set. New stake
+    /// also waits this long before it counts, so that the other validators can respond, for example by adding stake.
     uint64 public immutable epochSecondsMin;
-    /// @notice After this time an epoch may end though little has changed, or though most have left and nobody came.
+    /// @notice The age from which an epoch may end even if little stake has changed, or if most stake has left without being
+    /// replaced.
     uint64 public immutable epochSecondsMax;
-    /// @notice How long a stake table counts, here and on all other chains ([EPOCH-5]). A week's pause and some days of
-    /// backlog may stand between two of them: an epoch may last half of it. With a staking module, this and the time
-    /// for evidence are together shorter than its unbonding, which can't be asked here.
+    /// @notice The trusting period of a validator set, on this chain and on all others ([EPOCH-5]). An epoch may last only
+    /// half of it, because a week's pause and some days of backlog can delay the next set. With a staking module, this
+    /// period plus the evidence period must be shorter than the module's unbonding period, which this contract cannot query.
     uint64 public immutable tableSeconds;
     // solhint-enable immutable-vars-naming
 
-    /// @notice The epoch in force; 0 before activation.
+    /// @notice The current epoch; 0 before activation.
     uint64 public epoch;
-    /// @notice When registration opens again, in seconds, if the first epoch has not begun before; 0 if it was never
-    /// closed.
+    /// @notice When registration reopens, in seconds, unless the first epoch begins earlier; 0 if it was never closed.
     uint64 public closedUntil;
-    /// @notice Stake in the present table whose bonds are lost.
+    /// @notice The stake in the current validator set that has been slashed.
     uint96 public slashed;
-    /// @notice Where the stake table of an epoch is stored, and when the epoch began, in seconds.
+    /// @notice The address at which an epoch's validator set is stored, and when the epoch began, in seconds.
     mapping(uint64 epoch => Epoch) public epochs;
-    /// @notice What is known of a bridge key's node.
+    /// @notice A bridge key's last heartbeat, last stake increase and inherited stake.
     mapping(address bridgeKey => Node) public nodes;
-    /// @notice The first epoch that is without a key which has left; 0 if it left before there was any.
+    /// @notice The first epoch whose validator set excludes a key that has left; 0 if the key left before the first epoch.
     mapping(address bridgeKey => uint64) public leftFrom;
-    /// @dev With a staking module: what was noted before the last rise, which others still have time to answer.
+    /// @dev With a staking module: the stake that was recorded before the key's latest increase. It counts until that
+    /// increase has waited for `epochSecondsMin`.
     mapping(address bridgeKey => uint96) internal settled;
 
     event Left(address indexed bridgeKey);
@@ -100,7 +104,7 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         tableSeconds = tableSeconds_;
     }
 
-    /// Reverts unless the deployer calls, before the first epoch.
+    /// Reverts unless the caller is the deployer and the first epoch has not begun.
     function _requireSetUp() private view {
         if (msg.sender != admin) revert OnlyAdmin(msg.sender);
         if (epoch != 0) revert AlreadyActive(epoch);
@@ -108,21 +112,22 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
 
     // --- the first epoch ---
 
-    /// @notice Sets the limits of `StakeLimits`, before the first epoch.
-    /// @param stakeFloor_ 0 for half of the first epoch's stake
+    /// @notice Sets the parameters of `StakeLimits`. Only the deployer may call, before the first epoch.
+    /// @param stakeFloor_ the minimum total stake of an epoch; 0 selects half of the first epoch's stake
     function setRules(uint96 stakeFloor_, uint64 growthSeconds_, bool needsAdmission_) external {
         _requireSetUp();
         (stakeFloor, growthSeconds, needsAdmission) = (stakeFloor_, growthSeconds_, needsAdmission_);
         emit RulesSet(stakeFloor_, growthSeconds_, needsAdmission_);
     }
 
-    /// @notice Whether registration can be closed now: nobody's bond is held for more than half of the time.
+    /// @notice Returns whether registration can be closed now. It must stay open as long as it was closed, so that the
+    /// deployer cannot lock candidates' bonds for more than half of the time.
     function canClose() public view returns (bool) {
         return epoch == 0 && block.timestamp >= closedUntil + CLOSED_SECONDS;
     }
 
-    /// @notice Closes registration for an hour, so that the administrator can look at who has registered and activate:
-    /// otherwise somebody who registers or leaves just before each activation could keep it off for ever.
+    /// @notice Closes registration for an hour, so that the deployer can review the candidates and activate the first epoch.
+    /// Otherwise an attacker could block activation indefinitely, by registering or leaving just before each attempt.
     function closeRegistration() external {
         _requireSetUp();
         if (!canClose()) revert ClosedTooRecently(closedUntil + CLOSED_SECONDS);
@@ -130,24 +135,24 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         emit RegistrationClosed(closedUntil);
     }
 
-    /// @notice Leaves somebody out of the first epoch, who may withdraw at any time, or come back for a later one
-    /// (`addStake`). Otherwise a stranger with most of the stake who comes just before registration closes had his
-    /// epoch, or kept off any.
+    /// @notice Excludes a candidate from the first epoch. Its owner may withdraw the bond at any time, or rejoin for a later
+    /// epoch with `addStake`. Without this, a third party that bonds most of the stake just before registration closes would
+    /// either control the first epoch or prevent it.
     function leaveOut(address bridgeKey) external {
         _requireSetUp();
         _leave(bridgeKey);
     }
 
-    /// @notice Begins the first epoch with all who registered and were not left out.
-    /// @param validators how many the administrator has looked at; who comes just before the call is not taken in
-    /// unseen
-    /// @param stakes wei that they have bonded together
+    /// @notice Begins the first epoch with all candidates that have registered and were not excluded.
+    /// @param validators the number of candidates that the deployer has reviewed. The call reverts on a mismatch, so that a
+    /// candidate that registers just before it is not included without review
+    /// @param stakes the total stake of those candidates, in wei
     function activate(uint256 validators, uint256 stakes) external {
         _requireSetUp();
         uint256[] memory rows = _rows();
         uint256 total = _sum(rows);
         if (rows.length != validators || total != stakes) revert OthersRegistered(rows.length, total);
-        // A candidate whose stake in a module is gone was not shown either.
+        // The deployer has not reviewed candidates whose stake in the module is zero, so they lose their admission.
         for (address key = links[address(0)].next; needsAdmission && key != END;) {
             address next = links[key].next;
             if (_stakeOf(key) == 0) _leave(key);
@@ -158,8 +163,8 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
 
     // --- epochs ---
 
-    /// @notice Ends the epoch if it is old enough and enough has changed, and tells all connected chains who validates
-    /// from here on. Anybody may call. It need not be old if so much stake was slashed.
+    /// @notice Ends the epoch if it is old enough and enough stake has changed, and announces the next validator set to all
+    /// connected chains. Any account may call. The minimum age is waived once 1/`CHANGE_PARTS` of the stake is slashed.
     function endEpoch() external {
         if (epoch == 0) revert UnknownEpoch(0);
         uint256 startedAt = epochs[epoch].startedAt;
@@ -173,25 +178,28 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         if (block.timestamp < latest) {
             uint256 change = present + _sum(next.rows) - 2 * next.kept;
             if (change * CHANGE_PARTS < present) revert NothingChanged(latest);
-            // More than a third leaves only as others come: not all of a sudden is everything in the hands of a few.
+            // Measure the thresholds against the current unslashed stake too. More than 1/3 of it can then leave only if new
+            // stake replaces it, so a mass exit cannot suddenly leave the bridge to a few validators.
             next.total = Math.max(next.total, present - slashed);
         }
+        // Validators with a recent heartbeat must hold over 2/3 of the total without the silent stake, and over 1/2 with it.
         uint256 others = next.total - next.silent;
         uint256 needed = Math.max(others - _third(others), next.total - Math.saturatingSub(next.total, 1) / 2);
         if (next.awake < needed) revert NotEnoughAwake(next.awake, needed);
         _begin(next.rows);
     }
 
-    /// Who would be in the next stake table. New stake counts once others have had time to answer it. Who sleeps keeps
-    /// what it had, so that nobody can call others asleep, and gets no more, so that nobody keeps an epoch from ending
-    /// with stake that sleeps. After a long silence it is left out, by others who are more than half of all: had most
-    /// nodes been silent, the few others would hold everything.
-    /// @param before rows of the present table
+    /// Selects the next validator set. New stake counts only after `epochSecondsMin`, so that other validators can respond.
+    /// A validator without a recent heartbeat keeps its current stake, so that a caller cannot remove it by ending the epoch
+    /// while it is offline. It gains no stake, so that an attacker cannot block the end of an epoch by bonding offline
+    /// stake. After `SILENT_SECONDS` it is excluded, but `endEpoch` then requires heartbeats from over half of all stake:
+    /// otherwise an outage of most nodes would hand the whole set to the few that remain.
+    /// @param before the rows of the current validator set
     function _choose(uint256[] memory before) private view returns (Next memory next) {
         uint256[] memory rows = new uint256[](listed);
         uint256 length = 0;
         uint256 place = 0;
-        // Stakes have 96 bits, so no sum overflows. The checks would push the largest set past one transaction.
+        // Stakes have 96 bits, so no sum overflows. With overflow checks, the largest set would not fit one transaction.
         unchecked {
             for (address key = links[address(0)].next; key != END; key = links[key].next) {
                 while (place < before.length && address(uint160(before[place])) < key) place++;
@@ -214,7 +222,8 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         next.rows = rows;
     }
 
-    /// Whether others had time to answer stake.
+    /// Returns whether stake that was added at `bondedAt` has waited long enough to count. The delay gives the other
+    /// validators time to respond to it.
     function _isSettled(uint256 bondedAt) internal view returns (bool) {
         return block.timestamp >= bondedAt + epochSecondsMin;
     }
@@ -223,12 +232,14 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         return block.timestamp <= node.awakeAt + AWAKE_SECONDS;
     }
 
-    /// Before the first epoch nobody had to say anything.
+    /// Returns whether a validator has sent no heartbeat for `SILENT_SECONDS`. The time counts from the start of the first
+    /// epoch at the earliest, because no heartbeat was required before it.
     function _isSilent(Node memory node) private view returns (bool) {
         return block.timestamp > Math.max(node.awakeAt, epochs[1].startedAt) + SILENT_SECONDS;
     }
 
-    /// Fixes the next stake table, by the BFT fault model: less than a third may fail or lie.
+    /// Starts the next epoch, and stores and announces its validator set. The set uses the BFT fault model: less than 1/3 of
+    /// the stake may be offline or Byzantine.
     function _begin(uint256[] memory rows) private {
         if (rows.length == 0) revert NoStake();
         uint256 total = _sum(rows);
@@ -248,37 +259,37 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         for (uint256 i = 0; i < rows.length; i++) stakes += rows[i] >> 160;
     }
 
-    /// The most that is less than a third.
+    /// Returns the largest amount that is strictly less than 1/3 of `total`, or 0 if `total` is 0.
     function _third(uint256 total) private pure returns (uint256) {
         return total == 0 ? 0 : (total - 1) / 3;
     }
 
-    /// @notice Whether a bridge key belongs to the epoch in force.
+    /// @notice Returns whether a bridge key is in the current validator set.
     function isActive(address bridgeKey) external view returns (bool) {
         return _presentStakeOf(bridgeKey) != 0;
     }
 
-    /// What a bond has in the present stake table, there perhaps with a key that it had before.
+    /// Returns the stake that a key's bond has in the current validator set, which may still list it under a replaced key.
     function _presentStakeBehind(address bridgeKey) internal view returns (uint96) {
         Node storage node = nodes[bridgeKey];
         return node.inheritedIn == epoch ? node.inherited : uint96(_presentStakeOf(bridgeKey));
     }
 
-    /// What a key has in the present stake table; 0 if it is not there.
+    /// Returns a key's stake in the current validator set, or 0 if the key is not a member.
     function _presentStakeOf(address bridgeKey) private view returns (uint256) {
         uint256[] memory rows = _readTable(epochs[epoch].table).rows;
         for (uint256 i = 0; i < rows.length; i++) if (address(uint160(rows[i])) == bridgeKey) return rows[i] >> 160;
         return 0;
     }
 
-    /// @notice The stake table of an epoch, with its fault model. Endpoints are those of today, and empty for who has
-    /// withdrawn.
+    /// @notice Returns the validator set of an epoch, with its fault thresholds `u` and `r`. The endpoints are the current
+    /// ones, and are empty for validators that have withdrawn.
     function table(uint64 epoch_) external view returns (Validator[] memory validators, uint256 u, uint256 r) {
         StakeTable memory t = _tableOf(epoch_);
         return (_describe(t.rows), t.u, t.r);
     }
 
-    /// @notice The stake table of an epoch as other chains take it up (`Inbox.addSource`).
+    /// @notice Returns the validator set of an epoch in the encoding that `Inbox.addSource` takes on other chains.
     function tableUpdate(uint64 epoch_) external view returns (bytes memory) {
         return SystemPayload.encodeTable(_tableOf(epoch_));
     }
@@ -288,7 +299,8 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         return _readTable(epochs[epoch_].table);
     }
 
-    /// Before the first epoch the owner loses its admission, however it leaves: the deployer no longer sees it.
+    /// Removes a key from the candidates. Before the first epoch its owner also loses its admission, whatever the reason for
+    /// leaving, because the owner is no longer among the candidates that the deployer reviews.
     function _leave(address bridgeKey) internal {
         _remove(bridgeKey);
         if (epoch != 0) leftFrom[bridgeKey] = epoch + 1;

@@ -5,22 +5,23 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IStakeTables} from "./Interfaces.sol";
 import {Prices} from "./Prices.sol";
 
-/// @title What the validators of other chains have earned here, and its payment
+/// @title Credits and pays the fees that the validators of other chains earn on this chain
 abstract contract Fees is Prices {
-    /// @dev One part in so many of a fee is shared by stake. The rest covers the gas of the most expensive delivery.
+    /// @dev Validators share 1/`SHARED_PARTS` of a fee by stake. The rest covers the gas of the most expensive delivery.
     uint256 private constant SHARED_PARTS = 16;
 
-    /// @notice Fees that the validators of a chain have earned here in an epoch of theirs and share by stake, in wei.
+    /// @notice The fees, in wei, that a destination's validators have earned in one of that chain's epochs and share by stake.
     mapping(uint64 destination => mapping(uint64 epoch => uint256)) public feesEarned;
-    /// @notice What a validator of a chain has been paid of them.
+    /// @notice The part of `feesEarned` that has been paid to a validator.
     mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public feesPaid;
-    /// @notice What a validator has earned beside its share, by delivering, and has not been paid yet.
+    /// @notice The unpaid fees that a validator has earned by submitting deliveries, in addition to its share by stake.
     mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public deliveryFees;
-    /// @notice What it has been paid for delivering.
+    /// @notice The delivery fees that have been paid to a validator.
     mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public deliveryFeesPaid;
-    /// @notice What outsiders' deliveries have left for the next validator that delivers.
+    /// @notice The fees for deliveries that non-validators submitted. They go to the next validator that delivers.
     mapping(uint64 destination => uint256) public deliveryFeesWaiting;
-    /// @dev `feesPaid` of all together: a replacement may give an epoch other validators, who share only what is left.
+    /// @dev The sum of `feesPaid` over all validators. A replacement may give an epoch a different validator set, whose
+    /// members can share only the unpaid remainder.
     mapping(uint64 destination => mapping(uint64 epoch => uint256)) private sharesPaid;
 
     event FeesPaid(uint64 indexed destination, address indexed bridgeKey, uint256 amount);
@@ -28,21 +29,23 @@ abstract contract Fees is Prices {
     error NothingDue(address bridgeKey);
     error PaymentFailed(address bridgeKey);
 
-    /// @notice Fees of messages to a chain that are not known to be executed, in wei: what its receipts can credit at most.
+    /// @notice Returns the fees, in wei, of the messages to a chain that are not yet known to be executed. That chain's
+    /// receipts can credit at most this amount.
     function feesHeld(uint64 destination) external view returns (uint256) {
         return streams[destination].held;
     }
 
-    /// @notice Takes up fees that a receipt says were earned, at most what was paid for messages to that chain: a chain
-    /// whose validators lie can't reach the fees of others.
-    /// @param epoch of that chain, whose validators share them
+    /// @notice Credits the fees that a receipt reports as earned. Only the Inbox may call. The amount is capped at the fees
+    /// held for messages to that chain, so that its validators cannot take other chains' fees even if they are Byzantine.
+    /// @param epoch the destination's epoch whose validators share the fees
     function creditFees(uint64 destination, uint64 epoch, uint256 amount) external {
         feesEarned[destination][epoch] += _takeHeld(destination, amount);
     }
 
-    /// @notice As `creditFees`, where the receipt names a submitter: a sixteenth is shared by stake, and the rest pays for
-    /// delivering.
-    /// @param bridgeKey of the validator that delivered; zero for an outsider, whose part waits for the next validator
+    /// @notice Credits fees like `creditFees`, for a receipt that names the submitter of the delivery. Validators share 1/16
+    /// by stake, and the submitter earns the rest.
+    /// @param bridgeKey the key of the validator that delivered; zero if the submitter was not a validator, in which case
+    /// its part goes to the next validator that delivers
     function creditDelivery(uint64 destination, uint64 epoch, uint256 amount, address bridgeKey) external {
         amount = _takeHeld(destination, amount);
         feesEarned[destination][epoch] += amount / SHARED_PARTS;
@@ -58,7 +61,7 @@ abstract contract Fees is Prices {
         s.held -= uint96(taken);
     }
 
-    /// @notice What `payFees` would pay, and to whom.
+    /// @notice Returns the account that `payFees` would pay, and the amount.
     function feesDue(uint64 destination, uint64 epoch, uint256 validator)
         external
         view
@@ -76,10 +79,10 @@ abstract contract Fees is Prices {
         return (bridgeKey, Math.min(due, earned - sharesPaid[destination][epoch]));
     }
 
-    /// @notice Pays a validator of another chain its share of the fees of an epoch, and those of its deliveries, to the account
-    /// of its bridge key; permissionless.
-    /// @param epoch of that chain; former ones too
-    /// @param validator its place in the stake table that the Inbox has for that epoch, from 0 on
+    /// @notice Pays a validator of another chain its share of an epoch's fees and its delivery fees. The payment goes to the
+    /// account of its bridge key. Any account may call.
+    /// @param epoch a current or past epoch of the destination
+    /// @param validator the validator's zero-based index in the set that the Inbox stores for that epoch
     function payFees(uint64 destination, uint64 epoch, uint256 validator) external {
         (address bridgeKey, uint256 share) = _shareDue(destination, epoch, validator);
         uint256 due = share + deliveryFees[destination][epoch][bridgeKey];

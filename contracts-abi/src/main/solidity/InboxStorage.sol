@@ -4,10 +4,11 @@ pragma solidity 0.8.37;
 import {Guarded} from "./Guarded.sol";
 
 /// @title The Inbox's state
-/// @notice Nodes read it by slot, so its order is fixed: add only at the end.
+/// @notice Nodes read this state by storage slot, so its order is fixed. Add new variables only at the end.
 abstract contract InboxStorage is Guarded {
-    /// @dev Two slots, because every delivery reads and writes them all; the epoch is known to the table. The mark
-    /// also stands for a recovery.
+    /// @dev The state of the stream from one chain. It is packed into two slots, because every delivery reads and writes
+    /// them; the epoch is stored with the validator set (`table`). `isMarkedPaused` is set for a recovery as well as a
+    /// pause.
     struct Source {
         address table;
         uint48 count;
@@ -16,8 +17,8 @@ abstract contract InboxStorage is Guarded {
         bytes32 acc;
     }
 
-    /// @dev What replacements have left of a source's stream ([EPOCH-9]).
-    /// @param count where the last rewind ends; `sequence` is the bundle that ends there
+    /// @dev The state of a source's stream after replacements of its validator set ([EPOCH-9]).
+    /// @param count the entry count to which the latest rewind returns; `sequence` is the bundle that ends at that count
     /// @param voidUntil the highest index that was ever rewound
     struct Recovery {
         bool isUnwinding;
@@ -28,19 +29,19 @@ abstract contract InboxStorage is Guarded {
     }
 
     mapping(uint64 source => Source) internal sources;
-    /// @dev The present ones and all before.
+    /// @dev The addresses at which a source's current and past validator sets are stored.
     mapping(uint64 source => mapping(uint64 epoch => address table)) internal tables;
-    /// @notice Entries, by hash, that have failed and may run again, and until when, in seconds: messages whose senders
-    /// want that, and answers, which don't end.
+    /// @notice The time, in seconds, until which a failed entry may be retried, by the entry's hash. It covers messages
+    /// whose senders set `FLAG_KEEP`, and answers, which never expire.
     mapping(bytes32 entry => uint256 until) public kept;
-    /// @notice How far the stream of a source is rewound.
+    /// @notice The rewind state of a source's stream, and how often its validator set was replaced.
     mapping(uint64 source => Recovery) public recoveryOf;
     /// @notice The longest trusting period of a source's validator sets, in seconds.
     mapping(uint64 source => uint256) public tableSecondsMax;
-    /// @notice Entries, by hash ([OUT-1]), that have run and were rewound, and that the source has not delivered again.
+    /// @notice Whether an entry, by its hash ([OUT-1]), was accepted and then rewound, and has not been delivered again.
     mapping(uint64 source => mapping(bytes32 entryHash => bool)) public isVoid;
-    /// @dev Of sources whose attestations name their Outbox.
+    /// @dev The EIP-712 domain of each source whose attestations name its Outbox; zero for other sources.
     mapping(uint64 source => bytes32) internal domains;
-    /// @dev Messages whose senders were told of a failure, by `_messageOf`.
+    /// @dev The messages, by `_messageOf`, for which a failure or an expiry was reported to the sender.
     mapping(bytes32 message => bool) internal isRefunded;
 }

@@ -9,15 +9,16 @@ import {ITokenBridge} from "./app/ITokenBridge.sol";
 import {ITokenReceiver} from "./app/ITokenReceiver.sol";
 
 /// @title Moves wrapped tokens from a bridge to its successor
-/// @notice It stands on the tokens' home chain. A holder sends them home through the old bridge, with a call whose data
-/// is `abi.encode(recipient)`, and it sends them back through the new one. If that fails, the old bridge refunds. It has
-/// no owner, and keeps nothing but prepaid fees.
+/// @notice This contract is deployed on the tokens' origin chain. A holder sends wrapped tokens to it through the old
+/// bridge, with a call whose data is `abi.encode(recipient)`, and it sends the released tokens back through the new bridge.
+/// If that call fails, the old bridge refunds the holder. The contract has no owner, and holds only prepaid fees.
 contract Migrator is ITokenReceiver {
     using SafeERC20 for IERC20;
 
     address private immutable OLD_BRIDGE;
     ITokenBridge private immutable NEW_BRIDGE;
-    /// @notice Wei that a holder has prepaid for the new bridge's fee. The native token pays it out of the amount.
+    /// @notice The wei that a holder has prepaid for the new bridge's fees. A transfer of the native token pays its fee out
+    /// of the transferred amount instead.
     mapping(address holder => uint256) public feeBalance;
 
     error OnlyOldBridge(address caller);
@@ -27,17 +28,17 @@ contract Migrator is ITokenReceiver {
         (OLD_BRIDGE, NEW_BRIDGE) = (oldBridge_, newBridge_);
     }
 
-    /// @notice Takes the native token that the old bridge releases.
+    /// @notice Accepts the native token that the old bridge releases.
     receive() external payable {
         if (msg.sender != OLD_BRIDGE) revert OnlyOldBridge(msg.sender);
     }
 
-    /// @notice Where tokens come from.
+    /// @notice Returns the bridge from which tokens are migrated.
     function oldBridge() external view returns (address) {
         return OLD_BRIDGE;
     }
 
-    /// @notice Where they go.
+    /// @notice Returns the bridge to which tokens are migrated.
     function newBridge() external view returns (ITokenBridge) {
         return NEW_BRIDGE;
     }
@@ -47,7 +48,7 @@ contract Migrator is ITokenReceiver {
         feeBalance[holder] += msg.value;
     }
 
-    /// @notice Pays the caller what is left of its prepaid fees.
+    /// @notice Pays the caller's unused prepaid fees back to it.
     function withdraw() external {
         uint256 amount = feeBalance[msg.sender];
         delete feeBalance[msg.sender];
@@ -55,7 +56,7 @@ contract Migrator is ITokenReceiver {
     }
 
     /// @inheritdoc ITokenReceiver
-    /// @dev The recipient's address also gets the refund here, should the new bridge fail to deliver.
+    /// @dev If the new bridge fails to deliver, the refund goes to the recipient's address on this chain.
     function onTokenReceived(address token, uint256 amount, uint64 source, address from, bytes calldata data)
         external
         returns (bytes4)
@@ -70,7 +71,7 @@ contract Migrator is ITokenReceiver {
         } else {
             if (feeBalance[from] < fee) revert FeeNotCovered(feeBalance[from], fee);
             feeBalance[from] -= fee;
-            // A fee-on-transfer token arrives with less.
+            // With a fee-on-transfer token, this contract has received less than `amount`.
             amount = Math.min(amount, IERC20(token).balanceOf(address(this)));
             IERC20(token).forceApprove(address(NEW_BRIDGE), amount);
         }

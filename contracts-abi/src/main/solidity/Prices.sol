@@ -6,46 +6,48 @@ import {Backlog} from "./Backlog.sol";
 import {IPeers} from "./Interfaces.sol";
 import {FLAG_ANSWER, FLAG_ASK, IOutbox} from "./app/IOutbox.sol";
 
-/// @title What a message costs, and how fast the administrator may change that
+/// @title Prices messages, and limits how fast the administrator may change a price
 abstract contract Prices is Backlog {
-    /// @dev What holds the administrator's hand, in a slot of its own: no message reads it. When the price was last set, in
-    /// seconds, and the centre of its range: at first the one with which the stream began.
+    /// @dev The state that constrains `setPrice`. It has its own slot, because sending a message never reads it. `setAt` is
+    /// when the price was last set, in seconds. The other fields are the centre of the allowed range, which is initially the
+    /// price with which the stream began.
     struct PriceBound {
         uint64 setAt;
         uint56 weiPerGas;
         uint32 messageGas;
     }
 
-    /// @notice Longest answer that comes back.
+    /// @notice The maximum length of an answer that is returned to a sender, in bytes.
     uint256 public constant ANSWER_BYTES_MAX = 1024;
-    /// @notice Gas that a payload byte costs those who carry it: call data at its floor price (EIP-7623), copied and hashed
-    /// there, and once more here if the message fails and its payload comes back.
+    /// @notice The gas charged for each payload byte. It covers call data at its floor price (EIP-7623), copying and hashing
+    /// on the destination, and the same again on this chain if the message fails and its payload is returned.
     uint256 public constant BYTE_GAS = 100;
-    /// @notice Gas of a message that is delivered alone, of its receipt that comes back alone, and of an application that is
-    /// told of a failure; without certificates.
+    /// @notice The gas to deliver a message alone, to deliver its receipt alone, and to notify the sending application of a
+    /// failure. It excludes the verification of certificates.
     uint256 public constant LONE_GAS = 550_000;
-    /// @notice Gas of a signature in a certificate.
+    /// @notice The gas to verify one signature of a certificate.
     uint256 public constant SIGNER_GAS = 4_400;
-    /// @notice The highest surcharge, in fees.
+    /// @notice The maximum congestion surcharge, as a multiple of the fee.
     uint256 public constant SURCHARGE_MAX = 7;
-    /// @notice Once messages have left, a price stands for so long at least.
+    /// @notice The minimum time between two price changes, once the stream has an entry.
     uint256 public constant PRICE_SECONDS_MIN = 1 days;
-    /// @notice No price is more than so many times the centre of its range, nor less than that part of it. Gas
-    /// seldom leaves this range for long. A thief of the administrator's key can't close the way home within it, and who fills
-    /// the stream still pays: the surcharge for what waits makes up for most of what is missing.
+    /// @notice A price must stay within this factor of the centre of its range, in either direction. Gas prices seldom leave
+    /// such a range for long. Within it, an attacker with the administrator's key cannot make exits unaffordable, and
+    /// flooding the stream stays expensive: the congestion surcharge makes up for most of a price cut.
     uint256 public constant PRICE_TIMES_MAX = 10;
-    /// @notice The centre of the price range moves towards the price, at most twofold, after so long without a
-    /// disturbance (`Notices`): holders could leave at the former price.
+    /// @notice After this long without a disturbance (see `Notices`), the centre of the price range may move towards the
+    /// current price, by at most a factor of two. The delay gives holders time to exit within the previous range.
     uint256 public constant PRICE_RANGE_SECONDS = 30 days;
-    /// @dev Wei for a unit of gas that a price may always rise to: the first one may have been next to nothing. A message costs
-    /// about a thousandth of a coin then.
+    /// @dev A price may always rise to this many wei per gas, because the first price may have been close to zero. A message
+    /// then costs about 0.001 of the native token.
     uint256 private constant PRICE_SMALL = 1 gwei;
 
-    /// @notice What `setPrice` is bound to.
+    /// @notice The time of the last price change and the centre of the price range, which constrain `setPrice`.
     mapping(uint64 destination => PriceBound) public priceBounds;
     /// @notice When the price range was set or last moved, in seconds.
     mapping(uint64 destination => uint256) public priceRangeMovedAt;
-    /// @notice The lowest price since tokens can arrive, in wei for a unit of gas. Exits pay it while a notice runs.
+    /// @notice The lowest price, in wei per gas, since the price became bounded (see `setPrice`). Exits pay this price
+    /// during a notice.
     mapping(uint64 destination => uint256 weiPerGas) public lowestPrice;
 
     event PriceSet(uint64 indexed destination, uint56 weiPerGas, uint32 messageGas);
@@ -53,14 +55,16 @@ abstract contract Prices is Backlog {
     error PriceSetTooRecently(uint256 earliest);
     error PriceOutside(uint256 given, uint256 min, uint256 max);
 
-    /// @notice Sets what messages to a chain cost; before that none can be sent there. Whoever holds the administrator's key
-    /// must not close the way home with a price that nobody can pay, nor flood it for nothing: once the stream has begun, a
-    /// message costs at most twice and at least half as much as the day before, so that everybody sees it coming, and there is a
-    /// range (`PRICE_TIMES_MAX`) that moves slowly (`PRICE_RANGE_SECONDS`). It holds once tokens can arrive. So the first price should be that of an ordinary day.
-    /// @param weiPerGas wei of this chain for a unit of gas there or here, whichever is dearer: a message that fails costs gas on
-    /// both chains, and its sender chooses how much. 0 where gas is free
-    /// @param messageGas gas of a message apart from its own and its bytes, as `messageGasFor` says; a slip that is below all that
-    /// it ever says is refused, because it could not be mended later
+    /// @notice Sets the price of messages to a chain. No message can be sent to that chain until it has a price.
+    /// The price is bounded once the stream has an entry or tokens can arrive, so that the holder of the administrator's key
+    /// can neither block exits with an unaffordable price nor flood the stream for free. Each change may then at most double
+    /// or halve the cost of a message, within a range (`PRICE_TIMES_MAX`) that moves slowly (`PRICE_RANGE_SECONDS`). Once
+    /// the stream has an entry, only one change a day is allowed, so that users can see a trend and react. The first price
+    /// is the centre of the range, and should therefore reflect an ordinary day.
+    /// @param weiPerGas the price of one unit of gas in this chain's wei, on whichever of the two chains is more expensive:
+    /// a failed message uses gas on both, and its sender chooses how much. Use 0 where gas is free
+    /// @param messageGas the fixed gas of a message, apart from its gas limit and payload, as `messageGasFor` returns it. A
+    /// value below that function's minimum is rejected, because the bounds would prevent correcting it later
     function setPrice(uint64 destination, uint56 weiPerGas, uint32 messageGas) external onlyAdmin {
         Stream storage s = streams[destination];
         if (!isConnected[destination]) revert UnknownDestination(destination);
@@ -90,7 +94,8 @@ abstract contract Prices is Backlog {
         return bridge != address(0) && IPeers(bridge).peers(destination) != address(0);
     }
 
-    /// Moves the range towards the present price, if it may and the wanted price is outside.
+    /// Moves the centre of the range towards the current price, if the requested price is out of range and
+    /// `PRICE_RANGE_SECONDS` have passed since the last move or disturbance.
     function _moveRange(uint64 destination, uint256 weiPerGas, uint256 messageWei) private {
         PriceBound storage bound = priceBounds[destination];
         (uint256 centre, uint256 gas) = (bound.weiPerGas, bound.messageGas);
@@ -112,8 +117,9 @@ abstract contract Prices is Backlog {
         if (given < min || given > max) revert PriceOutside(given, min, max);
     }
 
-    /// @notice What `setPrice` needs to know: enough even if every message crosses alone, fails, and is refunded.
-    /// @param signers signatures in a certificate of this chain and in one of the other, together
+    /// @notice Returns the `messageGas` for `setPrice`. It suffices even if every message is delivered alone, fails, and is
+    /// refunded.
+    /// @param signers the number of signatures in a certificate of this chain plus the number in one of the other chain
     function messageGasFor(uint256 signers) external pure returns (uint256) {
         return LONE_GAS + signers * SIGNER_GAS;
     }
@@ -135,11 +141,11 @@ abstract contract Prices is Backlog {
         }
     }
 
-    /// Under a notice the TokenBridge takes no deposits, so all of its messages are exits. No price that the administrator
-    /// sets applies to them, and they have room in a full stream ([EPOCH-8]).
-    /// @return gas that the message is priced and counted for
-    /// @return fee for those who execute the message
-    /// @return needed the fee with its surcharge, which nobody gets: filling a stream pays nobody
+    /// Prices a message. During a notice the TokenBridge accepts no deposits, so all of its messages are exits. Exits pay
+    /// `lowestPrice`, which the administrator cannot raise, and may use twice the usual backlog capacity ([EPOCH-8]).
+    /// @return gas the gas that the message is charged for, and that it adds to the backlog
+    /// @return fee the payment for the validators that execute the message
+    /// @return needed the fee plus the surcharge. The surcharge is never paid out, so that no party profits from congestion
     function _quote(uint64 destination, Stream storage s, uint256 gasLimit, uint8 flags, uint256 payloadBytes)
         internal
         view

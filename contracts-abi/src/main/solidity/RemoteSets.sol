@@ -12,25 +12,26 @@ import {Certificate, StakeTable} from "./Types.sol";
 
 /// @title The validator sets that the Inbox trusts, and the certificates that they sign ([CERT-1], [EPOCH-5])
 abstract contract RemoteSets is InboxStorage, EcdsaCertificates, IStakeTables {
-    /// @notice The longest trusting period of a validator set from its arrival, unless a source's first set had more: the
-    /// longest that a StakeRegistry gives, and a day for the difference of two chains' clocks.
+    /// @notice The maximum trusting period of a validator set, counted from its arrival, unless the source's first set had a
+    /// longer one. It is the longest period that a StakeRegistry allows, plus a day for clock skew between the chains.
     uint256 public constant TABLE_SECONDS_MAX = 31 days;
 
     // The released ABI fixes these names.
     // solhint-disable immutable-vars-naming
-    /// @notice The chain that entries arrive at.
+    /// @notice The id of this chain, which is the destination of all incoming entries.
     uint64 public immutable destination;
-    /// @notice Where receipts leave.
+    /// @notice This chain's Outbox, through which the Inbox sends receipts.
     Outbox public immutable outbox;
     bytes32 private immutable domain;
     // solhint-enable immutable-vars-naming
 
-    /// @notice From the next entry on, the validators of another epoch certify what a source sends.
+    /// @notice The Inbox has adopted a validator set, which certifies the source's stream from the next entry on.
     event TableTakenUp(uint64 indexed source, uint64 epoch, address table);
 
     error SourceExists(uint64 source);
     error UnknownSource(uint64 source);
-    /// @notice Also why an entry failed that no sound StakeRegistry writes: a table that is malformed, or not the next.
+    /// @notice A validator set is malformed, or is not of the expected epoch. This is also the failure reason of an entry
+    /// with such a set, which a correct StakeRegistry never sends.
     error UnsoundTable();
 
     constructor(Outbox outbox_) {
@@ -39,9 +40,9 @@ abstract contract RemoteSets is InboxStorage, EcdsaCertificates, IStakeTables {
         domain = Signing.domainOf(block.chainid, address(this));
     }
 
-    /// @notice Names a source chain and the stake table that certifies the first entries from there: where trust starts (weak
-    /// subjectivity). It works once, so call it after `Outbox.open` on both chains.
-    /// @param table as that chain's `StakeRegistry.tableUpdate` says, for the epoch that its `Outbox.firstEpoch` names
+    /// @notice Registers a source chain and the validator set that certifies its first entries. This set is the root of
+    /// trust (weak subjectivity). A source can be added only once, so call `Outbox.open` on both chains first.
+    /// @param table the result of the source's `StakeRegistry.tableUpdate`, for the epoch that its `Outbox.firstEpoch` returns
     function addSource(uint64 source, bytes calldata table) external onlyAdmin {
         if (sources[source].table != address(0) || source == destination) revert SourceExists(source);
         StakeTable memory first = SystemPayload.decodeTable(table);
@@ -52,12 +53,12 @@ abstract contract RemoteSets is InboxStorage, EcdsaCertificates, IStakeTables {
         outbox.connect(source);
     }
 
-    /// @notice Until when the validators count who certify a source now, in seconds; 0 if there are none.
+    /// @notice Returns when the trusting period of a source's current validator set ends, in seconds; 0 for an unknown source.
     function tableEnd(uint64 source) external view returns (uint64) {
         return _endOf(sources[source].table);
     }
 
-    /// @notice By whom certificates of a source are signed, or were in a former epoch.
+    /// @notice Returns the validator set that signs a source's certificates in a current or past epoch.
     function stakeTable(uint64 source, uint64 epoch)
         external
         view
@@ -86,7 +87,7 @@ abstract contract RemoteSets is InboxStorage, EcdsaCertificates, IStakeTables {
         if (table == address(0)) revert UnknownSource(source);
     }
 
-    /// @notice What validators sign ([CERT-1]).
+    /// @notice Returns the EIP-712 digest that validators sign for an attestation ([CERT-1]).
     function attestationDigest(
         uint64 source,
         uint64 epoch,
@@ -99,8 +100,9 @@ abstract contract RemoteSets is InboxStorage, EcdsaCertificates, IStakeTables {
         return Signing.attestationDigest(named == 0 ? domain : named, source, destination, epoch, sequence, count, acc, header);
     }
 
-    /// @notice Reverts unless a certificate holds: enough stake of a source's present epoch has signed, and nobody else.
-    /// @param digest what was signed, as `attestationDigest` says
+    /// @notice Reverts unless a certificate is valid: its signers must all belong to the source's current validator set, and
+    /// together hold enough stake.
+    /// @param digest the signed digest, as `attestationDigest` returns it
     function checkCertificate(uint64 source, bytes32 digest, Certificate calldata certificate) public view {
         address table = sources[source].table;
         if (table == address(0)) revert UnknownSource(source);
@@ -117,7 +119,8 @@ abstract contract RemoteSets is InboxStorage, EcdsaCertificates, IStakeTables {
         return true;
     }
 
-    /// Half of what the source's validators have left at most, so that the next ones can arrive ([EPOCH-5]).
+    /// Limits a pause to half of the remaining trusting period of the source's validator set, so that the next set can still
+    /// arrive in time ([EPOCH-5]). Once the set has expired, only the usual maximum applies.
     function _pauseSeconds(uint64 source) internal view override returns (uint256) {
         uint256 end = _endOf(sources[source].table);
         return end < block.timestamp ? PAUSE_SECONDS_MAX : Math.min(PAUSE_SECONDS_MAX, (end - block.timestamp) / 2);

@@ -7,11 +7,12 @@ import {SystemPayload} from "./SystemPayload.sol";
 import {Entry, FLAG_SYSTEM, StakeTable} from "./Types.sol";
 import {EXECUTED, FAILED} from "./app/IMessageReceiver.sol";
 
-/// @title How the administrator replaces a source's validator set, and rewinds its stream ([EPOCH-8], [EPOCH-9])
+/// @title Lets the administrator replace a source's validator set, and rewind its stream ([EPOCH-8], [EPOCH-9])
 abstract contract Replacements is RemoteSets {
     using EntryData for Entry;
 
-    /// @dev Values of `phase`. Neither is zero, because the older build keeps it in storage.
+    /// @dev The values of `phase`. Neither is zero, because the Istanbul build keeps `phase` in persistent storage, where
+    /// overwriting a zero costs more gas.
     uint256 internal constant IDLE = 1;
     uint256 internal constant DELIVERING = 2;
 
@@ -19,37 +20,40 @@ abstract contract Replacements is RemoteSets {
 
     /// @notice The administrator has replaced the validators of a source.
     event TableReplaced(uint64 indexed source, uint64 epoch);
-    /// @notice The entries behind a count are void.
+    /// @notice A source's stream was rewound to `count`, and the entries after that count are void.
     event Unwound(uint64 indexed source, uint64 count, bytes32 acc);
-    /// @notice An entry had run or was refunded before a rewind, and is passed over.
+    /// @notice An entry was skipped, because it had already been executed or refunded before a rewind.
     event EntryRepeated(uint64 indexed source, uint64 indexed index);
 
-    /// @notice Raised by version 1 only.
+    /// @notice Only version 1 of the contracts raises this error.
     error TableStillCounts(uint256 end);
     /// @notice The stream must be rewound to this count first: see `unwind`.
     error Unwinding(uint64 count);
     error WrongAnchor(uint64 count, uint64 sequence);
     error WrongEntryHashes();
     error EntryIsVoid(bytes32 entryHash);
-    /// @notice The validators who certified a delivery choose what follows in it, so they must not be replaced within it.
+    /// @notice A validator set cannot be replaced during a delivery, because the outgoing set has certified the rest of that
+    /// delivery, which would still execute.
     error InsideDelivery();
 
-    /// @notice Whether the caller runs inside a delivery. Governance must not execute there.
+    /// @notice Returns whether a delivery is in progress in this transaction. Governance actions must not execute during one.
     function isDelivering() public view returns (bool) {
         return phase == DELIVERING;
     }
 
-    /// @notice Names the present validators of a source whose stream cannot bring them ([EPOCH-8]), once the notice of
-    /// `Outbox.announceReplacement` has passed. They certify what the source had sent before, too.
-    /// @param table as for `addSource`, of that chain's present epoch
+    /// @notice Installs a source's current validator set when its stream cannot deliver that set ([EPOCH-8]). The notice
+    /// period of `Outbox.announceReplacement` must have passed. The new set also certifies entries that the source sent
+    /// earlier.
+    /// @param table the source's current validator set, encoded as for `addSource`
     function renewTable(uint64 source, bytes calldata table) external onlyAdmin {
         uint64 last = _epochOf(sources[source].table);
         if (_replace(source, table) <= last) revert UnsoundTable();
     }
 
-    /// @notice As `renewTable`, after a forgery: the table may be of any epoch, and the stream goes back to its last genuine
-    /// entry ([EPOCH-9]). Nothing is delivered until `unwind` has got there.
-    /// @param count of that entry; `sequence` is its bundle
+    /// @notice Replaces a validator set like `renewTable`, to recover from a forgery. The set may be of any epoch, and the
+    /// stream is rewound to its last genuine entry ([EPOCH-9]). Deliveries are refused until `unwind` has reached that
+    /// entry.
+    /// @param count the index of the last genuine entry; `sequence` is the number of its bundle
     function reanchor(uint64 source, bytes calldata table, uint64 count, uint64 sequence) external onlyAdmin {
         _replace(source, table);
         Source storage s = sources[source];
@@ -61,9 +65,10 @@ abstract contract Replacements is RemoteSets {
         _rewind(source, s.count, s.acc);
     }
 
-    /// @notice Takes the newest accepted entries off a stream that is being rewound, and makes them void. Permissionless.
-    /// @param acc the accumulator before them
-    /// @param entryHashes in their order ([OUT-1])
+    /// @notice Removes the newest accepted entries from a stream that is being rewound, and marks them void. Any account may
+    /// call.
+    /// @param acc the accumulator before those entries
+    /// @param entryHashes the hashes of those entries, in stream order ([OUT-1])
     function unwind(uint64 source, bytes32 acc, bytes32[] calldata entryHashes) external {
         Source storage s = sources[source];
         Recovery storage r = recoveryOf[source];
@@ -98,7 +103,8 @@ abstract contract Replacements is RemoteSets {
         return next.epoch;
     }
 
-    /// @notice Reverts unless what an entry has left behind may still take effect: a payout, a retry, a claim.
+    /// @notice Reverts if an entry is void or its stream is being rewound. Callers check this before a deferred effect of
+    /// the entry: a payout, a retry or a claim.
     function checkStanding(uint64 source, bytes32 entryHash) public view {
         _checkWound(source);
         if (isVoid[source][entryHash]) revert EntryIsVoid(entryHash);
@@ -108,8 +114,9 @@ abstract contract Replacements is RemoteSets {
         if (recoveryOf[source].isUnwinding) revert Unwinding(recoveryOf[source].count);
     }
 
-    /// What became of an entry before a rewind; 0 if it has yet to run. Forgers may have copied it, or a message like it that
-    /// failed and was refunded. A validator set update can safely run twice.
+    /// Returns the outcome that an entry already had before a rewind, or 0 if it must be executed now. Forgers may have
+    /// delivered a copy of the entry, or a matching message that failed and was refunded. A validator set update always
+    /// returns 0, because it can safely run twice.
     function _formerOutcome(uint64 source, Entry calldata e, bytes32 hash) internal returns (uint8 outcome) {
         if (isVoid[source][hash]) {
             delete isVoid[source][hash];
@@ -123,7 +130,7 @@ abstract contract Replacements is RemoteSets {
         if (outcome != 0) emit EntryRepeated(source, e.index);
     }
 
-    /// All that an answer says of a message.
+    /// Returns a message's key in `isRefunded`. It covers exactly the fields by which an answer identifies the message.
     function _messageOf(uint64 source, Entry calldata e) internal pure returns (bytes32) {
         return keccak256(abi.encode(source, e.sender, SystemPayload.refundOf(e.index, e.payload)));
     }

@@ -3,33 +3,35 @@ pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
-/// @title How fast a chain's stake may grow, who may bring it, and how little of it may guard the bridge ([EPOCH-2])
+/// @title Limits how fast stake may grow and which owners may bond it, and sets a floor for the total stake ([EPOCH-2])
 abstract contract StakeLimits {
-    /// @dev How much of an allowance was in use at a time, in seconds.
+    /// @dev How much of an allowance was in use (`used`) at the time `since`, in seconds.
     struct Usage {
         uint96 used;
         uint64 since;
     }
 
-    /// @dev New stake has one allowance, and bonds that return have another of the same size: without new money no owner can
-    /// keep newcomers out, and bonds that were kept outside the set cannot all enter at once.
+    /// @dev New stake and returning bonds have separate allowances of the same size. So an owner cannot block newcomers by
+    /// leaving and rejoining with the same funds, and bonds that were held outside the set cannot all enter at once.
     uint256 internal constant NEW_STAKE = 0;
     uint256 internal constant RETURNING_STAKE = 1;
 
-    /// @notice One part in so many of the present stake may be newly bonded at once, and again each `growthSeconds`.
+    /// @notice At most 1/`GROWTH_PARTS` of the current epoch's stake may be newly bonded at once. This allowance refills
+    /// over `growthSeconds`.
     uint256 public constant GROWTH_PARTS = 10;
     /// @dev How long stake must stay before it raises the floor. The floor never falls, so a large validator that stayed only
     /// briefly would otherwise leave the others unable to start an epoch.
     uint256 private constant FLOOR_SECONDS = 30 days;
 
-    /// @notice The least total stake of an epoch. It starts at half of the first epoch's, unless the deployer sets another
-    /// amount, and rises to a quarter of the stake that every epoch has had for `FLOOR_SECONDS`.
+    /// @notice The minimum total stake of an epoch. It starts at half of the first epoch's stake, unless the deployer sets
+    /// another amount, and rises to a quarter of the stake that every epoch has had for `FLOOR_SECONDS`.
     uint96 public stakeFloor;
-    /// @notice Time in which the allowance for new bonds comes back; 0 if they are not capped.
+    /// @notice The time in which a fully used allowance refills; 0 if new bonds are not capped.
     uint64 public growthSeconds = 7 days;
     /// @notice Whether owners need the administrator's admission once the first epoch has begun.
     bool public needsAdmission;
-    /// @notice Owners of the first epoch, and those that the administrator has admitted.
+    /// @notice Whether an owner may bond where admission is required. This holds for the owners of the first epoch, and for
+    /// owners that the administrator has admitted.
     mapping(address owner => bool) public isAdmitted;
     uint96 private allowance;
     /// @dev A quarter of the lowest total stake of the epochs that began at `pendingSince` or later.
@@ -44,14 +46,14 @@ abstract contract StakeLimits {
     error NotAdmitted(address owner);
     error BelowStakeFloor(uint256 total, uint256 floor);
 
-    /// @notice How much stake may be newly bonded now. While none of the allowance is used, so may the least bond that
-    /// gets a place.
+    /// @notice Returns how much stake may be newly bonded now. While the allowance is entirely unused, the smallest bond
+    /// that gains a place among the candidates is accepted too, even if it is larger.
     function bondRoom() external view returns (uint256) {
         return _isCapped() ? Math.saturatingSub(allowance, _usedNow(NEW_STAKE)) : type(uint96).max;
     }
 
-    /// Uses an allowance.
-    /// @param least what a newcomer must bond
+    /// Charges an amount to an allowance, and reverts if too little of the allowance remains.
+    /// @param least the smallest bond that gains a place; an entirely unused allowance always admits this much
     function _takeRoom(uint256 kind, uint256 amount, uint256 least) internal {
         if (!_isCapped() || (amount == 0 && usages[kind].used == 0)) return;
         uint256 before = _usedNow(kind);
@@ -60,10 +62,10 @@ abstract contract StakeLimits {
         usages[kind] = Usage(uint96(before + amount), uint64(block.timestamp));
     }
 
-    /// Refuses an epoch below the floor; else both limits follow its stake.
+    /// Reverts if a new epoch's total stake is below the floor. Otherwise updates the floor and the allowance from that total.
     function _beginWith(uint256 total) internal {
         if (total < stakeFloor) revert BelowStakeFloor(total, stakeFloor);
-        // What has come back so far counts at the former allowance's rate.
+        // Apply the refill up to now at the old allowance's rate, before the allowance changes.
         _takeRoom(NEW_STAKE, 0, 0);
         _takeRoom(RETURNING_STAKE, 0, 0);
         uint256 floor = stakeFloor == 0 ? Math.ceilDiv(total, 2) : stakeFloor;
@@ -76,7 +78,7 @@ abstract contract StakeLimits {
         allowance = uint96(Math.ceilDiv(total, GROWTH_PARTS));
     }
 
-    /// A staking module's stake is the chain's own, and is not capped.
+    /// Returns whether stake is bonded in this contract. Stake in a staking module is the chain's own, and is not capped.
     function _isBondedHere() internal view virtual returns (bool);
 
     function _isCapped() private view returns (bool) {

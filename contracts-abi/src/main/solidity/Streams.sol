@@ -8,8 +8,9 @@ import {IOutbox} from "./app/IOutbox.sol";
 
 /// @title The Outbox's streams: a count and a hash chain for each destination ([OUT-1])
 abstract contract Streams is Claims, IOutbox {
-    /// @dev Two slots, because every send reads and writes them all.
-    /// @param isMarked set while there may be a pause, a notice or a full backlog, so that other sends need not look
+    /// @dev The state of the stream to one chain. It is packed into two slots, because every send reads and writes them.
+    /// @param isMarked set while there may be a pause, a notice or a full backlog. While it is clear, a send skips those
+    /// checks
     /// @param segmentUnits how far the newest segment of the `Backlog` is filled
     struct Stream {
         uint48 count;
@@ -23,12 +24,12 @@ abstract contract Streams is Claims, IOutbox {
 
     // The released ABI fixes this name.
     // solhint-disable immutable-vars-naming
-    /// @notice The chain that entries leave.
+    /// @notice The id of this chain, which is the source of all outgoing entries.
     uint64 public immutable source;
     // solhint-enable immutable-vars-naming
-    /// @notice Who brings messages, and sends receipts; set once.
+    /// @notice The Inbox, which delivers incoming messages and sends their receipts. It is set once.
     address public inbox;
-    /// @notice Who tells other chains of this one's validators; set once.
+    /// @notice The StakeRegistry, which announces this chain's validator sets to other chains. It is set once.
     address public registry;
     mapping(uint64 destination => Stream) internal streams;
     mapping(uint64 destination => bool) internal isConnected;
@@ -54,14 +55,14 @@ abstract contract Streams is Claims, IOutbox {
         source = uint64(block.chainid);
     }
 
-    /// @notice Names the Inbox and the StakeRegistry, once: they write the entries of the bridge itself.
+    /// @notice Sets the Inbox and the StakeRegistry, which write system entries. This is possible only once.
     function setWriters(address inbox_, address registry_) external onlyAdmin {
         if (inbox != address(0)) revert WritersAlreadySet(inbox, registry);
         (inbox, registry) = (inbox_, registry_);
         emit WritersSet(inbox_, registry_);
     }
 
-    /// @notice Count and accumulator of a stream.
+    /// @notice Returns a stream's entry count and accumulator.
     function stream(uint64 destination) external view returns (uint64 count, bytes32 acc) {
         Stream storage s = streams[destination];
         return (s.count, s.acc);

@@ -3,17 +3,18 @@
 pragma solidity >=0.8.20;
 
 /// @title ERC-7930 addresses of accounts on EVM chains
-/// @notice Version 1, chain type 0, the chain id without leading zeros, and 20 address bytes; the last two each behind
-/// their length. OpenZeppelin's library writes the same bytes, but needs Cancun.
+/// @notice An address consists of version 1, chain type 0, the chain id without leading zeros, and the 20 address bytes. The
+/// last two fields are each prefixed with their length. OpenZeppelin's library writes the same bytes, but needs Cancun.
 library Erc7930 {
-    /// @notice The canonical encoding of an account.
+    /// @notice Returns the canonical encoding of an account.
     function format(uint64 chain, address account) internal pure returns (bytes memory) {
         bytes memory id = abi.encodePacked(uint8(chain));
         for (uint64 rest = chain >> 8; rest != 0; rest >>= 8) id = abi.encodePacked(uint8(rest), id);
         return abi.encodePacked(bytes4(0x00010000), uint8(id.length), id, uint8(20), account);
     }
 
-    /// @notice The inverse of `format`. Any other encoding gives zeros: applications compare addresses byte by byte.
+    /// @notice Decodes the output of `format`. It returns zeros for any other encoding, because applications compare
+    /// addresses byte by byte.
     function parse(bytes calldata encoded) internal pure returns (uint64 chain, address account) {
         if (encoded.length < 27 || encoded.length > 34) return (0, address(0));
         for (uint256 i = 5; i < encoded.length - 21; i++) chain = (chain << 8) | uint8(encoded[i]);

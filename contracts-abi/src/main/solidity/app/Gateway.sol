@@ -10,10 +10,10 @@ import {IMessageReceiver} from "./IMessageReceiver.sol";
 import {FLAG_KEEP, IOutbox, IOutboxErrors} from "./IOutbox.sol";
 
 /// @title An ERC-7786 gateway over a Mallard bridge
-/// @notice An ordinary application of the Outbox and the Inbox, so any account can deploy one. Its administrator can
-/// only name each other chain's gateway, once.
+/// @notice The gateway is an ordinary application of the Outbox and the Inbox, so any account can deploy one. Its
+/// administrator can only link the gateway of each other chain, once.
 contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
-    /// @dev With the envelope, all that identifies a delivered message.
+    /// @dev The fields that, together with the envelope, identify a delivered message.
     struct Arrival {
         uint64 source;
         uint64 index;
@@ -30,13 +30,13 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
 
     /// @notice Gas for the recipient of a message without attributes.
     uint32 public constant DEFAULT_GAS = 300_000;
-    /// @notice Bounds of `minGasLimit`. With the gateway's own gas the highest fits the Outbox's limit.
+    /// @notice The bounds of `minGasLimit`. The maximum plus the gateway's own gas fits the Outbox's gas limit.
     uint32 public constant GAS_MIN = 10_000;
     uint32 public constant GAS_MAX = 1_700_000;
     /// @notice The Outbox's longest payload, less the two addresses.
     uint256 public constant PAYLOAD_BYTES_MAX = 8152;
-    /// @notice Gas that `retry` must have. With less than the sender chose, a caller could use up a message whose
-    /// recipient catches the failure of its own calls.
+    /// @notice The minimum gas for `retry`. With less gas than the sender chose, a caller could consume a message without
+    /// effect if its recipient catches the failure of its own calls.
     uint256 public constant RETRY_GAS = 2_000_000;
 
     bytes4 private constant MIN_GAS_LIMIT = bytes4(keccak256("minGasLimit(uint256)"));
@@ -51,15 +51,16 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     uint256 private constant RESERVE_BYTE_GAS = 12;
 
     // solhint-disable immutable-vars-naming
-    /// @notice Where messages leave this chain.
+    /// @notice The Outbox through which the gateway sends messages.
     IOutbox public immutable outbox;
-    /// @notice Delivers messages here.
+    /// @notice The Inbox that delivers messages to the gateway.
     address public immutable inbox;
     /// @notice This chain's id.
     uint64 public immutable chainId;
-    /// @notice May `link` until it calls `seal`.
+    /// @notice The account that may call `link`, until it calls `seal`.
     address public immutable admin;
-    /// @notice Has created this contract. If by CREATE2, the address proves the creation code, and so the first storage.
+    /// @notice The account that created this contract. If it used CREATE2, the gateway's address proves the creation code,
+    /// and therefore the initial storage.
     address public immutable installer;
     // solhint-enable immutable-vars-naming
     bool private immutable KNOWS_OWN_SET;
@@ -98,7 +99,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         _;
     }
 
-    /// @param outbox_ of a finished deployment, which names its Inbox
+    /// @param outbox_ the Outbox of a completed deployment, whose Inbox is already set
     constructor(IOutbox outbox_, address admin_) {
         address inbox_ = outbox_.inbox();
         if (inbox_ == address(0)) revert OnlyInbox(inbox_);
@@ -108,7 +109,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         (KNOWS_OWN_SET,) = address(outbox_).staticcall(abi.encodeCall(IGatewayOutbox.confirmedSetEnd, (0)));
     }
 
-    /// @notice Names the gateway on a connected chain, permanently. That gateway speaks for every account there.
+    /// @notice Links the gateway on a connected chain, permanently. That gateway is trusted to name any sender on its chain.
     function link(uint64 chain, address gateway) external onlyAdmin {
         if (links(chain) != address(0)) revert AlreadyLinked(chain);
         if (gateway == address(0)) revert NotLinked(chain);
@@ -165,8 +166,9 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     }
 
     /// @inheritdoc IMessageReceiver
-    /// @dev The message is stored before the call and deleted after it, so no use of gas by the recipient can lose it.
-    /// One that arrives before its chain is linked is stored too, and can run only if its sender becomes the link.
+    /// @dev The message is stored before the recipient's call and deleted after a success, so it is not lost however much
+    /// gas the recipient uses. A message that arrives before its chain is linked is stored too, and can be retried only if
+    /// its sender becomes the linked gateway.
     function onMessageDelivered(uint64 source, uint64 index, address sender, bytes calldata envelope) external {
         if (msg.sender != inbox) revert OnlyInbox(msg.sender);
         bool isLinked = links(source) != address(0);
@@ -177,8 +179,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     }
 
     /// @inheritdoc IGateway
-    /// @dev As in the Inbox, only from the top of a transaction: no caller's lock or call depth decides the outcome,
-    /// and no recipient can enter while its message is stored.
+    /// @dev As in the Inbox, only an externally owned account may call. So no caller's reentrancy lock or call depth can
+    /// decide the outcome, and a recipient cannot re-enter while its message is stored.
     function retry(uint64 source, uint64 index, bytes32 entryHash, bytes calldata envelope) external {
         // solhint-disable-next-line avoid-tx-origin
         if (msg.sender != tx.origin || msg.sender.code.length != 0) revert OnlyPlainAccount(msg.sender);
@@ -192,7 +194,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         emit MessageReceived(source, index, receiveId);
     }
 
-    /// @notice For this contract alone: a call frame that undoes the effects of a recipient that returns a wrong value.
+    /// @notice Calls the recipient in a separate call frame, so that its effects are reverted if it returns a wrong value.
+    /// Only this contract may call.
     function invoke(bytes32 receiveId, uint64 source, bytes calldata envelope) external {
         if (msg.sender != address(this)) revert OnlyGateway(msg.sender);
         _invoke(receiveId, source, envelope);
@@ -222,7 +225,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         return linkOf[chain].gateway;
     }
 
-    /// Refuses whatever the Outbox would refuse now, also without credit: the caller may have burnt tokens.
+    /// Sends or defers a message. It reverts whenever the Outbox would refuse the message now, even if the message would be
+    /// deferred for lack of credit, because the caller may have burnt tokens for it.
     function _post(bytes calldata recipient, bytes calldata payload, bytes[] calldata attributes)
         private
         returns (bytes32 sendId)
@@ -245,7 +249,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         emit MessageDispatched(0, destination, index, payer, fee);
     }
 
-    /// Reverts if either chain's validator set has expired. An Outbox before version 2.2 cannot tell that of its own chain.
+    /// Reverts if either chain's validator set has expired. The check of this chain's set is skipped on an Outbox before
+    /// version 2.2, which does not report that set's expiry.
     function _checkSets(uint64 destination) private {
         uint256 end = IGatewayBridge(inbox).tableEnd(destination);
         if (block.timestamp > end) revert RemoteSetExpired(destination, end);
@@ -255,9 +260,10 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         linkOf[destination].ownSetEnd = uint64(end);
     }
 
-    /// Takes a fee from the credit of an account that has caused this call; zero if none has enough.
-    /// @dev Any contract that the signer calls can make a public application send. One fee a block bounds that loss, much
-    /// as the transaction's gas limit bounds the gas that such a contract can burn.
+    /// Charges a fee to the credit of the caller, or else of the transaction's signer. Returns the payer, or zero if neither
+    /// can pay.
+    /// @dev Any contract that the signer calls can make a public application send. Charging the signer at most once per
+    /// block bounds that loss, much as the transaction's gas limit bounds the gas that such a contract can burn.
     function _charge(uint256 fee) private returns (address payer) {
         payer = msg.sender;
         if (credit[payer][msg.sender] < fee) {
@@ -276,7 +282,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         emit PaymentDue(sendId, destination, gas, envelope);
     }
 
-    /// `FLAG_KEEP` is a second line of defence, should the other gateway itself revert.
+    /// Sends an envelope through the Outbox. `FLAG_KEEP` lets the remote Inbox retry it if the remote gateway itself reverts.
     function _dispatch(uint64 destination, uint256 gas, bytes memory envelope, uint256 fee) private returns (uint64) {
         uint32 entryGas = uint32(_entryGas(gas, envelope.length));
         // solhint-disable-next-line check-send-result
@@ -299,8 +305,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         }
     }
 
-    /// Gives the recipient all gas but a reserve.
-    /// @return why it failed; empty if it has accepted
+    /// Calls the recipient with all remaining gas, except for a reserve to record the outcome.
+    /// @return the failure reason; empty if the recipient accepted the message
     function _tryInvoke(bytes32 receiveId, uint64 source, bytes calldata envelope) private returns (bytes memory) {
         uint256 reserve = RESERVE_GAS + RESERVE_BYTE_GAS * envelope.length;
         try this.invoke{gas: gasleft() - reserve}(receiveId, source, envelope) {
@@ -317,7 +323,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         _call(to, abi.encodeWithSelector(RECEIVE_MESSAGE, receiveId, from, envelope[ADDRESSES_BYTES:]));
     }
 
-    /// Copies one word of a result, or the start of a revert reason: the recipient chooses their length.
+    /// Calls the recipient, and reverts unless it accepts. Only one word of the result, or the start of a revert reason, is
+    /// copied, because the recipient controls their length.
     function _call(address to, bytes memory data) private {
         bytes32 result;
         // solhint-disable-next-line no-inline-assembly
@@ -344,12 +351,13 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         if (gateway == address(0)) revert NotLinked(chain);
     }
 
-    /// With the entry's hash, because after a rewind a genuine entry has the index of a forged one.
+    /// Returns the id of a delivered message. It covers the entry's hash, because after a rewind a genuine entry can have
+    /// the same index as a forged one.
     function _receiveId(Arrival memory arrival, bytes calldata envelope) private view returns (bytes32) {
         return keccak256(abi.encode(chainId, address(this), arrival, keccak256(envelope)));
     }
 
-    /// The word that the Inbox appends to `onMessageDelivered`; zero on version 1, which appends none.
+    /// Returns the entry hash that the Inbox appends to `onMessageDelivered`, or zero on version 1, which appends none.
     function _entryHash(uint256 envelopeBytes) private pure returns (bytes32) {
         uint256 end = 4 + 32 * (5 + (envelopeBytes + 31) / 32);
         return msg.data.length == end + 32 ? bytes32(msg.data[end:]) : bytes32(0);
@@ -372,7 +380,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         }
     }
 
-    /// Each of the two calls on the way to the recipient holds back a 64th.
+    /// Returns the gas limit of the Outbox entry. Each of the two calls on the way to the recipient withholds 1/64 (EIP-150).
     function _entryGas(uint256 gas, uint256 envelopeBytes) private pure returns (uint256) {
         return gas + gas / 31 + OWN_GAS + OWN_BYTE_GAS * envelopeBytes;
     }

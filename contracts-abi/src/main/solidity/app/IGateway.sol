@@ -3,16 +3,17 @@
 pragma solidity >=0.8.20;
 
 /// @title Mallard's ERC-7786 gateway, as applications and their users call it
-/// @notice `MessageSent`, `UnsupportedAttribute`, `supportsAttribute` and `sendMessage` are the standard's. An envelope is
-/// the sender's 20 bytes, the recipient's 20 bytes and the payload.
+/// @notice `MessageSent`, `UnsupportedAttribute`, `supportsAttribute` and `sendMessage` are defined by ERC-7786. An envelope
+/// is the sender's 20 bytes, the recipient's 20 bytes and the payload.
 interface IGateway {
-    /// @param sendId zero if the fee is paid and the message has left; otherwise it waits for `pay`
+    /// @param sendId zero if the fee is paid and the message is in the Outbox; otherwise the id under which it waits for `pay`
     event MessageSent(
         bytes32 indexed sendId, bytes sender, bytes recipient, bytes payload, uint256 value, bytes[] attributes
     );
     /// @notice A message waits for its fee. The fields are the arguments of `pay`.
     event PaymentDue(bytes32 indexed sendId, uint64 destination, uint32 gas, bytes envelope);
-    /// @notice A message is in the Outbox, as `SOURCE-destination-index`.
+    /// @notice A message was added to the Outbox. Its message id is `SOURCE-destination-index`, where SOURCE is this chain's
+    /// id.
     event MessageDispatched(
         bytes32 indexed sendId, uint64 indexed destination, uint64 indexed index, address payer, uint256 fee
     );
@@ -36,18 +37,20 @@ interface IGateway {
 
     error UnsupportedAttribute(bytes4 selector);
     error InvalidAttribute(bytes attribute);
-    /// @notice Not the canonical ERC-7930 address of a nonzero account on an EVM chain.
+    /// @notice The recipient is not the canonical ERC-7930 address of a nonzero account on an EVM chain.
     error InvalidRecipient(bytes recipient);
     /// @notice The gateway carries no native tokens, and `sendMessage` takes no fee.
     error ValueNotSupported();
     error NotLinked(uint64 chain);
-    /// @notice The Inbox no longer trusts that chain's validators, so the chain may be dead, and the gateway has no refunds.
+    /// @notice The Inbox no longer trusts the destination's validator set. That chain may have halted, and the gateway has
+    /// no refunds.
     error RemoteSetExpired(uint64 chain, uint256 end);
-    /// @notice The last validator set of this chain that the destination has confirmed has expired, so it may accept no message.
+    /// @notice The newest validator set of this chain that the destination has confirmed has expired, so the destination may
+    /// be unable to accept the message.
     error OwnSetExpired(uint64 chain, uint256 end);
     error NotUnpaid(bytes32 sendId);
     error NotFailed(bytes32 receiveId);
-    /// @notice Why a message failed whose recipient did not return the selector of `receiveMessage`.
+    /// @notice The failure reason of a message whose recipient did not return the selector of `receiveMessage`.
     error MessageNotAccepted(address recipient);
     error NoCredit(address account, address app);
 
@@ -63,15 +66,16 @@ interface IGateway {
         payable
         returns (bytes32 sendId);
 
-    /// @notice Pays the fee of a waiting message, which then leaves; permissionless. Excess value is returned.
+    /// @notice Pays the fee of a waiting message, and sends the message. Any account may call. Excess value is returned.
     /// @return index the message's number in the stream
     function pay(bytes32 sendId, uint64 destination, uint32 gas, bytes calldata envelope)
         external
         payable
         returns (uint64 index);
 
-    /// @notice Adds to the caller's credit for the messages that `app` sends in transactions that the caller signs: one
-    /// message a block. With its own address as `app`, the caller prepays all messages that it sends itself.
+    /// @notice Adds to the caller's credit for the messages that `app` sends in transactions that the caller signs. This
+    /// credit pays for at most one message per block. With its own address as `app`, the caller prepays all messages that it
+    /// sends itself.
     function deposit(address app) external payable;
 
     /// @notice Pays the caller its whole credit for an application.
@@ -84,8 +88,8 @@ interface IGateway {
     /// @notice Whether `sendMessage` takes an attribute.
     function supportsAttribute(bytes4 selector) external view returns (bool);
 
-    /// @notice The current fee of a message, in wei.
-    /// @param gas for the recipient: 300,000 for a message without attributes
+    /// @notice Returns the current fee of a message, in wei.
+    /// @param gas the gas for the recipient, which is 300,000 for a message without attributes
     function quote(uint64 destination, uint256 gas, uint256 payloadBytes) external view returns (uint256 fee);
 
     /// @notice An account's credit for an application, in wei.

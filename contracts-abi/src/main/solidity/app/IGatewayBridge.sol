@@ -13,6 +13,6 @@ interface IGatewayBridge {
     /// @notice When the Inbox's validator set of a chain expires; zero if that chain is not connected.
     function tableEnd(uint64 chain) external view returns (uint64);
 
-    /// @notice Reverts while the Inbox is being rewound, and for a void entry. Version 1 lacks it.
+    /// @notice Reverts while the Inbox is being rewound, or if the entry is void. An Inbox of version 1 lacks this function.
     function checkStanding(uint64 chain, bytes32 entryHash) external view;
 }

@@ -8,7 +8,8 @@ interface ISfc {
     /// @dev The SFC returns four more words, which the adapter does not need.
     function getValidator(uint256 id) external view returns (uint256 status, uint256 receivedStake, uint256 auth);
 
-    /// @dev Where the SFC pays an account's rewards and withdrawals since its key was compromised; otherwise zero.
+    /// @dev Returns the address to which the SFC redirects an account's rewards and withdrawals because its key was
+    /// compromised, or zero if there is no redirection.
     function getRedirection(address account) external view returns (address);
 
     function totalActiveStake() external view returns (uint256);

@@ -9,7 +9,7 @@ import {StakeAdapter} from "./StakeAdapter.sol";
 /// @title The validators of a QBFT chain that lists them in its block headers
 /// @notice Any account may submit recent headers, which are verified against `blockhash`. One header is not enough: GoQuorum
 /// accepts whatever list a proposer writes, so a single validator could name itself alone. A list is recorded only from
-/// consecutive headers of so many different proposers that one of them is honest ([EPOCH-10]).
+/// consecutive headers with enough different proposers that at least one of them is honest ([EPOCH-10]).
 contract QbftHeaderStake is QbftStake {
     /// @notice The number of the newest block whose header was submitted.
     uint256 public recordedBlock;
@@ -27,7 +27,7 @@ contract QbftHeaderStake is QbftStake {
     error UnusableList(uint256 blockNumber);
     error NewerListRecorded(uint256 recordedBlock);
 
-    /// @param headers as for `submit`
+    /// @param headers the headers that prove the first validator list, as for `submit`
     constructor(address registry_, bytes[] memory headers) StakeAdapter(registry_) {
         submit(headers);
     }
@@ -38,7 +38,7 @@ contract QbftHeaderStake is QbftStake {
     function submit(bytes[] memory headers) public {
         QbftHeader.Header[] memory run = _verify(headers);
         QbftHeader.Header memory newest = run[run.length - 1];
-        // The recorded list sets the bar too, or a forger would write a list so short that its own header suffices.
+        // The recorded list's size counts too. Otherwise a forger could write a list so short that its own header suffices.
         uint256 needed = headersNeeded(Math.max(validators.length, newest.validators.length));
         if (run.length < needed) revert TooFewHeaders(run.length, needed);
         if (newest.number <= recordedBlock) revert NewerListRecorded(recordedBlock);

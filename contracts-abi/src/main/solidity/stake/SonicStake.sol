@@ -8,7 +8,7 @@ import {StakeAdapter} from "./StakeAdapter.sol";
 
 /// @title Stake in Sonic's SFC contract
 /// @notice A validator is identified by its `auth` account, which holds its self-stake. The SFC binds that account to one
-/// consensus key for good, and never accepts that key for another validator.
+/// consensus key permanently, and never accepts that key for another validator.
 contract SonicStake is StakeAdapter {
     ISfc private constant SFC = ISfc(0xFC00FACE00000000000000000000000000000000);
     /// @dev Any other status marks a validator that has withdrawn, was offline too long, or has double-signed.
@@ -33,9 +33,9 @@ contract SonicStake is StakeAdapter {
         uint256 id = SFC.getValidatorID(validator);
         if (id == 0) return 0;
         (uint256 status, uint256 stake, uint256 auth) = SFC.getValidator(id);
-        // The SFC is upgradeable, and older ones order these fields differently. A misread field must not become stake.
+        // The SFC is upgradeable, and older versions order these fields differently. A misread field must not become stake.
         if (auth != uint160(validator)) revert UnknownLayout(validator);
-        // The SFC keeps a validator active whose `auth` key is compromised, and only redirects its payments.
+        // If a validator's `auth` key is compromised, the SFC only redirects its payments and leaves it active.
         return status == ACTIVE && SFC.getRedirection(validator) == address(0) ? stake : 0;
     }
 }

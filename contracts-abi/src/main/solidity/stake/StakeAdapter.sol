@@ -9,8 +9,9 @@ import {ValidatorAccount} from "./ValidatorAccount.sol";
 
 /// @title The base of adapters for chains whose validators should not send transactions with their own keys
 /// @notice Each validator has one `ValidatorAccount`, which is its operator in the StakeRegistry. The validator's key only
-/// signs which owner controls that account, and can do so offline. The registry allows an operator one bridge key, and
-/// tombstones operators. The account never changes, so both rules follow the validator whichever owners it names.
+/// signs which owner controls that account, and can do so offline. The registry allows each operator one bridge key, and
+/// tombstones an operator that misbehaves. The account never changes, so a validator cannot evade either rule by naming
+/// another owner.
 abstract contract StakeAdapter is IStakeSource {
     /// @param issuedAt when the validator signed, in Unix seconds; it orders a validator's authorizations
     struct Authorization {
@@ -44,9 +45,9 @@ abstract contract StakeAdapter is IStakeSource {
     }
 
     /// @notice Puts a validator's account under the control of an owner, in place of any earlier one. Any account may call.
-    /// @param owner zero revokes the earlier owner without naming another
+    /// @param owner the new owner; zero revokes the earlier owner without naming another
     /// @param signature the validator's signature of `authorizationDigest`, 64 bytes (EIP-2098). It is ignored if the
-    /// validator itself calls, as one that is a contract must.
+    /// validator itself calls, which is the only way for a validator that is a contract.
     function authorize(address validator, address owner, uint64 issuedAt, bytes calldata signature) external {
         address signer = msg.sender == validator
             ? validator

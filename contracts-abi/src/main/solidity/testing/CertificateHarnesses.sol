@@ -4,9 +4,9 @@ pragma solidity 0.8.37;
 import {EcdsaCertificates} from "../EcdsaCertificates.sol";
 import {Certificate, StakeTable} from "../Types.sol";
 
-// Not among the tests, so that the assembly under test is compiled exactly as in each shipped build.
+// These harnesses are in the main sources, so that the assembly under test is compiled exactly as in each shipped build.
 
-/// @dev The tables and checks of an Inbox, and nothing else of it.
+/// @dev Exposes the Inbox's validator set storage and certificate verification, without the rest of the Inbox.
 contract Tables is EcdsaCertificates {
     function store(StakeTable calldata table) external returns (address) {
         return _storeTable(table);
@@ -25,7 +25,7 @@ contract Tables is EcdsaCertificates {
     }
 }
 
-/// @dev Checks a certificate amid other memory, twice, and sees that the memory is as it was.
+/// @dev Verifies a certificate twice between other allocations, and checks that verification does not corrupt their memory.
 contract Checker is EcdsaCertificates {
     function verify(address table, bytes32 digest, Certificate calldata certificate) external view {
         bytes memory before = abi.encode(digest, certificate.signers);

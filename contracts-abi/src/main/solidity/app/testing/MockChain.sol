@@ -42,7 +42,8 @@ contract MockChain is IOutbox, IGatewayBridge {
     uint64 public sentCount;
     /// @notice How many messages have arrived here.
     uint64 public deliveredCount;
-    /// @notice Whether the sender here has reverted on the outcome of its message, which `retryAnswer` brings again.
+    /// @notice Whether a local sender reverted when it was given its message's outcome. `retryAnswer` delivers that outcome
+    /// again.
     mapping(uint64 index => bool) public isAnswerKept;
     uint64 private answeredCount;
     bool private paused;
@@ -61,7 +62,7 @@ contract MockChain is IOutbox, IGatewayBridge {
         (source, weiPerGas) = (id, weiPerGas_);
     }
 
-    /// @notice For `MockBridge`.
+    /// @notice Sets the other chain. `MockBridge` calls this during its construction.
     function connect(MockChain remote_) external {
         remote = remote_;
     }
@@ -88,8 +89,8 @@ contract MockChain is IOutbox, IGatewayBridge {
         return index;
     }
 
-    /// @notice Executes the other chain's next message here.
-    /// @return whether there was one, and no pause
+    /// @notice Executes the other chain's next message on this chain.
+    /// @return false if no message is waiting or this chain is paused
     function deliverNext() external returns (bool) {
         if (paused || deliveredCount == remote.sentCount()) return false;
         uint64 index = ++deliveredCount;
@@ -105,8 +106,8 @@ contract MockChain is IOutbox, IGatewayBridge {
         return true;
     }
 
-    /// @notice Brings back the outcome of the next delivered message from here, and calls its sender if the flags say so.
-    /// @return whether there was one, and no pause
+    /// @notice Processes the outcome of this chain's next delivered message, and calls its sender if the flags request that.
+    /// @return false if no outcome is waiting or this chain is paused
     function answerNext() external returns (bool) {
         if (paused || answeredCount == remote.deliveredCount()) return false;
         uint64 index = ++answeredCount;
@@ -131,7 +132,7 @@ contract MockChain is IOutbox, IGatewayBridge {
         _callOrRevert(e.recipient, _messageCall(index, e));
     }
 
-    /// @notice Brings a kept outcome to its sender again, with all gas; reverts as the sender does.
+    /// @notice Delivers a kept outcome to its sender again, with all gas; reverts if the sender does.
     function retryAnswer(uint64 index) external {
         if (!isAnswerKept[index]) revert NotKept(index);
         delete isAnswerKept[index];
@@ -143,7 +144,7 @@ contract MockChain is IOutbox, IGatewayBridge {
         return entries[index];
     }
 
-    /// @notice What became of the other chain's message here.
+    /// @notice Returns the outcome on this chain of a message from the other chain.
     /// @return outcome 0 until it is delivered; then `EXECUTED`, `FAILED` or `EXPIRED`
     /// @return answer the return data, or the revert reason
     function outcomeOf(uint64 index) external view returns (uint8 outcome, bytes memory answer) {
@@ -165,7 +166,7 @@ contract MockChain is IOutbox, IGatewayBridge {
         return chain == remote.source() ? type(uint64).max : 0;
     }
 
-    /// @notice No entry is void here.
+    /// @notice Reverts only for an unknown chain, because the mock never makes an entry void.
     function checkStanding(uint64 chain, bytes32) external view {
         if (chain != remote.source()) revert UnknownDestination(chain);
     }
@@ -245,7 +246,7 @@ contract MockChain is IOutbox, IGatewayBridge {
         return e.deadline != 0 && block.timestamp > e.deadline;
     }
 
-    /// Otherwise a gas estimate could starve the recipient.
+    /// Reverts unless the callee can get its whole gas limit. Otherwise gas estimation could settle on too little gas for it.
     function _requireGas(uint256 gasLimit) private view {
         uint256 needed = gasLimit + gasLimit / 62 + 40_000;
         if (gasleft() < needed) revert InsufficientGas(needed, gasleft());
