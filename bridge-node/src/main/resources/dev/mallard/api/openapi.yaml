@@ -714,7 +714,7 @@ components:
         seconds: { type: integer, description: "The median latency of recent messages from sending to execution. Absent if there were none, if this direction is halted or has an overdue message, or if the node reaches too few validators of either chain." }
         limitSeconds:
           type: integer
-          description: How long the destination's rate limit would delay the payout, in addition to `seconds`. It accounts for payouts that are already delayed, but not for transfers in flight. Absent if there is no delay.
+          description: How long the destination's rate limit would delay the payout, in addition to `seconds`. It accounts for the delayed payouts that this one would wait behind, but not for transfers in flight. Absent if there is no delay.
         arrives:
           type: object
           description: The token that the recipient receives.

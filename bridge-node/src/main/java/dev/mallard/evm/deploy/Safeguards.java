@@ -14,8 +14,8 @@ import java.util.function.Function;
  *
  * @param notice the delay between announcing and replacing a remote validator set, in whole seconds
  * @param stakeFloor the initial minimum for an epoch's total stake, in wei; zero means half of the
- *     first epoch's stake. The StakeRegistry raises it to at least a quarter of the highest total
- *     so far
+ *     first epoch's stake. The StakeRegistry raises it to a quarter of any total stake that stays
+ *     for 30 days
  * @param growth the period in which new bonds may increase the stake by a tenth; zero means no cap
  * @param needsAdmission whether only admitted owners may join after the first epoch has begun
  */
@@ -31,7 +31,7 @@ public record Safeguards(
 
   /**
    * Returns safeguards for tests, with no cap on new stake and an initial stake floor of 1 wei. The
-   * StakeRegistry still raises the floor to a quarter of the highest total stake of an epoch.
+   * StakeRegistry still raises the floor to a quarter of any total stake that stays for 30 days.
    */
   public static Safeguards forTestNetwork(Duration notice) {
     return new Safeguards(notice, BigInteger.ONE, Duration.ZERO, false);

@@ -24,8 +24,8 @@ public record BridgeSuccession(
 
   /**
    * Checks that the old bridge and its successor are each connected in both directions, and that
-   * the successor's contracts have version 2 or later. It also rejects an outdated successor of an
-   * up-to-date bridge, which suggests that the chain files were swapped.
+   * the successor's contracts have version 2 or later. It also rejects an outdated successor that
+   * is older than the old bridge, which suggests that the chain files were swapped.
    */
   public void verify() throws IOException {
     requireSuccessor(holder, newHolder);
@@ -83,7 +83,7 @@ public record BridgeSuccession(
       throw new IOException(
           "the successor has no version 2 contracts on chain " + next.id() + ": check its file");
     }
-    if (version.isOutdated() && !old.version().isOutdated()) {
+    if (version.isOutdated() && version.isOlderThan(old.version())) {
       throw new IOException(
           "the successor has older contracts than the old bridge on chain "
               + next.id()

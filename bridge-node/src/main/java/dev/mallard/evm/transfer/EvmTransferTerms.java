@@ -19,6 +19,7 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** An EVM chain's terms for transfers. Those that depend on no account or amount are cached. */
@@ -76,11 +77,21 @@ final class EvmTransferTerms implements TransferTerms {
         chain.id(),
         remote,
         Optional.of(set.end()).filter(_ -> set.isExpired()).map(ChainTime::instant),
-        /* ownSetExpiredAt= */ Optional.empty(),
+        version.has(ContractsFeature.OWN_SET_EXPIRY) ? ownSetExpiry(set) : Optional.empty(),
         set.notice().readyAt().map(ChainTime::instant),
         set.notice().lapsesAt().filter(_ -> set.isLapsed()).map(ChainTime::instant),
         set.notice().isOnlyRemote(),
         version.has(ContractsFeature.SHARED_NOTICE),
         OldContracts.of(name, version.weaknesses()));
+  }
+
+  /** Returns when this chain's last set that the remote chain has confirmed expired, if it has. */
+  private Optional<Instant> ownSetExpiry(RemoteSetStatus set) throws IOException {
+    IoFuture<BigInteger> pendingEnd = IoFuture.start(chain.outbox().confirmedSetEnd(set.remote()));
+    BigInteger now = ChainTime.now(chain.chain());
+    BigInteger end = pendingEnd.get();
+    // Before the chains are connected, the Outbox reports the first epoch's set, or none.
+    boolean isExpired = set.end().signum() > 0 && end.signum() > 0 && now.compareTo(end) > 0;
+    return isExpired ? Optional.of(ChainTime.instant(end)) : Optional.empty();
   }
 }

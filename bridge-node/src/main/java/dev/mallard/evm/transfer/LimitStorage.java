@@ -1,5 +1,7 @@
 package dev.mallard.evm.transfer;
 
+import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
 import dev.mallard.family.quote.LimitBucket;
@@ -16,9 +18,9 @@ import org.web3j.protocol.core.methods.response.EthGetStorageAt;
 import org.web3j.utils.Numeric;
 
 /**
- * Reads the bucket of a rate limit. The view function {@code limitOf} omits the amount by which
- * delayed payouts exceed the capacity, so the level is read directly from the TokenBridge's
- * storage.
+ * Reads the buckets of a rate limit. The view function {@code limitOf} omits the queue and the
+ * amount by which delayed payouts exceed the capacity, so the levels are read directly from the
+ * TokenBridge's storage.
  */
 final class LimitStorage {
   /**
@@ -27,13 +29,16 @@ final class LimitStorage {
   private static final BigInteger LIMITS_SLOT = BigInteger.valueOf(6);
 
   private static final int CAPACITY_BITS = 128;
-  private static final int USED_BITS = 192;
+  private static final int LEVEL_BITS = 192;
   private static final int WORD_DIGITS = 64;
+
+  /** The levels of a limit's buckets. Contracts without a queue leave its word zero. */
+  private record Levels(BigInteger used, BigInteger queued) {}
 
   private LimitStorage() {}
 
   /**
-   * Reads the bucket for a token's payouts from one chain. Returns empty if they have no rate
+   * Reads the buckets for a token's payouts from one chain. Returns empty if they have no rate
    * limit.
    */
   static Optional<LimitBucket> read(DeployedChain deployment, BridgeAddress token, BigInteger from)
@@ -43,37 +48,48 @@ final class LimitStorage {
       return Optional.empty();
     }
     RateLimit limit = found.get();
+    IoFuture<ContractsVersion> version = IoFuture.start(deployment::version);
     BigInteger slot = mappingSlot(mappingSlot(LIMITS_SLOT, Numeric.toBigInt(token.toHex())), from);
-    Optional<BigInteger> used = level(deployment, slot, limit);
+    Optional<Levels> stored = levels(deployment, slot, limit);
+    boolean hasQueue = version.get().has(ContractsFeature.PAYOUT_QUEUE);
+    Levels levels =
+        stored.orElse(new Levels(limit.capacity().subtract(limit.room()), BigInteger.ZERO));
     return Optional.of(
         new LimitBucket(
             limit.capacity(),
             limit.perSecond(),
-            used.orElse(limit.capacity().subtract(limit.room())),
-            Optional.empty(),
-            used.isPresent() || limit.room().signum() > 0));
+            levels.used(),
+            hasQueue ? Optional.of(levels.queued()) : Optional.empty(),
+            stored.isPresent() || (!hasQueue && limit.room().signum() > 0)));
   }
 
   /**
-   * Returns the bucket's current level, or empty if the RPC fails or the storage slot does not hold
-   * the expected limit.
+   * Returns the buckets' current levels, or empty if the RPC fails or the storage slot does not
+   * hold the expected limit.
    */
-  private static Optional<BigInteger> level(
+  private static Optional<Levels> levels(
       DeployedChain deployment, BigInteger slot, RateLimit limit) {
     IoFuture<BigInteger> settings = IoFuture.start(() -> word(deployment, slot));
-    IoFuture<BigInteger> state = IoFuture.start(() -> word(deployment, slot.add(BigInteger.ONE)));
+    IoFuture<BigInteger> used = IoFuture.start(() -> word(deployment, slot.add(BigInteger.ONE)));
+    IoFuture<BigInteger> queued = IoFuture.start(() -> word(deployment, slot.add(BigInteger.TWO)));
     try {
       BigInteger now = now(deployment);
       if (!settings.get().equals(limit.perSecond().shiftLeft(CAPACITY_BITS).or(limit.capacity()))) {
         return Optional.empty();
       }
-      BigInteger since = state.get().shiftRight(USED_BITS);
-      BigInteger stored = state.get().subtract(since.shiftLeft(USED_BITS));
-      BigInteger drained = now.subtract(since).max(BigInteger.ZERO).multiply(limit.perSecond());
-      return Optional.of(stored.subtract(drained).max(BigInteger.ZERO));
+      return Optional.of(
+          new Levels(level(used.get(), limit, now), level(queued.get(), limit, now)));
     } catch (IOException unavailable) {
       return Optional.empty();
     }
+  }
+
+  /** Decodes a bucket's storage word, a level below its timestamp, and drains it until now. */
+  private static BigInteger level(BigInteger word, RateLimit limit, BigInteger now) {
+    BigInteger since = word.shiftRight(LEVEL_BITS);
+    BigInteger stored = word.subtract(since.shiftLeft(LEVEL_BITS));
+    long seconds = now.subtract(since).max(BigInteger.ZERO).longValue();
+    return LimitBucket.drained(stored, limit.perSecond(), seconds);
   }
 
   /**

@@ -81,11 +81,25 @@ public enum ContractsFeature {
    * Outbox.sendCancellation}. In earlier versions every cancellation is sent immediately.
    */
   DEFERRED_CANCELLATIONS(2, 1),
+
   /**
    * The Outbox bounds its backlog by gas ([OUT-6]). Earlier versions bound it by fees, and so not
    * at all at a price of zero.
    */
-  BACKLOG_IN_GAS(2, 1);
+  BACKLOG_IN_GAS(2, 1),
+
+  /**
+   * A rate limit has a second bucket for payouts that would wait more than an hour, and only time
+   * drains it. In earlier versions all payouts share one bucket, which deposits also drain.
+   */
+  PAYOUT_QUEUE(2, 2),
+
+  /**
+   * The TokenBridge refuses deposits once this chain's last validator set that the destination has
+   * confirmed has expired ({@code Outbox.confirmedSetEnd}). Earlier versions check only the
+   * destination's set.
+   */
+  OWN_SET_EXPIRY(2, 2);
 
   private final int sinceMajor;
   private final int sinceMinor;

@@ -4,6 +4,7 @@ import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
 
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.Web3j;
@@ -23,7 +24,7 @@ public record ContractsVersion(long major, long minor) {
   public static final ContractsVersion UNVERSIONED = new ContractsVersion(1, 0);
 
   /** The version that this release deploys. */
-  public static final ContractsVersion CURRENT = new ContractsVersion(2, 1);
+  public static final ContractsVersion CURRENT = new ContractsVersion(2, 2);
 
   private static final List<String> WEAKNESSES_OF_1 =
       List.of(
@@ -46,6 +47,19 @@ public record ContractsVersion(long major, long minor) {
               + " trusted",
           "delivering a large message can earn a validator less than not delivering it",
           "the gateway of release 0.2.0 sends towards an expired validator set, with no refund");
+
+  private static final List<String> WEAKNESSES_BEFORE_2_2 =
+      List.of(
+          "forgers can bypass a rate limit by depositing each payout again",
+          "a forgery can cause one transfer to be refunded twice",
+          "one large payout delays all later ones under its rate limit, by up to 7 days",
+          "deposits are accepted after this chain's own validator set has expired on the other"
+              + " chain");
+
+  /** Version 1 has no stake floor. */
+  private static final String FLOOR_WEAKNESS =
+      "stake that stays for one epoch raises the stake floor permanently, so its departure can stop"
+          + " the bridge";
 
   /**
    * Reads the version of an Outbox through a web3j client. Returns {@link #UNVERSIONED} if the
@@ -88,7 +102,12 @@ public record ContractsVersion(long major, long minor) {
    * contracts with current ones.
    */
   public boolean isOutdated() {
-    return !isAtLeast(CURRENT.major, CURRENT.minor);
+    return isOlderThan(CURRENT);
+  }
+
+  /** Returns whether this version precedes the other. */
+  public boolean isOlderThan(ContractsVersion other) {
+    return !isAtLeast(other.major, other.minor);
   }
 
   private boolean isAtLeast(long otherMajor, long otherMinor) {
@@ -108,10 +127,18 @@ public record ContractsVersion(long major, long minor) {
    * holders and operators.
    */
   public List<String> weaknesses() {
-    if (!protectsHolders()) {
-      return WEAKNESSES_OF_1;
+    if (isAtLeast(2, 2)) {
+      return List.of();
     }
-    return isAtLeast(2, 1) ? List.of() : WEAKNESSES_OF_2_0;
+    List<String> weaknesses = new ArrayList<>();
+    if (!isAtLeast(2, 1)) {
+      weaknesses.addAll(protectsHolders() ? WEAKNESSES_OF_2_0 : WEAKNESSES_OF_1);
+    }
+    weaknesses.addAll(WEAKNESSES_BEFORE_2_2);
+    if (has(ContractsFeature.STAKE_LIMITS)) {
+      weaknesses.add(FLOOR_WEAKNESS);
+    }
+    return List.copyOf(weaknesses);
   }
 
   /**

@@ -6,6 +6,7 @@ import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_0;
+import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,8 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.datatypes.Address;
 
 /**
- * Tests the version 2.0 contracts of release 0.2.0, both alongside the current contracts and
- * connected to them.
+ * Tests the contracts of releases 0.2.0 and 0.3.0, versions 2.0 and 2.1, both alongside the current
+ * contracts and connected to them.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -48,6 +49,7 @@ final class ContractsUpgradeTest {
 
   @AutoClose private HolderChains chains;
   @AutoClose private HolderBridge old;
+  @AutoClose private HolderBridge v21;
   @AutoClose private HolderBridge current;
 
   /** A bridge with version 2.0 on chain A and the current version on chain B. */
@@ -57,6 +59,7 @@ final class ContractsUpgradeTest {
   void deploy(@TempDir Path temp) throws Exception {
     chains = new HolderChains(temp);
     old = new HolderBridge(chains, VERSION_2_0, VERSION_2_0, HolderBridge.GWEI);
+    v21 = new HolderBridge(chains, VERSION_2_1, VERSION_2_1, HolderBridge.GWEI);
     current = new HolderBridge(chains, CURRENT, CURRENT, HolderBridge.GWEI);
     mixed = new HolderBridge(chains, VERSION_2_0, CURRENT, HolderBridge.GWEI);
     chains.b.asAdmin(mixed.b.bridge(), mixed.b.bridge().registerHome(NATIVE));
@@ -90,6 +93,33 @@ final class ContractsUpgradeTest {
       TestCli.assertContains(check, "in version 2.0, " + weakness);
     }
     TestCli.run(old.readOnlyCommand("recover", "status"));
+  }
+
+  @Test
+  void version21IsServedAndFlaggedAndItsHoldersMigrate() throws Exception {
+    Result sent = v21.run("transfer --amount 10");
+    sent.expect(0, "has version 2.1 contracts: forgers can bypass a rate limit", "mallard migrate");
+    v21.deliver(sent.find("sent (\\S+)")).expect(0, "executed");
+    String audit = TestCli.run(v21.readOnlyCommand("audit"));
+    for (String weakness : VERSION_2_1.weaknesses()) {
+      TestCli.assertContains(audit, "in version 2.1, " + weakness);
+    }
+    TestCli.assertContains(audit, "mallard migrate");
+    assertFalse(TestCli.run(current.readOnlyCommand("audit")).contains("mallard migrate"));
+
+    migrate(v21, old).expect(1, "the successor has older contracts than the old bridge");
+    migrate(v21, current).expect(0);
+    v21.deliver(v21.b.lastMessageId(v21.a)).expect(0, "executed");
+    current.deliver(current.a.lastMessageId(current.b)).expect(0, "executed");
+    BigInteger fee = chains.a.client.balance(current.a.outbox().getContractAddress());
+    assertEquals(tokens(10).subtract(fee), wrapped(current.b, current.a));
+    assertEquals(BigInteger.ZERO, wrapped(v21.b, v21.a));
+  }
+
+  private Result migrate(HolderBridge from, HolderBridge to) {
+    List<String> files = new ArrayList<>(from.files("--chain"));
+    files.addAll(to.files("--successor"));
+    return chains.run("migrate", files);
   }
 
   @Test
@@ -130,12 +160,9 @@ final class ContractsUpgradeTest {
   @Test
   void migrateRefusesASuccessorWithOlderContracts() throws Exception {
     current.deliver(current.transfer("--amount 10")).expect(0);
-    List<String> swapped = new ArrayList<>(current.files("--chain"));
-    swapped.addAll(old.files("--successor"));
-
-    chains
-        .run("migrate", swapped)
-        .expect(1, "the successor has older contracts than the old bridge");
+    for (HolderBridge older : List.of(old, v21)) {
+      migrate(current, older).expect(1, "the successor has older contracts than the old bridge");
+    }
     assertEquals(tokens(10), wrapped(current.b, current.a));
   }
 

@@ -7,6 +7,7 @@ import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.BundlePage;
@@ -201,6 +202,45 @@ final class DeliverCommandTest extends HolderTestBase {
         .run("transfer", List.of("--chain", bridge.a.file().toString(), "--chain", file.toString()))
         .expect(1, refusal);
     assertEquals(BigInteger.ZERO, chains.a.nonce(HOLDER));
+  }
+
+  /** Each chain has the other's second set, but chain A has no confirmation of its own. */
+  @Test
+  void depositsAreRefusedOnceTheLastConfirmedOwnSetHasExpired() throws Exception {
+    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    List<HolderBridge.Side> sides = List.of(v2.a, v2.b);
+    for (HolderBridge.Side side : sides) {
+      side.chain().advanceTime(Duration.ofDays(20));
+      side.chain().send(5, side.registry(), BigInteger.ZERO, side.registry().awake());
+      side.chain().asAdmin(side.registry(), side.registry().endEpoch());
+    }
+    String setOfA = v2.a.lastMessageId(v2.b);
+    String setOfB = v2.b.lastMessageId(v2.a);
+    v2.deliver(setOfA).expect(0);
+    v2.deliver(setOfB).expect(0);
+    v2.run("transfer --dry-run").expect(0);
+    for (HolderBridge.Side side : sides) {
+      side.chain().advanceTime(Duration.ofDays(11));
+    }
+
+    BigInteger nonce = chains.a.nonce(HOLDER);
+    v2.run("transfer").expect(1, "set of chain 71 that chain 72 has confirmed expired at ");
+    assertEquals(nonce, chains.a.nonce(HOLDER));
+    BigInteger zero = BigInteger.ZERO;
+    String holder = HolderChains.address(HOLDER);
+    var deposit =
+        v2.a
+            .bridge()
+            .send(
+                NATIVE, chains.b.id, holder, BigInteger.ONE, zero, zero, new byte[0], holder, zero);
+    IOException refusal =
+        assertThrows(
+            IOException.class,
+            () -> chains.a.send(HOLDER, v2.a.bridge(), HolderChains.tokens(1), deposit));
+    TestCli.assertContains(String.valueOf(refusal.getMessage()), "until it confirms a later one");
+
+    String exit = "transfer --from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE);
+    assertFalse(v2.run(exit).expect(0, "sent 72-71-").text().contains("expired"));
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares the payout delays in quotes with the actual delays of both contracts versions. */
+/** Compares the payout delays in quotes with the actual delays of each contracts version. */
 @Tag("system")
 final class QuotedWaitTest extends HolderTestBase {
   /** A refill rate of one token per 1,000 seconds, in base units per second. */
@@ -79,15 +80,45 @@ final class QuotedWaitTest extends HolderTestBase {
     return sent;
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void quotedWaitIncludesPayoutsThatAreAlreadyDelayed(int major) throws Exception {
-    HolderBridge bridge = version(major);
+  @Test
+  void inOlderContractsASmallPayoutWaitsBehindALargeOne() throws Exception {
+    assertOneBucket(v1);
+    try (HolderBridge v21 = new HolderBridge(chains, VERSION_2_1, VERSION_2_1, HolderBridge.GWEI)) {
+      assertOneBucket(v21);
+    }
+  }
+
+  private void assertOneBucket(HolderBridge bridge) throws Exception {
     limit(bridge, PER_SECOND);
     assertEquals(0, quotedSeconds(bridge, 1));
     sendAsQuoted(bridge, 11).expect(0, "wait there for 3 hours.");
     chains.b.advanceTime(Duration.ofMinutes(30));
-    sendAsQuoted(bridge, 1).expect(0, "earlier transfers have exhausted it");
+    sendAsQuoted(bridge, 1)
+        .expect(0, "earlier transfers have exhausted it", "wait there for 3 hours.");
+  }
+
+  @Test
+  void smallPayoutsPassAQueuedLargeOne() throws Exception {
+    limit(v2, PER_SECOND);
+    sendAsQuoted(v2, 21).expect(0, "wait there for 6 hours.");
+    chains.b.advanceTime(Duration.ofMinutes(30));
+    // The capacity is free, and shortens the wait of a second large payout without being used.
+    sendAsQuoted(v2, 10).expect(0, "wait there for 8 hours.");
+    assertEquals(0, quotedSeconds(v2, 1));
+    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    assertEquals(tokens(1), wrappedBalance(v2));
+
+    sendAsQuoted(v2, 3).expect(0, "earlier transfers have exhausted it", " minutes.");
+    // One more token would wait over an hour in the first bucket, so it joins the queue.
+    sendAsQuoted(v2, 1).expect(0, "wait there for 9 hours.");
+  }
+
+  @Test
+  void aTransferInTheOtherDirectionFreesNoCapacity() throws Exception {
+    limit(v2, PER_SECOND);
+    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    v2.transfer("--from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE));
+    sendAsQuoted(v2, 1).expect(0, "wait there for 17 minutes.");
   }
 
   @ParameterizedTest

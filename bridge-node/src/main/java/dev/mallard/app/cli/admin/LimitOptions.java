@@ -25,6 +25,10 @@ import picocli.CommandLine.Option;
 final class LimitOptions extends CommandSupport implements LimitChoices {
   static final List<String> NAMES = List.of("--limit", "--limit-refill-hours", "--no-limit");
 
+  static final String QUEUE_HELP =
+      "Current contracts queue large payouts apart from small ones, so up to twice the capacity and"
+          + " refill can be paid out: see docs/TOKENS.md.";
+
   private static final String NONE = "none";
   private static final int REFILL_HOURS_MAX = 24 * 365;
 
@@ -36,6 +40,7 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
             + " about 1 %% of a token's supply; 10 %% of the stake, and at least 1000, for"
             + " a native token). May be repeated. TOKEN is a symbol, an origin address or asset ID, native or"
             + " native:CHAIN; without it, N applies to all other tokens.",
+        QUEUE_HELP,
         "A limit that was set or removed before is never changed: see `mallard token limit`."
       })
   private List<String> limits = List.of();

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
     name = "limit",
     description = {
       "Set or remove a token's rate limit in one direction.",
-      "The destination delays payouts that exceed it, by at most a week."
+      "The destination delays payouts that exceed it, by at most a week.",
+      LimitOptions.QUEUE_HELP
     },
     footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenLimitCommand extends BaseCommand {

@@ -196,7 +196,9 @@ public final class KnownErrors {
   }
 
   private static void tokens() {
-    add(TokenBridge.REENTERED_ERROR);
+    add(
+        TokenBridge.REENTERED_ERROR,
+        "the bridge cannot send or release tokens during another deposit: call it afterwards");
     add(TokenBridge.UNKNOWNPEER_ERROR, "the bridge is not connected to chain {0}");
     add(
         TokenBridge.UNKNOWNTOKEN_ERROR,
@@ -243,6 +245,11 @@ public final class KnownErrors {
         TokenBridge.REMOTESETEXPIRED_ERROR,
         "the validator set of chain {0} expired at {1 time}, so no refund or reply could be"
             + " delivered: deposits are closed, and a gateway message needs allowExpiredSet()");
+    add(
+        TokenBridge.OWNSETEXPIRED_ERROR,
+        "the last validator set of this chain that chain {0} has confirmed expired at {1 time}:"
+            + " until it confirms a later one, deposits are closed, and a gateway message needs"
+            + " allowExpiredSet()");
     add(
         TokenBridge.REPLACEMENTPENDING_ERROR,
         "a replacement of a validator set is announced here or on chain {0}: deposits are closed");
