@@ -22,11 +22,16 @@ import dev.mallard.contracts.TokenBridge;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Picks the build of a contract that a chain can execute. The generated wrappers hold the build for
  * Cancun and later; the one for Istanbul is a resource beside them, with the same ABI.
+ *
+ * <p>Commands recognize some contracts by their code. When such a contract changes, the builds of
+ * the last release become resources of this class, in a folder named after the release.
  */
 public final class ContractBuild {
   private static final Map<String, String> NAMES_BY_BINARY =
@@ -50,6 +55,10 @@ public final class ContractBuild {
           Map.entry(TestToken.BINARY, "TestToken"),
           Map.entry(TokenBridge.BINARY, "TokenBridge"));
 
+  /** The releases that deployed other code for a contract that commands recognize. */
+  private static final Map<String, List<String>> EARLIER_RELEASES =
+      Map.of("Gateway", List.of("0.2.0", "0.3.0"), "SonicStake", List.of("0.3.0"));
+
   private ContractBuild() {}
 
   /**
@@ -62,12 +71,50 @@ public final class ContractBuild {
     if (name == null || version.compareTo(EvmVersion.CANCUN) >= 0) {
       return currentBinary;
     }
-    try (InputStream code = Outbox.class.getResourceAsStream("istanbul/" + name + ".bin")) {
+    return resource(Outbox.class, "istanbul/" + name + ".bin");
+  }
+
+  /**
+   * Returns the creation code, in hex, that this and earlier releases deploy on any of the given
+   * EVM versions.
+   *
+   * @param currentBinary the {@code BINARY} of a gateway, a stake adapter or the Migrator
+   */
+  public static List<String> known(String currentBinary, EvmVersion... versions)
+      throws IOException {
+    List<String> builds = new ArrayList<>();
+    for (EvmVersion version : versions) {
+      builds.add(code(version, currentBinary));
+    }
+    String name = NAMES_BY_BINARY.getOrDefault(currentBinary, "");
+    for (String release : EARLIER_RELEASES.getOrDefault(name, List.of())) {
+      builds.addAll(released(release, currentBinary, versions));
+    }
+    return builds;
+  }
+
+  /**
+   * Returns the creation code, in hex, that an earlier release had for a contract that has changed
+   * since.
+   */
+  public static List<String> released(String release, String currentBinary, EvmVersion... versions)
+      throws IOException {
+    List<String> builds = new ArrayList<>();
+    for (EvmVersion version : versions) {
+      String folder = release + (version.compareTo(EvmVersion.CANCUN) >= 0 ? "/" : "/istanbul/");
+      builds.add(
+          resource(ContractBuild.class, folder + NAMES_BY_BINARY.get(currentBinary) + ".bin"));
+    }
+    return builds;
+  }
+
+  private static String resource(Class<?> beside, String name) throws IOException {
+    try (InputStream code = beside.getResourceAsStream(name)) {
       if (code == null) {
         throw new IOException(
-            "the contracts-abi jar lacks the Istanbul build of " + name + ": rebuild the package");
+            "the program lacks the contract build " + name + ": rebuild the package");
       }
-      return new String(code.readAllBytes(), StandardCharsets.US_ASCII);
+      return new String(code.readAllBytes(), StandardCharsets.US_ASCII).strip();
     }
   }
 }

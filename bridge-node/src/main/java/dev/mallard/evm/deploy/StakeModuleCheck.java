@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Warns of a deployed stake module that is unverified, stale, or trusted for too long. */
+/** Warns of a deployed stake module that is unverified, weak, stale, or trusted for too long. */
 final class StakeModuleCheck {
   private static final String AVOID = "do not bridge assets of value";
   private static final int SAMPLES = 4;
@@ -48,6 +48,13 @@ final class StakeModuleCheck {
           new Warning(
               "the validators' weights come from " + source.describe(),
               "read its source code, and find out who can change it"));
+    }
+    if (module.get().countsCompromisedKeys()) {
+      warnings.add(
+          new Warning(
+              "with the Sonic adapter of release 0.3.0, a key that the SFC marks as compromised"
+                  + " keeps its validator's weight",
+              "deploy a new bridge, and see `mallard migrate`"));
     }
     Duration trusting = DeploymentCheck.seconds(callView(registry.tableSeconds()));
     Duration evidence = DeploymentCheck.seconds(callView(registry.evidenceSeconds()));

@@ -4,6 +4,7 @@ import static dev.mallard.evm.client.ContractViews.callAddressView;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
+import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
@@ -80,7 +81,8 @@ public final class GatewayContract {
     Optional<BridgeAddress> installer =
         ContractViews.address(chain, address.get().toHex(), contract.installer());
     if (admin.isPresent() && installer.isPresent()) {
-      for (String build : GatewayBuilds.all()) {
+      for (String build :
+          ContractBuild.known(Gateway.BINARY, EvmVersion.CANCUN, EvmVersion.ISTANBUL)) {
         byte[] code = creationCode(build, side.file(), admin.get().toHex());
         if (create2Address(installer.get().toHex(), code).equals(address.get())) {
           return Optional.of(new GatewayContract(side, contract, admin.get()));

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.generated.Uint256;
 
 /** Sonic's staking contract, the SFC. A validator is named by the account of its self-stake. */
@@ -81,6 +82,15 @@ record SonicSource(ChainClient chain) implements Source {
       }
     }
     return validators;
+  }
+
+  /** Returns where the SFC pays a validator whose key it marks as compromised. */
+  Optional<BridgeAddress> redirectionOf(BridgeAddress validator) throws IOException {
+    Optional<ViewResult> result =
+        ViewResult.call(chain, SFC, "getRedirection", new Address(validator.toHex()));
+    return result.isEmpty()
+        ? Optional.empty()
+        : Optional.of(result.get().address(0)).filter(to -> !to.equals(BridgeAddress.ZERO));
   }
 
   @Override

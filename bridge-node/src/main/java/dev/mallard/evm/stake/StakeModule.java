@@ -64,14 +64,39 @@ public record StakeModule(BridgeAddress address, Source source) {
    * Returns whether the code is what a build of an adapter deploys. Adapters have no immutable
    * values, so that is the larger, last part of their creation code, after an INVALID opcode.
    */
-  static boolean isRuntimeOf(String code, String binary) throws IOException {
-    for (EvmVersion version : List.of(EvmVersion.CANCUN, EvmVersion.ISTANBUL)) {
-      String creation = ContractBuild.code(version, binary);
-      if (code.length() > creation.length() / 2 && creation.endsWith("fe" + code)) {
-        return true;
-      }
-    }
-    return false;
+  private static boolean isRuntimeOf(String code, List<String> builds) {
+    return builds.stream()
+        .anyMatch(
+            creation -> code.length() > creation.length() / 2 && creation.endsWith("fe" + code));
+  }
+
+  private static boolean isRuntimeOf(String code, String binary) throws IOException {
+    return isRuntimeOf(code, ContractBuild.known(binary, EvmVersion.CANCUN, EvmVersion.ISTANBUL));
+  }
+
+  /** Returns whether this is the Sonic adapter of release 0.3.0, which counts compromised keys. */
+  public boolean countsCompromisedKeys() throws IOException {
+    return source instanceof SonicSource
+        && isRuntimeOf(
+            Numeric.cleanHexPrefix(source.chain().code(address.toHex())),
+            ContractBuild.released(
+                "0.3.0", SonicStake.BINARY, EvmVersion.CANCUN, EvmVersion.ISTANBUL));
+  }
+
+  /**
+   * Returns a sentence if the module gives a validator no weight because its key is compromised.
+   */
+  public Optional<String> exclusionOf(BridgeAddress validator) throws IOException {
+    return source instanceof SonicSource sonic && !countsCompromisedKeys()
+        ? sonic
+            .redirectionOf(validator)
+            .map(to ->
+                ("validator "
+                        + validator.toHex()
+                        + " has no weight in the bridge, because the SFC marks its key")
+                    + (" as compromised, and redirects its payments to " + to.toHex())
+                    + ": only a validator with another key can join")
+        : Optional.empty();
   }
 
   /**

@@ -108,10 +108,9 @@ public final class MigratorContract {
   private void requireGenuine() throws IOException {
     ChainClient chain = origin.chain();
     String code = chain.code(contract.getContractAddress());
-    for (EvmVersion build : List.of(EvmVersion.ISTANBUL, chain.profile().evmVersion())) {
-      String creation =
-          ContractBuild.code(build, Migrator.BINARY)
-              + FunctionEncoder.encodeConstructor(arguments());
+    for (String build :
+        ContractBuild.known(Migrator.BINARY, EvmVersion.ISTANBUL, chain.profile().evmVersion())) {
+      String creation = build + FunctionEncoder.encodeConstructor(arguments());
       if (code.equalsIgnoreCase(chain.simulateCreation(creation))) {
         return;
       }

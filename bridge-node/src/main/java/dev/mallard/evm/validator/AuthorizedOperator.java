@@ -87,12 +87,16 @@ public record AuthorizedOperator(
       if (registrant.equals(BridgeAddress.ZERO)
           && callView(adapter.weightOf(validator.toHex())).signum() == 0) {
         throw new IOException(
-            "account "
-                + wallet.address()
-                + " is not a validator of chain "
-                + chain.chainId()
-                + ", and has not registered this bridge key. To join for a validator, run `mallard"
-                + " validator authorize` where its key is, and give the file with --authorization");
+            module
+                .get()
+                .exclusionOf(validator)
+                .orElse(
+                    "account "
+                        + wallet.address()
+                        + " is not a validator of chain "
+                        + chain.chainId()
+                        + ", and has not registered this bridge key. To join for a validator, run `mallard"
+                        + " validator authorize` where its key is, and give the file with --authorization"));
       }
       setup = planWithoutFile(adapter, wallet, validator);
     }

@@ -227,7 +227,14 @@ public final class Registration implements Membership {
   }
 
   private IOException tooLittleStakeError(BigInteger stake) throws IOException {
-    Source source = StakeModule.of(chain, registry).orElseThrow().source();
+    StakeModule module = StakeModule.of(chain, registry).orElseThrow();
+    if (operator instanceof AuthorizedOperator account) {
+      Optional<String> exclusion = module.exclusionOf(account.validator());
+      if (exclusion.isPresent()) {
+        return new IOException(exclusion.get());
+      }
+    }
+    Source source = module.source();
     return new IOException(
         (operator instanceof AuthorizedOperator account
                 ? "validator " + account.validator().toHex()

@@ -120,8 +120,18 @@ final class GatewayCommandsTest {
     assertContains(TestCli.run(asUser("pay", send())), "sent 31451-31452-1");
   }
 
+  @Test
+  void bothGatewayBuildsOfRelease030AreVerified() throws Exception {
+    resetChains();
+    a.deploy(2);
+    installReleased(ReleasedContracts.istanbulBinary(ReleasedContracts.VERSION_2_1, Gateway.class));
+    assertTrue(GatewayContract.find(a.deployed()).isPresent());
+    installReleased(ReleasedContracts.binary(ReleasedContracts.VERSION_2_1, Gateway.class));
+    assertTrue(GatewayContract.find(a.deployed()).isPresent());
+  }
+
   /**
-   * Deploys the given ERC-7786 gateway bytecode on chain A as release 0.2.0 does, and records its
+   * Deploys the given ERC-7786 gateway bytecode on chain A as past releases do, and records its
    * address in the chain file.
    */
   private void installReleased(String binary) throws IOException {

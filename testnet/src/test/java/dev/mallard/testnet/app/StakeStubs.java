@@ -47,6 +47,12 @@ final class StakeStubs {
     return constants;
   }
 
+  /** Makes the SFC mark a validator's key as compromised. Until then, the stub answers zero. */
+  static void redirect(SetupChain chain, String validator) throws IOException {
+    new StubContract(chain.rpc, SFC)
+        .answer("getRedirection", new Address(validator), Numeric.toBigInt(STUB.toHex()));
+  }
+
   static JsonArray recordedBlocks() throws IOException {
     Path recorded = Path.of("../contracts-abi/src/test/recorded/goquorum-headers.json");
     return new JsonObject(Files.readString(recorded)).getJsonArray("blocks");

@@ -1,0 +1,129 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.StakeStubs.installSonic;
+import static dev.mallard.testnet.app.StakeStubs.redirect;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.contracts.SonicStake;
+import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.stake.StakeModule;
+import dev.mallard.guide.StakeSource;
+import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.localnet.ReleasedContracts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.generated.Uint256;
+import org.web3j.utils.Numeric;
+
+/** Tests the commands with a validator whose key the SFC marks as compromised. */
+@Tag("system")
+@Tag("EPOCH-10")
+final class CompromisedSonicKeyTest {
+  private static final String EXCLUDED = "because the SFC marks its key as compromised";
+  private static final String WEAKNESS = "marks as compromised keeps its validator's weight";
+
+  @TempDir private Path folder = Path.of("");
+  private SetupChain chain;
+  private SetupChain other;
+  private Home node;
+
+  /** Deploys a bridge on a chain whose first validator is the administrator's account. */
+  @BeforeEach
+  void deploy() throws Exception {
+    chain = new SetupChain(folder, 31_493, 0);
+    other = new SetupChain(folder, 31_494, 0);
+    installSonic(chain, Duration.ofDays(21));
+    StubContract sfc = new StubContract(chain.rpc, StakeStubs.SFC);
+    sfc.answer("getValidatorID", new Address(validator()), ONE);
+    sfc.answer(
+        "getValidator", new Uint256(1), ZERO, StakeStubs.coins(60), Numeric.toBigInt(validator()));
+    TestCli.run(chain.deployCommand("--stake=chain"));
+    other.deploy(2);
+    node = Home.create(folder).configure(chain.file(), other.file());
+  }
+
+  @AfterEach
+  void stop() {
+    chain.close();
+    other.close();
+  }
+
+  @Test
+  void joinSaysWhyTheValidatorHasNoWeight() throws Exception {
+    assertFalse(DeploymentCheck.run(chain.deployed()).toString().contains(WEAKNESS));
+    String snapshot = chain.rpc.ask("evm_snapshot");
+    redirect(chain, validator());
+    assertContains(TestCli.runFailing(join()), EXCLUDED);
+    String authorization = authorize();
+    assertContains(TestCli.runFailing(join(authorization)), EXCLUDED);
+
+    chain.rpc.order("evm_revert", snapshot);
+    TestCli.run(join(authorization));
+    redirect(chain, validator());
+    assertContains(TestCli.runFailing(join()), EXCLUDED);
+  }
+
+  @Test
+  void theAdapterOfRelease030IsRecognizedAndFlagged() throws Exception {
+    redirect(chain, validator());
+    Address registry = new Address(chain.file().registry().toHex());
+    for (String binary :
+        List.of(
+            ReleasedContracts.istanbulBinary(VERSION_2_1, SonicStake.class),
+            ReleasedContracts.binary(VERSION_2_1, SonicStake.class))) {
+      String released = chain.client.deploy(chain.admin(), binary, List.of(registry));
+      chain.rpc.order(
+          "anvil_setCode", chain.registry().stakeModule().send(), chain.client.code(released));
+      assertEquals(
+          StakeSource.SONIC_SFC,
+          StakeModule.of(chain.client, chain.registry()).orElseThrow().source().kind());
+      assertContains(DeploymentCheck.run(chain.deployed()).toString(), WEAKNESS);
+    }
+
+    TestCli.run(chain.deployCommand("--stake=chain"));
+    TestCli.run(join(authorize()));
+    String a = chain.path.toString();
+    String b = other.path.toString();
+    assertContains(TestCli.run("connect", a, b, "--key", chain.key, "--yes"), WEAKNESS);
+    assertContains(TestCli.run("audit", a, b), WEAKNESS);
+    assertContains(TestCli.output("check", "--live", "--config=" + node.config()), WEAKNESS);
+  }
+
+  private String validator() throws IOException {
+    return chain.admin().address();
+  }
+
+  private String authorize() throws IOException {
+    Path file = folder.resolve("authorization.json");
+    TestCli.run(
+        "validator",
+        "authorize",
+        chain.path.toString(),
+        "--owner=" + validator(),
+        "--key=" + chain.key,
+        "--out=" + file);
+    return "--authorization=" + file;
+  }
+
+  private String[] join(String... options) {
+    return Stream.concat(
+            Stream.of(
+                "validator", "join", "--config=" + node.config(), "--key=" + chain.key, "--yes"),
+            Stream.of(options))
+        .toArray(String[]::new);
+  }
+}
