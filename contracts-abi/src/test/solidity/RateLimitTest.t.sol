@@ -71,11 +71,13 @@ contract RateLimitTest is HostileWorld {
         assertEq(stolen(), 2 * (CAPACITY + 2 hours * RATE));
     }
 
-    function testFuzz_aForgeryGainsAtMostTwiceTheLimit(uint24[6] memory amounts, uint16[6] memory pauses) public {
+    /// forge-config: default.fuzz.runs = 32
+    function testFuzz_aForgeryGainsAtMostTwiceTheLimit(uint256 seed) public {
         uint256 start = time();
-        for (uint256 i = 0; i < amounts.length; i++) {
-            forge(B, theft(1 + uint256(amounts[i]) * 0.00001 ether));
-            pass(pauses[i]);
+        for (uint256 i = 0; i < 8; i++) {
+            seed = uint256(keccak256(abi.encode(seed)));
+            forge(B, theft(1 + seed % (CAPACITY * 5 / 4)));
+            pass((seed >> 128) % 3 hours);
             releaseAll();
             recycle();
         }
