@@ -76,7 +76,60 @@ def test_the_floor_starts_at_its_rule_and_rises_to_a_quarter_of_the_stake(chain)
     with aborts("below the floor"):
         Bridge(chain, stake_floor=10 * ALGO + 1).activate([10 * ALGO])
     bridge = Bridge(chain, stake_floor=ALGO).activate([100 * ALGO])
+    chain.now += 23 * DAY - 1
+    bridge.next_epoch(*bridge.keys)
+    assert bridge.state().stake_floor == ALGO
+    bridge.next_epoch(*bridge.keys)
     assert bridge.state().stake_floor == 25 * ALGO
+
+
+def join(bridge, name, stake):
+    """Bond a stake, and begin an epoch that includes it."""
+    key = evm.Key(name)
+    bridge.register(key, stake)
+    bridge.keys = (*bridge.keys, key)
+    bridge.next_epoch(*bridge.keys)
+    return key
+
+
+def resign(bridge, key):
+    """Begin an epoch without a key."""
+    bridge.registry.resign(key.address)
+    bridge.keys = tuple(other for other in bridge.keys if other is not key)
+    bridge.next_epoch(*bridge.keys)
+
+
+def test_stake_that_leaves_within_30_days_does_not_raise_the_floor(bridge):
+    """[EPOCH-2]: separate visits do not add up."""
+    for visit in range(2):
+        visitor = join(bridge, visit, 900 * ALGO)
+        for _ in range(4):
+            bridge.next_epoch(*bridge.keys)
+        resign(bridge, visitor)
+        assert (bridge.state().active_stake, bridge.state().stake_floor) == (100 * ALGO, 50 * ALGO)
+
+
+def test_the_floor_follows_the_least_stake_of_the_30_days(chain, bridge):
+    """[EPOCH-2]"""
+    join(bridge, 0, 300 * ALGO)
+    visitor = join(bridge, 1, 3_600 * ALGO)
+    chain.now += 16 * DAY
+    bridge.next_epoch(*bridge.keys)
+    assert bridge.state().stake_floor == 100 * ALGO
+    resign(bridge, visitor)
+
+
+def test_a_bridge_that_grew_a_hundredfold_and_was_abandoned_begins_no_epoch(chain, bridge):
+    """[EPOCH-2]"""
+    large = join(bridge, 0, 9_900 * ALGO)
+    chain.now += 23 * DAY
+    bridge.next_epoch(*bridge.keys)
+    assert bridge.state().stake_floor == 2_500 * ALGO
+    with aborts("below the floor"):
+        resign(bridge, large)
+    chain.now += 365 * DAY
+    with aborts("below the floor"):
+        bridge.next_epoch(*bridge.keys)
 
 
 def test_a_member_is_left_out_after_30_days_of_silence(chain):
@@ -151,6 +204,7 @@ class SolidityEpochs:
         self.first_started_at = self.started_at = now
         self.slashed = 0
         self.floor = -(-sum(stakes.values()) // 2)
+        self.pending_floor, self.pending_since = sum(stakes.values()) // 4, now
 
     def choose(self, now):
         rows, sums = {}, Counter()
@@ -188,7 +242,11 @@ class SolidityEpochs:
             return ASLEEP
         if total < self.floor:
             return "below the floor" if rows else "would be empty"
-        self.before, self.started_at, self.slashed, self.floor = rows, now, 0, max(self.floor, total // 4)
+        self.before, self.started_at, self.slashed = rows, now, 0
+        held = min(self.pending_floor, total // 4)
+        if held <= self.floor or now >= self.pending_since + 30 * DAY:
+            self.floor, held, self.pending_since = max(self.floor, held), total // 4, now
+        self.pending_floor = held
         return None
 
 
@@ -257,6 +315,7 @@ class EpochRun:
             self.bridge.registry.end_epoch(PLENTY)
             epoch = self.results[None] + 1
             assert self.bridge.table(epoch) == evm.table(epoch, self.chain.now + 30 * DAY, self.model.before.items())
+            assert self.bridge.state().stake_floor == self.model.floor
 
 
 @pytest.mark.parametrize("seed", range(12))

@@ -36,7 +36,7 @@ OPEN = {
     "require_sent is_first_epoch withdraw_replacement restore_kept require_unpaused",
     "tokens": "send quote add_slots release claim",
     "inbox": "note_signers accept execute give_up retry claim add_pages pay_fees resume",
-    "registry": "initialize register shorten_unbonding report end_epoch forget_table",
+    "registry": "initialize register shorten_unbonding report end_epoch forget_table table_end",
 }
 
 

@@ -119,6 +119,71 @@ def test_an_expired_set_stops_only_deposits(chain, link, wrapped):
     wrapped.send(1)
 
 
+OWN_SET_EXPIRED = "this chain's last confirmed validator set has expired"
+
+
+def pass_time(link, until):
+    """Move to a time, at which the remote validator set is still trusted."""
+    link.chain.now = max(link.chain.now, until - 10 * DAY)
+    link.deliver_system(link.table(link.source().epoch + 1))
+    link.chain.now = until
+
+
+def test_deposits_stop_from_the_end_of_the_confirmed_set_until_a_later_one_is_confirmed(chain, bridge, link, wrapped):
+    algo, end = Token(link, "algo"), chain.now + 30 * DAY
+    bridge.next_epoch(*bridge.keys)
+    pass_time(link, end)
+    algo.send(1)
+    chain.now += 1
+    with aborts(OWN_SET_EXPIRED):
+        algo.send(1)
+    wrapped.send(1)
+    link.send()
+    bridge.next_epoch(*bridge.keys)
+    assert link.sent_payloads()[-1] == bridge.table(3)
+    for unknown_or_old in (4, 1):
+        link.deliver_system(evm.confirmation(unknown_or_old))
+        with aborts(OWN_SET_EXPIRED):
+            algo.send(1)
+    link.deliver_system(evm.confirmation(3))
+    algo.send(1)
+
+
+def test_the_confirmation_of_an_earlier_set_counts_until_that_sets_end(chain, bridge, link):
+    algo = Token(bind(link), "algo")
+    bridge.next_epoch(*bridge.keys)
+    end = chain.now + 30 * DAY
+    bridge.next_epoch(*bridge.keys)
+    link.deliver_system(evm.confirmation(2))
+    pass_time(link, end)
+    algo.send(1)
+    chain.now += 1
+    with aborts(OWN_SET_EXPIRED):
+        algo.send(1)
+
+
+def test_the_confirmation_of_a_deleted_set_allows_no_deposit(chain, bridge, link):
+    algo = Token(bind(link), "algo")
+    bridge.next_epoch(*bridge.keys)
+    bridge.next_epoch(*bridge.keys)
+    pass_time(link, chain.now + 23 * DAY + 1)
+    bridge.registry.forget_table(2)
+    link.deliver_system(evm.confirmation(2))
+    assert link.stream().confirmed_epoch == 2
+    with aborts(OWN_SET_EXPIRED):
+        algo.send(1)
+
+
+def test_each_chain_confirms_for_itself(chain, bridge, link):
+    first, end = Token(bind(link), "algo"), chain.now + 30 * DAY
+    bridge.next_epoch(*bridge.keys)
+    second = Token(bind(bridge.connect(THERE + 1)), "algo")
+    pass_time(link, end + 1)
+    second.send(1)
+    with aborts(OWN_SET_EXPIRED):
+        first.send(1)
+
+
 @pytest.mark.parametrize("side", ["here", "there"])
 def test_under_a_notice_tokens_return_at_the_lowest_price_through_a_full_stream(chain, link, wrapped, side):
     algo, lowest = Token(link, "algo"), wrapped.app.quote(THERE, 0)

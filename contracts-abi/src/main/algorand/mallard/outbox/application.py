@@ -2,7 +2,7 @@
 
 from algopy import Account, Application, Bytes, Global, UInt64, arc4, gtxn, op, size_of, subroutine, urange, zero_bytes
 
-from mallard.arithmetic import DAY, smaller
+from mallard.arithmetic import DAY, larger, smaller
 from mallard.base import box_deposit, take
 from mallard.entries import (
     FLAG_ANSWER,
@@ -119,6 +119,7 @@ class Outbox(TokenCalls):
         stream = zero_bytes(Stream)
         stream.first_epoch = self.epoch
         stream.confirmed_epoch = self.epoch
+        stream.confirmed_end = self._own_table_end(self.epoch)
         stream.remote_outbox = remote_outbox
         stream.remote_inbox = remote_inbox
         stream.limits = limits
@@ -171,12 +172,15 @@ class Outbox(TokenCalls):
     ) -> tuple[UInt64, Hash]:
         """Send a transfer, and return its index and entry hash; for the TokenBridge.
 
-        A deposit is refused if it could not return, or only at the administrator's discretion.
+        A deposit is refused if it could not arrive or return, or only at the administrator's discretion.
         """
         self._require_caller(self.token_bridge)
         if is_deposit:
             assert Global.latest_timestamp <= self.streams[destination].table_end, "the validator set has expired"
             assert not self._is_under_notice(destination), "a replacement is announced"
+            assert Global.latest_timestamp <= self.streams[destination].confirmed_end, (
+                "this chain's last confirmed validator set has expired"
+            )
         index, header = self._send(payment, destination, peer, gas_limit, UInt64(FLAG_RECEIPT), deadline, payload)
         return index, Hash(entry_hash(self.chain, destination, index, header))
 
@@ -255,6 +259,13 @@ class Outbox(TokenCalls):
         self._require_caller(self.inbox)
         if self.streams[chain].confirmed_epoch < epoch <= self.epoch:
             self.streams[chain].confirmed_epoch = epoch
+            # A set that is already deleted has expired, as has the one before it.
+            self.streams[chain].confirmed_end = larger(self.streams[chain].confirmed_end, self._own_table_end(epoch))
+
+    @subroutine
+    def _own_table_end(self, epoch: UInt64) -> UInt64:
+        end, _call = arc4.abi_call[UInt64]("table_end(uint64)uint64", epoch, app_id=self.registry)
+        return end
 
     @arc4.abimethod
     def begin_epoch(self, epoch: UInt64) -> Bytes:

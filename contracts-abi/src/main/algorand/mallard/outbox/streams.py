@@ -83,6 +83,8 @@ class Stream(Struct, kw_only=True):
     # The hash of the stack of kept entries that have no box, and the round of its top; zeros if it is empty.
     overflow: Hash
     overflow_round: UInt64
+    # When the other chain stops trusting this chain's validator set of `confirmed_epoch`.
+    confirmed_end: UInt64
 
 
 class Sent(arc4.Struct):

@@ -76,6 +76,9 @@ class State(Struct, kw_only=True):
     allowance: UInt64
     allowance_used: UInt64
     allowance_used_at: UInt64
+    # A quarter of the least total stake of the epochs since a time. It becomes the floor once it has lasted.
+    pending_floor: UInt64
+    pending_since: UInt64
 
 
 class Rules(Struct, frozen=True, kw_only=True):

@@ -102,6 +102,13 @@ class Epochs(Growth):
         assert awake >= needed, "too little stake has a recent heartbeat"
         self._begin(deposit, rows, total)
 
+    @arc4.abimethod(readonly=True)
+    def table_end(self, epoch: UInt64) -> UInt64:
+        """Return the last second of a validator set's trusting period, or zero if the set is not stored."""
+        if epoch not in self.tables:
+            return UInt64(0)
+        return validator_sets.end_of(self.tables.box(epoch).extract(32, validator_sets.HEAD_BYTES))
+
     @arc4.abimethod
     def forget_table(self, epoch: UInt64) -> None:
         """Delete an expired validator set, and return its deposit to the payer. Any account may call.
@@ -111,8 +118,7 @@ class Epochs(Growth):
         assert epoch < self.state.value.epoch, "the epoch has not ended"
         assert epoch in self.tables, "the validator set is already deleted"
         table = self.tables.box(epoch)
-        end = validator_sets.end_of(table.extract(32, validator_sets.HEAD_BYTES))
-        assert Global.latest_timestamp > end, "the validator set has not expired"
+        assert Global.latest_timestamp > self.table_end(epoch), "the validator set has not expired"
         is_first, _call = arc4.abi_call(Outbox.is_first_epoch, epoch, app_id=self.outbox)
         assert not is_first, "a stream begins with this validator set"
         payer = Account(table.extract(0, 32))

@@ -2,11 +2,13 @@
 
 from algopy import BigUInt, Global, UInt64, subroutine
 
-from mallard.arithmetic import larger, saturate, saturating_sub
+from mallard.arithmetic import DAY, larger, saturate, saturating_sub, smaller
 from mallard.registry.candidates import Candidates
 
 # One part in this many of the current stake may be newly bonded at once, and again each `growth_seconds`.
 GROWTH_PARTS = 10
+# Only stake that has stayed this long raises the floor, so that a short visit cannot stop all later epochs.
+FLOOR_SECONDS = 30 * DAY
 
 
 class Growth(Candidates):
@@ -34,5 +36,13 @@ class Growth(Candidates):
         assert total >= floor, "the stake is below the floor"
         # What has come back so far counts at the former rate.
         self._use_allowance(UInt64(0), UInt64(0))
-        self.state.value.stake_floor = (total + 1) // 2 if floor == 0 else larger(floor, total // 4)
+        if floor == 0:
+            floor = (total + 1) // 2
+        held = smaller(self.state.value.pending_floor, total // 4)
+        if held <= floor or Global.latest_timestamp >= self.state.value.pending_since + FLOOR_SECONDS:
+            floor = larger(floor, held)
+            held = total // 4
+            self.state.value.pending_since = Global.latest_timestamp
+        self.state.value.stake_floor = floor
+        self.state.value.pending_floor = held
         self.state.value.allowance = (total + (GROWTH_PARTS - 1)) // GROWTH_PARTS

@@ -8,7 +8,6 @@ from mallard.outbox.application import Outbox
 from mallard.tokens.arrivals import ALGORAND_PAYLOAD_BYTES, EVM_PAYLOAD_BYTES, Arrivals
 from mallard.tokens.holdings import own_holding, read_deposit
 from mallard.tokens.payouts import SENT, Record, record_deposit
-from mallard.tokens.rate_limits import after_departure
 
 ACCOUNT_BYTES = 32
 EVM_ADDRESS_BYTES = 20
@@ -113,7 +112,6 @@ class TokenBridge(Arrivals):
         assert asset == 0 or own_holding(asset) - amount >= self.tokens[origin].required, "the escrow has a shortfall"
         self.tokens[origin].required += amount
         self.routes[route].available += amount
-        self.routes[route].limit = after_departure(self.routes[route].limit, amount)
         return origin
 
     @subroutine

@@ -12,7 +12,7 @@ from mallard.system_payloads import encode_cancellation, encode_reason
 from mallard.tokens.directory import ORIGIN_BYTES
 from mallard.tokens.holdings import payment_obstacle
 from mallard.tokens.payouts import DELAYED_ARRIVAL, SENT, PayoutMade, Payouts, Record
-from mallard.tokens.rate_limits import after_arrival, ready_at
+from mallard.tokens.rate_limits import after_payout
 
 REFUND_TO_OFFSET = 60
 RECIPIENT_OFFSET = 80
@@ -85,14 +85,14 @@ class Arrivals(Payouts):
         reason = payment_obstacle(asset, recipient, amount)
         if reason:
             return reason
-        limit = after_arrival(self.routes[route].limit, amount)
-        if ready_at(limit) != 0 and self.peers[source].free_slots == 0:
+        limit, ready_at = after_payout(self.routes[route].limit, amount)
+        if ready_at != 0 and self.peers[source].free_slots == 0:
             # Otherwise, an administrator could keep holders from leaving with a low limit.
             arc4.abi_call(Outbox.note_refused_transfer, source, app_id=self.outbox)
             return Bytes(b"too many payouts are delayed")
         self.routes[route].available -= amount
         self.routes[route].limit = limit
-        if ready_at(limit) == 0:
+        if ready_at == 0:
             self._pay(origin, recipient, amount)
             arc4.emit(
                 PayoutMade(chain=source, index=index, is_refund=False, receiver=recipient, asset=asset, amount=amount)
@@ -107,7 +107,7 @@ class Arrivals(Payouts):
                 account=recipient,
                 asset=asset,
                 amount=amount,
-                ready_at=ready_at(limit),
+                ready_at=ready_at,
                 cause=cause,
                 entry_hash=zero_bytes(Hash),
                 payload_hash=zero_bytes(Hash),

@@ -10,7 +10,7 @@ from mallard.entries import Address20, Hash
 from mallard.outbox.application import Outbox
 from mallard.tokens.directory import Directory
 from mallard.tokens.holdings import pay_out, payment_obstacle
-from mallard.tokens.rate_limits import after_arrival, ready_at
+from mallard.tokens.rate_limits import after_payout
 
 # The states of a sent transfer without a waiting refund.
 SENT = 1
@@ -141,11 +141,11 @@ class Payouts(Directory):
         amount = self.payouts[ticket].amount
         if self.routes[route].available < amount:
             return False
-        limit = after_arrival(self.routes[route].limit, amount)
+        limit, ready_at = after_payout(self.routes[route].limit, amount)
         self.routes[route].available -= amount
         self.routes[route].limit = limit
         self.payouts[ticket].state = UInt64(DELAYED_REFUND)
-        self.payouts[ticket].ready_at = ready_at(limit)
+        self.payouts[ticket].ready_at = ready_at
         return True
 
     @subroutine

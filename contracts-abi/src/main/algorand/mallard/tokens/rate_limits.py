@@ -1,19 +1,25 @@
-"""A leaky bucket that gives each amount a time of release, as `RateLimit.sol` does."""
+"""Two leaky buckets that give each payout a time of release, as `RateLimit.sol` does ([AVM-8]).
+
+A payout that would wait over an hour enters the second bucket, so it does not delay the small ones after it. Deposits
+free no capacity: a forger could otherwise deposit each payout, and be paid again.
+"""
 
 from algopy import Global, Struct, UInt64, subroutine
 
 from mallard.arithmetic import DAY, UINT64_MAX, saturating_sub, smaller
 
+SHORT_WAIT_SECONDS = 3_600
 WAIT_SECONDS_MAX = 7 * DAY
 
 
 class Limit(Struct, frozen=True):
-    """A capacity of zero means no limit. `used` was right at the time `since`, which is zero until a limit is set."""
+    """A capacity of zero means no limit. Both levels were right at the time `since`, which is zero if never set."""
 
     capacity: UInt64
     per_second: UInt64
     used: UInt64
     since: UInt64
+    queued: UInt64
 
 
 @subroutine
@@ -21,36 +27,31 @@ def new_limit(capacity: UInt64, per_second: UInt64) -> Limit:
     """Return an unused limit. Its bounds keep all other functions from overflowing."""
     assert capacity == 0 or per_second != 0, "the limit never refills"
     assert per_second <= (UINT64_MAX - capacity) // WAIT_SECONDS_MAX, "the limit is too high"
-    return Limit(capacity, per_second, UInt64(0), Global.latest_timestamp)
+    return Limit(capacity, per_second, UInt64(0), Global.latest_timestamp, UInt64(0))
 
 
 @subroutine
-def after_arrival(limit: Limit, amount: UInt64) -> Limit:
-    """Return the limit once an amount has used it."""
-    if limit.capacity == 0:
-        return limit
-    used = _used_now(limit)
-    used += smaller(amount, limit.capacity + WAIT_SECONDS_MAX * limit.per_second - used)
-    return Limit(limit.capacity, limit.per_second, used, Global.latest_timestamp)
+def after_payout(limit: Limit, amount: UInt64) -> tuple[Limit, UInt64]:
+    """Return the limit once a payout has used it, and when that may be paid: zero if it need not wait."""
+    capacity = limit.capacity
+    if capacity == 0:
+        return limit, UInt64(0)
+    now = Global.latest_timestamp
+    rate = limit.per_second
+    seconds = saturating_sub(now, limit.since)
+    used = _drained(limit.used, seconds, rate)
+    queued = _drained(limit.queued, seconds, rate)
+    if amount <= capacity + SHORT_WAIT_SECONDS * rate - used:
+        used += amount
+        excess = saturating_sub(used, capacity)
+    else:
+        queued += smaller(amount, capacity + WAIT_SECONDS_MAX * rate - queued)
+        # This is positive, because the amount exceeds the unused capacity.
+        excess = queued - saturating_sub(capacity, used)
+    ready_at = UInt64(0) if excess == 0 else now + smaller((excess - 1) // rate + 1, UInt64(WAIT_SECONDS_MAX))
+    return Limit(capacity, rate, used, now, queued), ready_at
 
 
 @subroutine
-def after_departure(limit: Limit, amount: UInt64) -> Limit:
-    """Return the limit once an amount has left in the other direction."""
-    if limit.capacity == 0:
-        return limit
-    return Limit(limit.capacity, limit.per_second, saturating_sub(_used_now(limit), amount), Global.latest_timestamp)
-
-
-@subroutine
-def ready_at(limit: Limit) -> UInt64:
-    """Return when the amount that arrived last may be paid, or zero if it need not wait."""
-    if limit.used <= limit.capacity:
-        return UInt64(0)
-    return limit.since + (limit.used - limit.capacity - 1) // limit.per_second + 1
-
-
-@subroutine
-def _used_now(limit: Limit) -> UInt64:
-    seconds = saturating_sub(Global.latest_timestamp, limit.since)
-    return UInt64(0) if seconds > limit.used // limit.per_second else limit.used - seconds * limit.per_second
+def _drained(level: UInt64, seconds: UInt64, rate: UInt64) -> UInt64:
+    return UInt64(0) if seconds > level // rate else level - seconds * rate

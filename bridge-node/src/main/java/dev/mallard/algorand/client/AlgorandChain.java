@@ -7,6 +7,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.Currency;
+import dev.mallard.guide.OldContracts;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -60,6 +61,13 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
     return new BridgeReader(algod, apps());
   }
 
+  /** Returns the version and the weaknesses of a deployment's programs, if they have any. */
+  public static Optional<OldContracts> oldContracts(BridgeReader.Globals globals) {
+    return globals
+        .generation()
+        .flatMap(programs -> OldContracts.of(programs.name(), programs.weaknesses()));
+  }
+
   /** Finds the deployment's TokenBridge, with one request. */
   public TokenReader tokens() throws IOException {
     return TokenReader.of(reader());
@@ -85,8 +93,8 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
     }
     if (!deployedApps().equals(Optional.of(apps()))) {
       throw new IOException(
-          ("the applications of chain " + id() + " are not one complete deployment of this release")
-              + ": check their ids, and that algod is in sync");
+          ("the applications of chain " + id() + " are not one complete deployment")
+              + " that this release serves: check their ids, that algod is in sync, and that no newer release deployed them");
     }
     RsmId deployed = reader().globals().settings().chain();
     if (!deployed.equals(id())) {

@@ -110,7 +110,7 @@ public record AlgorandChainFile(
         outbox.isEmpty() ? Optional.empty() : BridgeReader.find(algod, outbox.get());
     BridgeApps apps =
         found
-            .filter(all -> all.program(application).isPresent())
+            .filter(all -> all.contains(application))
             .orElseThrow(() ->
                 new IOException(
                     ("application " + application + " at " + algod.name())

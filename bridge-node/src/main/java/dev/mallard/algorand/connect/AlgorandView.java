@@ -86,9 +86,14 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
             Severity.OK,
             part,
             ("Outbox " + apps.outbox().id() + ", Inbox " + apps.inbox().id())
-                + (" and StakeRegistry " + apps.registry().id() + " have this release's programs;")
+                + (" and StakeRegistry "
+                    + apps.registry().id()
+                    + " have programs that this release serves;")
                 + (" their administrator is " + globals.admin()),
             ""));
+    String remedy = "deploy a successor bridge, and move to it as docs/ALGORAND.md describes";
+    AlgorandChain.oldContracts(globals)
+        .ifPresent(old -> findings.addAll(Finding.weaknesses(part, old, remedy)));
     for (String shortened : ShortenedDelays.describe(globals.settings())) {
       findings.add(new Finding(Severity.WARNING, part, shortened, "do not bridge assets of value"));
     }

@@ -101,7 +101,8 @@ record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback feedba
     if (!created.unused().isEmpty()) {
       notes.add(
           ("Warning: an interrupted run left the applications " + created.unused())
-              + " with other settings. They stay unused, unless you repeat that run's options.");
+              + " with other settings or programs. They stay unused, unless you repeat that run"
+              + " with its options and release.");
     }
     if (!created.completed().isEmpty()) {
       notes.add(

@@ -13,6 +13,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
 import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.app.RegistryClient;
@@ -100,7 +101,7 @@ public final class AppDeployment {
     }
     if (!belongTogether(node.algod(), file)) {
       throw new IOException(
-          ("the applications in " + path + " are not one deployment of this release")
+          ("the applications in " + path + " are not one deployment that this release serves")
               + (" with the chain id " + file.id() + ": name another file"));
     }
     return new BridgeReader(node.algod(), file.apps()).globals().settings();
@@ -110,7 +111,7 @@ public final class AppDeployment {
     BridgeApps apps = file.apps();
     try {
       Application outbox = algod.application(apps.outbox().id());
-      if (!CompiledApp.OUTBOX.matches(outbox)
+      if (Generation.of(outbox).isEmpty()
           || !outbox.uint64("chain").equals(Optional.of(file.id().value()))) {
         return false;
       }
@@ -120,7 +121,7 @@ public final class AppDeployment {
       for (long id : List.of(apps.inbox().id(), apps.registry().id())) {
         Application app = algod.application(id);
         // Any account can create an application that names this Outbox.
-        if (!apps.program(id).orElseThrow().matches(app)
+        if (!apps.programs(outbox).apply(id).orElseThrow().matches(app)
             || !app.creator().equals(outbox.creator())
             || !app.uint64("outbox").equals(Optional.of(apps.outbox().id()))) {
           return false;
@@ -152,22 +153,28 @@ public final class AppDeployment {
                 CreatedApps::outbox,
                 _ ->
                     OutboxClient.create(
-                        admin, settings.chain(), settings.guardian(), settings.noticeSeconds())),
+                        Generation.CURRENT,
+                        admin,
+                        settings.chain(),
+                        settings.guardian(),
+                        settings.noticeSeconds())),
             creation(
                 before,
                 CompiledApp.REGISTRY,
                 CreatedApps::registry,
-                outbox -> RegistryClient.create(admin, outbox, settings.rules())),
+                outbox ->
+                    RegistryClient.create(Generation.CURRENT, admin, outbox, settings.rules())),
             creation(
                 before,
                 CompiledApp.INBOX,
                 CreatedApps::inbox,
-                outbox -> InboxClient.create(admin, outbox, settings.windowRounds())),
+                outbox ->
+                    InboxClient.create(Generation.CURRENT, admin, outbox, settings.windowRounds())),
             creation(
                 before,
                 CompiledApp.TOKEN_BRIDGE,
                 CreatedApps::tokenBridge,
-                outbox -> Deployer.createTokenBridge(admin, outbox)),
+                outbox -> Deployer.createTokenBridge(Generation.CURRENT, admin, outbox)),
             linking(
                 () -> false,
                 () -> {
@@ -261,7 +268,8 @@ public final class AppDeployment {
               apps.planner(node.algod(), admin),
               () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()));
     } catch (AlgodException.Rejected refused) {
-      throw new AlgodException.Rejected(apps.explain(String.valueOf(refused.getMessage())));
+      throw new AlgodException.Rejected(
+          apps.explain(node.algod(), String.valueOf(refused.getMessage())));
     }
   }
 

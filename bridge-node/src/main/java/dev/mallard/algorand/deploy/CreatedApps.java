@@ -4,6 +4,7 @@ import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
 import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -53,8 +55,12 @@ record CreatedApps(
     return outbox().flatMap(this::tokenBridgeOf);
   }
 
+  /** Also finds the TokenBridge of an earlier release's Outbox, if a chain file names that. */
   Optional<Long> tokenBridgeOf(long outbox) {
-    return find(CompiledApp.TOKEN_BRIDGE, app -> has(app, "outbox", outbox)).findFirst();
+    return Optional.ofNullable(created.get(outbox))
+        .flatMap(Generation::of)
+        .flatMap(generation ->
+            find(generation.tokenBridge(), app -> has(app, "outbox", outbox)).findFirst());
   }
 
   /** Returns the applications that a chain file names, if all of them exist. */
@@ -72,19 +78,19 @@ record CreatedApps(
 
   /** Returns the Outboxes of complete deployments that have the same chain id. */
   List<Long> completed() {
-    return find(
-            CompiledApp.OUTBOX, app -> isLinked(app) && has(app, "chain", settings.chain().value()))
+    return findOfAnyRelease(
+            Generation::outbox, app -> isLinked(app) && has(app, "chain", settings.chain().value()))
         .toList();
   }
 
-  /** Returns the applications of interrupted deployments that have other settings. */
+  /** Returns the applications of interrupted deployments that have other settings or programs. */
   List<Long> unused() {
-    List<Long> unlinked = find(CompiledApp.OUTBOX, app -> !isLinked(app)).toList();
+    List<Long> unlinked = findOfAnyRelease(Generation::outbox, app -> !isLinked(app)).toList();
     Predicate<Application> isUnlinked = app -> unlinked.contains(app.uint64("outbox").orElse(0L));
     List<Long> unused = new ArrayList<>(unlinked);
-    find(CompiledApp.REGISTRY, isUnlinked).forEach(unused::add);
-    find(CompiledApp.INBOX, isUnlinked).forEach(unused::add);
-    find(CompiledApp.TOKEN_BRIDGE, isUnlinked).forEach(unused::add);
+    findOfAnyRelease(Generation::registry, isUnlinked).forEach(unused::add);
+    findOfAnyRelease(Generation::inbox, isUnlinked).forEach(unused::add);
+    findOfAnyRelease(Generation::tokenBridge, isUnlinked).forEach(unused::add);
     unused.removeAll(adopted());
     return unused;
   }
@@ -93,6 +99,14 @@ record CreatedApps(
     return outbox()
         .flatMap(outbox ->
             find(program, hasSettings.and(app -> has(app, "outbox", outbox))).findFirst());
+  }
+
+  private Stream<Long> findOfAnyRelease(
+      Function<Generation, CompiledApp> program, Predicate<Application> condition) {
+    return Generation.ALL.stream()
+        .flatMap(generation -> find(program.apply(generation), condition))
+        .distinct()
+        .sorted();
   }
 
   private Stream<Long> find(CompiledApp program, Predicate<Application> condition) {

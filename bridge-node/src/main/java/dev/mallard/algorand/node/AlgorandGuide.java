@@ -156,7 +156,7 @@ final class AlgorandGuide implements FamilyGuide {
     if (id <= 0) {
       return Recipient.NO_APPLICATION;
     }
-    if (chain.apps().program(id).isPresent()) {
+    if (chain.apps().contains(id)) {
       return Recipient.PART_OF_BRIDGE;
     }
     try {

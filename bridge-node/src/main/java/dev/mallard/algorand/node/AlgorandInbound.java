@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
@@ -73,11 +74,16 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
     if (limit.capacity().signum() == 0) {
       return Optional.empty();
     }
-    long seconds = Math.max(0, route.state().blockTime().getEpochSecond() - limit.since());
-    BigInteger drained = limit.perSecond().multiply(BigInteger.valueOf(seconds));
-    BigInteger used = limit.used().subtract(drained).max(BigInteger.ZERO);
+    long seconds = route.state().blockTime().getEpochSecond() - limit.since();
+    UnaryOperator<BigInteger> drained =
+        level -> LimitBucket.drained(level, limit.perSecond(), seconds);
     return Optional.of(
-        new LimitBucket(limit.capacity(), limit.perSecond(), used, Optional.empty(), true));
+        new LimitBucket(
+            limit.capacity(),
+            limit.perSecond(),
+            drained.apply(limit.used()),
+            limit.queued().map(drained),
+            /* isExact= */ true));
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.mallard.algorand.node;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
@@ -45,18 +46,19 @@ record AlgorandTransferTerms(String family, ChainAccess access) implements Trans
               .connection(remote)
               .orElseThrow(() ->
                   new IOException("chain " + chain.id() + " is not connected to chain " + remote));
-      Duration period = Duration.ofSeconds(chain.reader().globals().settings().noticeSeconds());
+      BridgeReader.Globals globals = chain.reader().globals();
+      Duration period = Duration.ofSeconds(globals.settings().noticeSeconds());
       List<Notice> notices = new GovernanceNotices(chain.id(), remote, state).all(period);
       return new SetTrust(
           chain.id(),
           remote,
           Optional.of(state.trustedUntil()).filter(_ -> state.isExpired()),
-          /* ownSetExpiredAt= */ Optional.empty(),
+          state.ownSetExpiredAt(),
           timeOf(Kind.REPLACEMENT, notices),
           timeOf(Kind.LAPSED, notices),
           state.outgoing().isAnnouncedThere() && !state.outgoing().isAnnounced(),
           /* sharesNotices= */ true,
-          Optional.empty());
+          AlgorandChain.oldContracts(globals));
     };
   }
 

@@ -26,6 +26,13 @@ record ConnectionState(
     return Optional.of(time(outgoing.pausedUntil())).filter(blockTime::isBefore);
   }
 
+  /** Returns since when the Outbox refuses deposits for its own last confirmed validator set. */
+  Optional<Instant> ownSetExpiredAt() {
+    return outgoing.confirmedEnd() == 0
+        ? Optional.empty()
+        : Optional.of(time(outgoing.confirmedEnd())).filter(blockTime::isAfter);
+  }
+
   /** Either clock ends the trust: the Inbox uses the block's time, and nodes use their own. */
   boolean expiresWithin(Duration period) {
     return trustedUntil.isBefore(blockTime.plus(period))

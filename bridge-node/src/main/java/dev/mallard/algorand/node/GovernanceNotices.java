@@ -2,6 +2,7 @@ package dev.mallard.algorand.node;
 
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.price.AlgorandPriceView;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
@@ -43,7 +44,8 @@ public final class GovernanceNotices {
 
   static Governance read(ChainAccess access, List<RsmId> remotes) throws IOException {
     AlgorandChain chain = access.chain();
-    Duration period = Duration.ofSeconds(chain.reader().globals().settings().noticeSeconds());
+    BridgeReader.Globals globals = chain.reader().globals();
+    Duration period = Duration.ofSeconds(globals.settings().noticeSeconds());
     List<Notice> notices = new ArrayList<>();
     for (RsmId remote : remotes) {
       access
@@ -51,6 +53,7 @@ public final class GovernanceNotices {
           .ifPresent(state ->
               notices.addAll(new GovernanceNotices(chain.id(), remote, state).all(period)));
     }
+    AlgorandChain.oldContracts(globals).ifPresent(old -> notices.add(old.notice()));
     notices.sort(Comparator.comparing(Notice::kind));
     return new Governance(VERSION, notices);
   }

@@ -13,6 +13,7 @@ import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.family.quote.LimitBucket;
 import dev.mallard.family.token.LocalToken;
 import dev.mallard.family.token.RateLimit;
 import dev.mallard.family.token.TokenId;
@@ -145,9 +146,7 @@ public record AlgorandTokenView(AlgorandChain chain, TokenReader reader) impleme
 
   /** Returns a route's limit at a block's time in seconds. */
   public static RateLimit limitAt(RouteBox route, long time) {
-    BigInteger refilled =
-        route.perSecond().multiply(BigInteger.valueOf(Math.max(0, time - route.since())));
-    BigInteger used = route.used().subtract(refilled).max(BigInteger.ZERO);
+    BigInteger used = LimitBucket.drained(route.used(), route.perSecond(), time - route.since());
     return new RateLimit(
         route.capacity(), route.perSecond(), route.capacity().subtract(used).max(BigInteger.ZERO));
   }

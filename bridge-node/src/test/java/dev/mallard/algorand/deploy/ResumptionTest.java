@@ -6,6 +6,7 @@ import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
 import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.stake.RsmId;
@@ -107,6 +108,20 @@ final class ResumptionTest {
     long inbox = add(CompiledApp.INBOX, 0, Map.of("outbox", outbox));
     assertEquals(Optional.of(BridgeApps.of(outbox, inbox, registry)), created.apps());
     assertEquals(List.of(otherRules, otherWindow), created.unused());
+  }
+
+  @Test
+  void anEarlierReleasesApplicationsAreListedButNotAdopted() {
+    Generation old = Generation.V0_3_0;
+    long linked = add(old.outbox(), 0, Map.of("inbox", 5L));
+    long outbox = add(old.outbox(), 0, Map.of());
+    long mixed = add(CompiledApp.TOKEN_BRIDGE, 0, Map.of("outbox", outbox));
+    long tokenBridge = add(old.tokenBridge(), 0, Map.of("outbox", outbox));
+
+    assertEquals(List.of(), created.adopted());
+    assertEquals(List.of(linked), created.completed());
+    assertEquals(List.of(outbox, mixed, tokenBridge), created.unused());
+    assertEquals(Optional.of(tokenBridge), created.tokenBridgeOf(outbox));
   }
 
   @ParameterizedTest

@@ -11,6 +11,11 @@ final class TestStreams {
   private TestStreams() {}
 
   static StreamBox of(long pausedUntil, long announcedAt, long segments, long trustedUntil) {
+    return of(pausedUntil, announcedAt, segments, trustedUntil, 0);
+  }
+
+  static StreamBox of(
+      long pausedUntil, long announcedAt, long segments, long trustedUntil, long confirmedEnd) {
     long price = 200_001;
     long messageGas = 600_000;
     return new StreamBox(
@@ -46,6 +51,7 @@ final class TestStreams {
         false,
         price / 2,
         Hash32.ZERO,
-        0);
+        0,
+        confirmedEnd);
   }
 }

@@ -43,6 +43,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Quotes transfers between two Algorand networks, whose accounts a stub serves. The token has 8
@@ -61,6 +63,7 @@ final class TransferRulesTest {
   private long asset = 77;
   private boolean isFrozenByDefault;
   private long capacity;
+  private Optional<BigInteger> queued = Optional.of(BigInteger.ZERO);
   private long freeSlots = 1;
   private long pausedUntil;
   private long announcedAt;
@@ -110,6 +113,15 @@ final class TransferRulesTest {
     pausedUntil = 1_001;
     expect(ORIGIN, 100, "set-expired!", "paused");
     expect(OTHER, 1, "set-expired", "paused!");
+  }
+
+  /** The programs of 0.3.0 store no end, which reads as zero. */
+  @ParameterizedTest
+  @CsvSource({"0, false", "999, true", "1000, false"})
+  void theOwnSetExpiresAfterTheConfirmedEnd(long end, boolean isPast) {
+    assertEquals(
+        Optional.of(Instant.ofEpochSecond(end)).filter(_ -> isPast),
+        new ConnectionState(TestStreams.of(0, 0, 0, 0, end), NOW, NOW, NOW).ownSetExpiredAt());
   }
 
   @Test
@@ -167,6 +179,18 @@ final class TransferRulesTest {
     freeSlots = 0;
     expect(ORIGIN, 1_000);
     expect(ORIGIN, 1_100, "limit-full!");
+  }
+
+  @Test
+  void onlyALongWaitCountsTheQueueWhichRelease030Lacks() throws IOException {
+    // Both buckets have drained by 10 since their levels were stored.
+    capacity = 100;
+    queued = Optional.of(BigInteger.valueOf(50_000));
+    expect(ORIGIN, 1_000);
+    assertEquals(3_600, expect(ORIGIN, 361_000, "limit").limitSeconds());
+    assertEquals(49_990 + 3_601, expect(ORIGIN, 361_100, "limit").limitSeconds());
+    queued = Optional.empty();
+    assertEquals(3_601, expect(ORIGIN, 361_100, "limit").limitSeconds());
   }
 
   @Test
@@ -232,7 +256,7 @@ final class TransferRulesTest {
                     none,
                     none,
                     none)),
-            new RouteBox(BigInteger.valueOf(1_000_000), limit, BigInteger.ONE, limit, 990),
+            new RouteBox(BigInteger.valueOf(1_000_000), limit, BigInteger.ONE, limit, 990, queued),
             new PeerBox(BridgeAddress.ZERO, 150_000, freeSlots),
             new ConnectionState(stream, NOW, NOW, NOW));
     SetTrust set =

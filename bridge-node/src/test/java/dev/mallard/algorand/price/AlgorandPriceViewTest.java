@@ -102,6 +102,7 @@ final class AlgorandPriceViewTest {
         hasTokens,
         PRICE,
         Hash32.ZERO,
+        0,
         0);
   }
 }

@@ -86,7 +86,8 @@ final class AssetRulesTest {
             BigInteger.valueOf(100),
             BigInteger.TEN,
             BigInteger.valueOf(150),
-            1_000);
+            1_000,
+            Optional.of(BigInteger.valueOf(1_000_000)));
     assertEquals(room, AlgorandTokenView.limitAt(route, time).room());
   }
 

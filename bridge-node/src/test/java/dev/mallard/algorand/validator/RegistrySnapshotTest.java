@@ -38,7 +38,7 @@ final class RegistrySnapshotTest {
 
   /** Returns a state with a stake of 300, a floor of 150, and 45 used of an allowance of 30. */
   private static RegistryState state(long epoch, long slashed) {
-    return new RegistryState(epoch, START, START, 0, 300, slashed, 150, 30, 45, START);
+    return new RegistryState(epoch, START, START, 0, 300, slashed, 150, 30, 45, START, 75, START);
   }
 
   private static long day(long days) {

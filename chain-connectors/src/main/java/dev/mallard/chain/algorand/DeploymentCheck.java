@@ -78,14 +78,16 @@ record DeploymentCheck(AlgorandOptions options) {
             false,
             "application "
                 + options.outbox()
-                + " is not an Outbox whose applications have this release's programs",
+                + " is not an Outbox whose applications have programs that this release serves",
             "correct chain.outbox-app");
       }
       BoxNames _ = algod.boxNames(options.inbox(), Bytes.of('s'), 1);
       return new HealthCheck(
           component,
           true,
-          "round " + status.lastRound() + "; the applications have this release's programs",
+          "round "
+              + status.lastRound()
+              + "; the applications have programs that this release serves",
           "");
     } catch (AlgodException.Unauthorized e) {
       return new HealthCheck(

@@ -5,6 +5,7 @@ import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.TypedData;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
@@ -40,7 +41,11 @@ record Deployment(
 
   /** Deploys the applications, begins the first epoch, and funds the node's account. */
   static TestBridge deploy(DevAlgod algod) throws IOException {
-    TestBridge bridge = new TestBridge(algod, TestBridge.RULES, WINDOW_ROUNDS);
+    return deploy(algod, Generation.CURRENT);
+  }
+
+  static TestBridge deploy(DevAlgod algod, Generation generation) throws IOException {
+    TestBridge bridge = new TestBridge(algod, generation, TestBridge.RULES, WINDOW_ROUNDS);
     bridge.activate(VALIDATORS);
     algod.fund(NODE.account().address(), 100 * TestBridge.ALGO);
     return bridge;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -63,6 +64,30 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     assertEquals(
         2,
         bridge.algorand.reader().stream(ManualBridge.EVM).orElseThrow().value().confirmedEpoch());
+  }
+
+  @Test
+  void depositsResumeOnceTheReplacementOfAlgorandsSetIsConfirmed() throws IOException {
+    ManualTokens tokens = new ManualTokens(bridge);
+    AlgorandWallet user = tokens.fund(1);
+    String deposit = "transfer --from 4160 --amount 1" + cli.keyOptions(1);
+    bridge.advanceTime(Duration.ofDays(32));
+    asAdmin(0, ANNOUNCE + ON_ALGORAND);
+    asAdmin(0, ANNOUNCE + ON_EVM);
+    bridge.advanceTime(Duration.ofDays(1));
+    bridge.beginEpochs();
+    asAdmin(0, RENEW + ON_ALGORAND);
+    asAdmin(0, RENEW + ON_EVM);
+    bridge.deliverToEvm();
+
+    cli.expect(1, deposit, "has confirmed expired at", "accepts no deposits");
+    IOException refused =
+        assertThrows(
+            IOException.class, () -> tokens.sendToEvm(user, 0, 1, FolderCli.key(1).address()));
+    assertTrue(refused.toString().contains("last confirmed validator set"), refused::toString);
+
+    bridge.deliverToAlgorand();
+    cli.expect(0, deposit);
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
@@ -77,11 +78,16 @@ final class ManualBridge {
   /** Deploys both sides with a notice of one day, and connects them. */
   ManualBridge(DevAlgod algod, AnvilChain anvil, ChainClient client, Path folder)
       throws IOException {
-    this(algod, anvil, client, folder, ContractsVersion.CURRENT);
+    this(algod, anvil, client, folder, ContractsVersion.CURRENT, Generation.CURRENT);
   }
 
   ManualBridge(
-      DevAlgod algod, AnvilChain anvil, ChainClient client, Path folder, ContractsVersion version)
+      DevAlgod algod,
+      AnvilChain anvil,
+      ChainClient client,
+      Path folder,
+      ContractsVersion version,
+      Generation generation)
       throws IOException {
     this.algod = algod;
     this.anvil = anvil;
@@ -100,6 +106,7 @@ final class ManualBridge {
     RegistryRules rules = new RegistryRules(ALGO, 10, 10, DAY, 30 * DAY, DAY, 0, 0);
     apps =
         deployer.deploy(
+            generation,
             new Deployer.Settings(ALGORAND, admin.address(), DAY, WINDOW_ROUNDS, rules));
     algorand =
         AlgorandChain.connect(

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.clients;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
@@ -30,12 +31,22 @@ abstract class ManualBridgeTestBase {
     algod = DevAlgod.start(Files.createDirectory(temp.resolve("algod")));
     anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 1, 2, temp);
     client = anvil.client();
-    bridge = new ManualBridge(algod, anvil, client, temp, version());
+    bridge = new ManualBridge(algod, anvil, client, temp, version(), generation());
     cli = bridge.cli;
   }
 
   /** Returns the version of the EVM contracts. */
   ContractsVersion version() {
     return ContractsVersion.CURRENT;
+  }
+
+  /** Returns the programs on Algorand. */
+  Generation generation() {
+    return Generation.CURRENT;
+  }
+
+  /** Deploys another bridge between the same chains, with the current contracts and programs. */
+  final ManualBridge deploySuccessor(Path folder) throws IOException {
+    return new ManualBridge(algod, anvil, client, folder);
   }
 }

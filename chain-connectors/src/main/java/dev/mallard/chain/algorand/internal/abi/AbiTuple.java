@@ -55,6 +55,18 @@ public final class AbiTuple implements AbiType {
   }
 
   /**
+   * Decodes a struct of this static type, or an older form that lacks the last bytes. The fields in
+   * those bytes are then zero.
+   *
+   * @throws IllegalArgumentException if the bytes have neither length
+   */
+  public AbiValues decodeExtended(Bytes encoded, int addedBytes) {
+    boolean isOlder = encoded.size() == headSize() - addedBytes;
+    return decode(
+        isOlder ? Bytes.concatenate(encoded, Bytes.repeat((byte) 0, addedBytes)) : encoded);
+  }
+
+  /**
    * Encodes a {@link List} with one value for each field, of the classes that {@link AbiMethod}
    * takes.
    */

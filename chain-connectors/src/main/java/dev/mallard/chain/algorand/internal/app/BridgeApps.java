@@ -7,7 +7,9 @@ import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
@@ -24,14 +26,6 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
     return new BridgeApps(
         new OutboxClient(outbox), new InboxClient(inbox), new RegistryClient(registry));
   }
-
-  /**
-   * Where a group failed.
-   *
-   * @param applicationId the innermost application that failed, which may be a recipient
-   * @param check the message of the failed check, if the application is one of these three
-   */
-  public record Failure(long applicationId, Optional<String> check) {}
 
   /**
    * Returns a planner whose filler calls are allowed in every group, because they call the Inbox.
@@ -74,62 +68,53 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
     return outbox.uint64("token_bridge").orElse(0L);
   }
 
-  /** Locates a failure by algod's reason. Returns empty if no application was running. */
-  public Optional<Failure> failure(String reason) {
-    return failure(reason, this::program);
-  }
-
   /**
    * Returns a text such as "Inbox: the stream is paused", or algod's reason if no check of the
    * bridge failed.
    */
-  public String explain(String reason) {
-    return explain(reason, this::program);
-  }
-
-  /** Also explains a failure in the TokenBridge, whose id it reads if necessary. */
   public String explain(Algod algod, String reason) throws AlgodException {
-    Optional<Long> other =
-        failure(reason).map(Failure::applicationId).filter(id -> program(id).isEmpty());
-    return other.isPresent() && other.get() == tokenBridge(algod)
-        ? explain(reason, _ -> Optional.of(CompiledApp.TOKEN_BRIDGE))
-        : explain(reason);
+    return isCheck(reason) ? explain(reason, programs(algod.application(outbox.id()))) : reason;
   }
 
   /** Explains a failure in any application whose program the function knows by its id. */
   public static String explain(String reason, LongFunction<Optional<CompiledApp>> programs) {
-    return failure(reason, programs)
-        .flatMap(failure ->
-            failure
-                .check()
-                .map(check ->
-                    programs.apply(failure.applicationId()).orElseThrow().name() + ": " + check))
+    Matcher place = FAILED_AT.matcher(reason);
+    if (!place.find() || !isCheck(reason)) {
+      return reason;
+    }
+    int pc = Integer.parseInt(place.group(2));
+    return programs
+        .apply(Long.parseLong(place.group(1)))
+        .flatMap(app -> app.errorAt(pc).map(check -> app.name() + ": " + check))
         .orElse(reason);
   }
 
-  /** Returns the program that an application of this deployment should have. */
-  public Optional<CompiledApp> program(long id) {
-    if (id == outbox.id()) {
-      return Optional.of(CompiledApp.OUTBOX);
-    }
-    if (id == inbox.id()) {
-      return Optional.of(CompiledApp.INBOX);
-    }
-    return id == registry.id() ? Optional.of(CompiledApp.REGISTRY) : Optional.empty();
+  /** Returns whether an application is the Outbox, the Inbox or the StakeRegistry. */
+  public boolean contains(long id) {
+    return id == outbox.id() || id == inbox.id() || id == registry.id();
   }
 
-  private static Optional<Failure> failure(
-      String reason, LongFunction<Optional<CompiledApp>> programs) {
+  /**
+   * Returns the program that each of the four applications should have, by its id. The Outbox's
+   * program decides the generation; if that is unknown, so are all programs.
+   */
+  public LongFunction<Optional<CompiledApp>> programs(Application deployedOutbox) {
+    Map<Long, CompiledApp> programs = new HashMap<>();
+    Generation.of(deployedOutbox)
+        .ifPresent(generation -> {
+          programs.put(tokenBridge(deployedOutbox), generation.tokenBridge());
+          programs.put(registry.id(), generation.registry());
+          programs.put(inbox.id(), generation.inbox());
+          programs.put(outbox.id(), generation.outbox());
+        });
+    return id -> Optional.ofNullable(programs.get(id));
+  }
+
+  /** A program can also run out of budget at the position of a check. */
+  private static boolean isCheck(String reason) {
     Matcher place = FAILED_AT.matcher(reason);
-    if (!place.find()) {
-      return Optional.empty();
-    }
-    long id = Long.parseLong(place.group(1));
-    int pc = Integer.parseInt(place.group(2));
-    // A program can also run out of budget at the position of a check.
-    boolean isCheck =
-        reason.contains("assert failed pc=" + pc) || reason.contains("err opcode executed");
-    return Optional.of(
-        new Failure(id, programs.apply(id).filter(app -> isCheck).flatMap(app -> app.errorAt(pc))));
+    return place.find()
+        && (reason.contains("assert failed pc=" + place.group(2))
+            || reason.contains("err opcode executed"));
   }
 }

@@ -30,23 +30,32 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
    *
    * @param settings the deployment's parameters, with the current guardian
    * @param destinations the connected chains
+   * @param generation empty if no release has the Outbox's programs
    */
-  public record Globals(Deployer.Settings settings, Address admin, List<RsmId> destinations) {}
+  public record Globals(
+      Deployer.Settings settings,
+      Address admin,
+      List<RsmId> destinations,
+      Optional<Generation> generation) {}
 
   /**
-   * Finds a deployment by its Outbox. Returns empty unless all four applications have this
-   * release's programs.
+   * Finds a deployment by its Outbox. Returns empty unless all four applications have the programs
+   * of one {@link Generation}.
    */
   public static Optional<BridgeApps> find(Algod algod, long outboxId) throws AlgodException {
     Application outbox = algod.application(outboxId);
     long inbox = outbox.uint64("inbox").orElse(0L);
     long registry = outbox.uint64("registry").orElse(0L);
+    Optional<Generation> generation = Generation.of(outbox);
     boolean isBridge =
-        CompiledApp.OUTBOX.matches(outbox)
+        generation.isPresent()
             && inbox != 0
-            && CompiledApp.INBOX.matches(algod.application(inbox))
-            && CompiledApp.REGISTRY.matches(algod.application(registry))
-            && CompiledApp.TOKEN_BRIDGE.matches(algod.application(BridgeApps.tokenBridge(outbox)));
+            && generation.get().inbox().matches(algod.application(inbox))
+            && generation.get().registry().matches(algod.application(registry))
+            && generation
+                .get()
+                .tokenBridge()
+                .matches(algod.application(BridgeApps.tokenBridge(outbox)));
     return isBridge ? Optional.of(BridgeApps.of(outboxId, inbox, registry)) : Optional.empty();
   }
 
@@ -68,7 +77,8 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
               .mapToLong(i -> chains.getLong(i * Long.BYTES))
               .filter(id -> id > 0)
               .mapToObj(RsmId::new)
-              .toList());
+              .toList(),
+          Generation.of(outbox));
     });
   }
 

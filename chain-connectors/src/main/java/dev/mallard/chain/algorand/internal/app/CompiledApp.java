@@ -42,6 +42,11 @@ public final class CompiledApp {
     return new CompiledApp(name, resource(name + ".arc56.json"));
   }
 
+  /** Loads an application as an earlier release shipped it. */
+  static CompiledApp released(String version, String name) {
+    return new CompiledApp(name, resource("algorand-" + version, name + ".arc56.json"));
+  }
+
   public String name() {
     return name;
   }
@@ -71,8 +76,12 @@ public final class CompiledApp {
   }
 
   static JsonNode resource(String file) {
+    return resource("algorand", file);
+  }
+
+  static JsonNode resource(String folder, String file) {
     try (InputStream content =
-        CompiledApp.class.getResourceAsStream("/dev/mallard/contracts/algorand/" + file)) {
+        CompiledApp.class.getResourceAsStream("/dev/mallard/contracts/" + folder + "/" + file)) {
       if (content == null) {
         throw new IllegalStateException("the class path lacks the compiled program " + file);
       }

@@ -45,23 +45,36 @@ public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash)
     }
   }
 
-  public static Transaction createTokenBridge(Signer sender, long outbox) {
+  public static Transaction createTokenBridge(Generation generation, Signer sender, long outbox) {
     return Transaction.create(
-        sender, CompiledApp.TOKEN_BRIDGE.programs(), CREATE_TOKEN_BRIDGE.encode(outbox));
+        sender, generation.tokenBridge().programs(), CREATE_TOKEN_BRIDGE.encode(outbox));
+  }
+
+  public BridgeApps deploy(Settings settings) throws AlgodException {
+    return deploy(Generation.CURRENT, settings);
   }
 
   /** Deploys in five groups. After an interruption, the unfinished applications are never used. */
-  public BridgeApps deploy(Settings settings) throws AlgodException {
+  public BridgeApps deploy(Generation generation, Settings settings) throws AlgodException {
     long outbox =
         create(
-            CompiledApp.OUTBOX,
+            generation.outbox(),
             OutboxClient.create(
-                admin, settings.chain(), settings.guardian(), settings.noticeSeconds()));
+                generation,
+                admin,
+                settings.chain(),
+                settings.guardian(),
+                settings.noticeSeconds()));
     long registry =
-        create(CompiledApp.REGISTRY, RegistryClient.create(admin, outbox, settings.rules()));
+        create(
+            generation.registry(),
+            RegistryClient.create(generation, admin, outbox, settings.rules()));
     long inbox =
-        create(CompiledApp.INBOX, InboxClient.create(admin, outbox, settings.windowRounds()));
-    long tokenBridge = create(CompiledApp.TOKEN_BRIDGE, createTokenBridge(admin, outbox));
+        create(
+            generation.inbox(),
+            InboxClient.create(generation, admin, outbox, settings.windowRounds()));
+    long tokenBridge =
+        create(generation.tokenBridge(), createTokenBridge(generation, admin, outbox));
     BridgeApps apps = BridgeApps.of(outbox, inbox, registry);
     execute(
         apps,

@@ -49,7 +49,7 @@ public final class EventDecoder {
   public static List<AppEvent> events(BridgeApps apps, ExecutedTransaction transaction) {
     return transaction
         .tree()
-        .filter(call -> apps.program(call.applicationId()).isPresent())
+        .filter(call -> apps.contains(call.applicationId()))
         .flatMap(call -> call.logs().stream().flatMap(log -> decode(call, log).stream()))
         .toList();
   }

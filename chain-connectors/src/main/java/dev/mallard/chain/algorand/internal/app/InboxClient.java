@@ -55,9 +55,10 @@ public record InboxClient(long id) {
   private static final AbiMethod RENEW_TABLE = AbiMethod.of("renew_table(uint64,byte[])void");
   private static final AbiMethod PAD = AbiMethod.of("pad(uint64)void");
 
-  public static Transaction create(Signer sender, long outbox, long windowRounds) {
+  public static Transaction create(
+      Generation generation, Signer sender, long outbox, long windowRounds) {
     return Transaction.create(
-        sender, CompiledApp.INBOX.programs(), CREATE.encode(outbox, windowRounds));
+        sender, generation.inbox().programs(), CREATE.encode(outbox, windowRounds));
   }
 
   /** Trusts a chain's first validator set, in the form of {@link TableUpdate#write}. */

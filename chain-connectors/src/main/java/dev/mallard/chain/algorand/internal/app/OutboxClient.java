@@ -82,9 +82,9 @@ public record OutboxClient(long id) {
 
   /** Creates an Outbox whose administrator is the sender. */
   public static Transaction create(
-      Signer admin, RsmId chain, Address guardian, long noticeSeconds) {
+      Generation generation, Signer admin, RsmId chain, Address guardian, long noticeSeconds) {
     return Transaction.create(
-        admin, CompiledApp.OUTBOX.programs(), CREATE.encode(chain, guardian, noticeSeconds));
+        admin, generation.outbox().programs(), CREATE.encode(chain, guardian, noticeSeconds));
   }
 
   public List<Transaction> setWriters(Signer admin, long inbox, long registry, long tokenBridge) {

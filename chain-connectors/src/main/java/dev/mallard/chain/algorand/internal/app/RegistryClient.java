@@ -37,9 +37,10 @@ public record RegistryClient(long id) {
   private static final AbiMethod END_EPOCH = AbiMethod.of("end_epoch(pay)void");
   private static final AbiMethod FORGET_TABLE = AbiMethod.of("forget_table(uint64)void");
 
-  public static Transaction create(Signer sender, long outbox, RegistryRules rules) {
+  public static Transaction create(
+      Generation generation, Signer sender, long outbox, RegistryRules rules) {
     return Transaction.create(
-        sender, CompiledApp.REGISTRY.programs(), CREATE.encode(outbox, rules.fields()));
+        sender, generation.registry().programs(), CREATE.encode(outbox, rules.fields()));
   }
 
   public List<Transaction> initialize(Signer sender, RegistryRules rules) {

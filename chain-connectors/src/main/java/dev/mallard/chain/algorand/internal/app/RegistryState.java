@@ -10,6 +10,8 @@ import org.apache.tuweni.bytes.Bytes;
  * @param epoch zero before the first epoch
  * @param listed the number of candidates
  * @param allowance how much stake may be newly bonded at once
+ * @param pendingFloor what the floor becomes if the stake stays for 30 days from {@code
+ *     pendingSince}. Both are zero in 0.3.0, whose floor rises at once
  */
 public record RegistryState(
     long epoch,
@@ -21,11 +23,13 @@ public record RegistryState(
     long stakeFloor,
     long allowance,
     long allowanceUsed,
-    long allowanceUsedAt) {
-  static final AbiTuple LAYOUT = AbiTuple.of("(uint64" + ",uint64".repeat(9) + ")");
+    long allowanceUsedAt,
+    long pendingFloor,
+    long pendingSince) {
+  static final AbiTuple LAYOUT = AbiTuple.of("(uint64" + ",uint64".repeat(11) + ")");
 
   public static RegistryState decode(Bytes box) {
-    AbiValues v = LAYOUT.decode(box);
+    AbiValues v = LAYOUT.decodeExtended(box, 2 * Long.BYTES);
     return new RegistryState(
         v.uint64(0),
         v.uint64(1),
@@ -36,6 +40,8 @@ public record RegistryState(
         v.uint64(6),
         v.uint64(7),
         v.uint64(8),
-        v.uint64(9));
+        v.uint64(9),
+        v.uint64(10),
+        v.uint64(11));
   }
 }

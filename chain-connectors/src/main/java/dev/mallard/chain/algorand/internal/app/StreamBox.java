@@ -28,6 +28,8 @@ import org.apache.tuweni.bytes.Bytes;
  * @param lowestPrice the price of returning wrapped tokens under a notice
  * @param overflow the hash of the stack of kept entries that have no box, or zero
  * @param overflowRound the round in which the top of that stack overflowed
+ * @param confirmedEnd the end of the trusting period of the set of {@code confirmedEpoch}, after
+ *     which deposits are refused; zero in 0.3.0, which has no such rule
  */
 public record StreamBox(
     long count,
@@ -62,16 +64,17 @@ public record StreamBox(
     boolean hasTokens,
     long lowestPrice,
     Hash32 overflow,
-    long overflowRound) {
+    long overflowRound,
+    long confirmedEnd) {
   static final AbiTuple LAYOUT =
       AbiTuple.of(
           "(uint64,byte[32],uint64,uint64,uint64,byte[20],byte[20],(uint64,uint64,uint64),"
               + "uint64,uint64,bool,bool"
               + ",uint64".repeat(14)
-              + ",byte[128],uint64,bool,bool,uint64,byte[32],uint64)");
+              + ",byte[128],uint64,bool,bool,uint64,byte[32],uint64,uint64)");
 
   public static StreamBox decode(Bytes box) {
-    AbiValues v = LAYOUT.decode(box);
+    AbiValues v = LAYOUT.decodeExtended(box, Long.BYTES);
     AbiValues limits = v.tuple(7);
     return new StreamBox(
         v.uint64(0),
@@ -106,6 +109,7 @@ public record StreamBox(
         v.bool(29),
         v.uint64(30),
         v.hash(31),
-        v.uint64(32));
+        v.uint64(32),
+        v.uint64(33));
   }
 }

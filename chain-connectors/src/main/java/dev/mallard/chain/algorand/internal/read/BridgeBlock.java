@@ -45,7 +45,7 @@ public record BridgeBlock(
             ref, Hash32.of(block.previous().toArray()), block.timestamp().getEpochSecond()),
         block.transactions().stream()
             .flatMap(top -> top.transaction().tree())
-            .anyMatch(call -> apps.program(call.applicationId()).isPresent()),
+            .anyMatch(call -> apps.contains(call.applicationId())),
         List.copyOf(events),
         block.transactions().stream().flatMap(top -> PayoutLog.in(top, apps)).toList());
   }

@@ -27,7 +27,7 @@ public record PayoutLog(Hash32 transaction, long application, Bytes log) {
 
   /** Every change of a payout involves the Inbox or the Outbox. */
   static Stream<PayoutLog> in(Block.Entry top, BridgeApps apps) {
-    if (top.transaction().tree().allMatch(call -> apps.program(call.applicationId()).isEmpty())) {
+    if (top.transaction().tree().noneMatch(call -> apps.contains(call.applicationId()))) {
       return Stream.empty();
     }
     Hash32 id = Hash32.of(top.id().bytes().toArray());

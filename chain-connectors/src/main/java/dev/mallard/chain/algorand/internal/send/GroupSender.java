@@ -6,6 +6,7 @@ import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.CompiledApp;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.read.AlgodPool;
 import dev.mallard.chain.algorand.internal.tx.Fees;
@@ -19,6 +20,8 @@ import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Plans, sends and tracks the groups that the bridge key's account pays for. Thread-safe. */
 public final class GroupSender {
@@ -35,6 +38,7 @@ public final class GroupSender {
   private final BridgeAddress key;
   private final Signer account;
   private final AtomicLong refreshedRound = new AtomicLong();
+  private volatile @Nullable LongFunction<Optional<CompiledApp>> programs;
 
   /** The status of a sent group. */
   public sealed interface Status {
@@ -98,7 +102,7 @@ public final class GroupSender {
    */
   public Plan plan(List<Transaction> calls) throws ChainUnavailableException {
     return switch (signing(algod -> plan(algod, calls))) {
-      case Plan.Failed(String reason) -> new Plan.Failed(apps.explain(reason));
+      case Plan.Failed failed -> failed;
       case Plan.Ready ready when ready.fee() > GROUP_FEE_MAX ->
           new Plan.Failed(
               "the fee of "
@@ -168,13 +172,27 @@ public final class GroupSender {
 
   private Plan plan(Algod algod, List<Transaction> calls) throws AlgodException {
     TransactionParams params = params(algod);
+    Plan plan;
     try {
-      return apps.planner(algod, account).plan(calls, params);
+      plan = apps.planner(algod, account).plan(calls, params);
     } catch (AlgodException.Malformed e) {
       // A recipient can make a simulation exceed the client's limits, which must not stop other
       // calls.
       return new Plan.Failed(String.valueOf(e.getMessage()));
     }
+    return plan instanceof Plan.Failed(String reason)
+        ? new Plan.Failed(explain(algod, reason))
+        : plan;
+  }
+
+  /** Programs never change, so they are identified once, at the first failure. */
+  private String explain(Algod algod, String reason) throws AlgodException {
+    LongFunction<Optional<CompiledApp>> known = programs;
+    if (known == null) {
+      known = apps.programs(algod.application(apps.outbox().id()));
+      programs = known;
+    }
+    return BridgeApps.explain(reason, known);
   }
 
   private Status status(Algod algod, SignedGroup group) throws AlgodException {
@@ -185,7 +203,7 @@ public final class GroupSender {
       }
       return first.poolError().isEmpty()
           ? new Status.Pending()
-          : new Status.Lost(apps.explain(first.poolError()));
+          : new Status.Lost(explain(algod, first.poolError()));
     } catch (AlgodException.NotFound unknown) {
       // A congested pool would refuse an expired group for its fee, as if it could still run.
       if (algod.status().lastRound() >= group.lastValid()) {
@@ -200,7 +218,7 @@ public final class GroupSender {
       algod.send(group);
       return Optional.empty();
     } catch (AlgodException.Rejected e) {
-      return Optional.of(apps.explain(String.valueOf(e.getMessage())));
+      return Optional.of(explain(algod, String.valueOf(e.getMessage())));
     }
   }
 }

@@ -1,11 +1,14 @@
 package dev.mallard.chain.algorand.internal.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.abi.AbiEvent;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
 import dev.mallard.chain.algorand.internal.abi.AbiTuple;
+import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
@@ -13,6 +16,7 @@ import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.tx.Programs;
 import dev.mallard.stake.Hash32;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
@@ -27,10 +31,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Compares the clients with the compiler's descriptions of the applications. */
@@ -56,6 +63,7 @@ class Arc56Test {
           "on_receipt",
           "require_sent",
           "is_first_epoch",
+          "table_end",
           "receive_receipt",
           "pay_validator",
           "end_notice",
@@ -119,9 +127,59 @@ class Arc56Test {
   }
 
   @Test
-  void aFailureIsExplainedByTheInnermostCheck() {
-    BridgeApps apps = BridgeApps.of(1001, 1002, 1003);
-    int pc = pcOf("Outbox", "the notice has not passed");
+  void theBoxesOfRelease030AreReadWithoutTheAddedFields() throws ReflectiveOperationException {
+    assertLayout(released("Outbox"), "Stream", StreamBox::decode, Map.of("confirmedend", 0));
+    assertLayout(
+        released("StakeRegistry"),
+        "State",
+        RegistryState::decode,
+        Map.of("pendingfloor", 0, "pendingsince", 0));
+    assertLayout(released("TokenBridge"), "Route", RouteBox::decode, Map.of("queued", "none"));
+    for (int size : List.of(32, 44, 56)) {
+      assertThrows(
+          IllegalArgumentException.class, () -> RouteBox.decode(Bytes.repeat((byte) 1, size)));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Outbox", "Inbox", "StakeRegistry", "TokenBridge"})
+  void releasedMethodsEventsAndFieldsStay(String app) {
+    JsonNode before = released(app);
+    JsonNode now = description(app);
+    for (String kind : List.of("methods", "events")) {
+      Function<JsonNode, List<String>> signatures =
+          description ->
+              description
+                  .path(kind)
+                  .valueStream()
+                  .map(member -> signature(member) + member.at("/returns/type").asString(""))
+                  .toList();
+      assertTrue(signatures.apply(now).containsAll(signatures.apply(before)), kind);
+    }
+    before
+        .path("structs")
+        .forEachEntry((name, fields) ->
+            assertEquals(
+                fields.valueStream().toList(),
+                now.path("structs").path(name).valueStream().limit(fields.size()).toList(),
+                name));
+  }
+
+  @Test
+  void aFailureIsExplainedByTheInnermostCheckOfItsGeneration() {
+    assertExplained(Generation.CURRENT, description("Outbox"));
+    assertExplained(Generation.V0_3_0, released("Outbox"));
+  }
+
+  private static void assertExplained(Generation generation, JsonNode description) {
+    Programs outbox = generation.outbox().programs();
+    Application deployed =
+        new Application(
+            Address.ZERO, outbox.approval(), outbox.clearState(), 0, Map.of(), Map.of());
+    assertEquals(Optional.of(generation), Generation.of(deployed));
+    LongFunction<Optional<CompiledApp>> programs =
+        BridgeApps.of(1001, 1002, 1003).programs(deployed);
+    int pc = pcOf(description, "the notice has not passed");
     String inner =
         "logic eval error: inner tx 0 failed: logic eval error: assert failed pc="
             + pc
@@ -131,18 +189,29 @@ class Arc56Test {
     String budget = "logic eval error: dynamic cost budget exceeded. Details: app=1001, pc=" + pc;
     String recipient = inner.replace("app=1001", "app=2000");
 
-    assertEquals("Outbox: the notice has not passed", apps.explain(inner));
-    assertEquals(budget, apps.explain(budget));
-    assertEquals(recipient, apps.explain(recipient));
-    assertEquals(
-        Optional.of(new BridgeApps.Failure(2000, Optional.empty())), apps.failure(recipient));
-    assertEquals(Optional.empty(), apps.failure("overspend"));
+    assertEquals("Outbox: the notice has not passed", BridgeApps.explain(inner, programs));
+    assertEquals(budget, BridgeApps.explain(budget, programs));
+    assertEquals(recipient, BridgeApps.explain(recipient, programs));
+    assertEquals("overspend", BridgeApps.explain("overspend", programs));
   }
 
-  /** Encodes the struct with a different value in each field, and finds each under its name. */
   private static void assertLayout(String app, String struct, Function<Bytes, Record> decode)
       throws ReflectiveOperationException {
-    JsonNode structs = description(app).path("structs");
+    assertLayout(description(app), struct, decode, Map.of());
+  }
+
+  /**
+   * Encodes the struct with a different value in each field, and finds each under its name.
+   *
+   * @param absent the values of the record's fields that the struct lacks
+   */
+  private static void assertLayout(
+      JsonNode description,
+      String struct,
+      Function<Bytes, Record> decode,
+      Map<String, Object> absent)
+      throws ReflectiveOperationException {
+    JsonNode structs = description.path("structs");
     Map<String, Object> values = new LinkedHashMap<>();
     Record decoded =
         decode.apply(
@@ -156,6 +225,7 @@ class Arc56Test {
           (name, bytes) ->
               new String(((Bytes) bytes).toArray(), 0, length, StandardCharsets.UTF_8));
     }
+    values.putAll(absent);
     assertEquals(values.keySet(), read.keySet());
     values.forEach(
         (name, value) -> assertEquals(value.toString(), String.valueOf(read.get(name)), name));
@@ -200,6 +270,7 @@ class Arc56Test {
               case Hash32 hash -> Bytes.wrap(hash.toBytes());
               case TransferBox.State state ->
                   List.of(TransferBox.State.values()).indexOf(state) + 1;
+              case Optional<?> optional -> optional.map(String::valueOf).orElse("none");
               default -> field;
             });
       }
@@ -241,8 +312,8 @@ class Arc56Test {
         .collect(Collectors.joining(",", member.path("name").asString() + "(", ")"));
   }
 
-  private static int pcOf(String app, String message) {
-    return description(app)
+  private static int pcOf(JsonNode description, String message) {
+    return description
         .at("/sourceInfo/approval/sourceInfo")
         .valueStream()
         .filter(error -> error.path("errorMessage").asString().equals(message))
@@ -250,6 +321,10 @@ class Arc56Test {
         .orElseThrow()
         .at("/pc/0")
         .asInt();
+  }
+
+  private static JsonNode released(String app) {
+    return CompiledApp.resource("algorand-0.3.0", app + ".arc56.json");
   }
 
   private static JsonNode description(String app) {

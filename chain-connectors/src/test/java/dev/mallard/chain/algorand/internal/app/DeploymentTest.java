@@ -55,7 +55,8 @@ class DeploymentTest {
                 TestBridge.WINDOW_ROUNDS,
                 TestBridge.RULES),
             bridge.admin().address(),
-            List.of(remote.chain())),
+            List.of(remote.chain()),
+            Optional.of(Generation.CURRENT)),
         bridge.reader().globals());
     assertEquals(BundleLimits.V1, remote.stream().limits());
     assertEquals(

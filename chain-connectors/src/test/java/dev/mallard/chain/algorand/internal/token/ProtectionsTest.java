@@ -2,6 +2,7 @@ package dev.mallard.chain.algorand.internal.token;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -71,13 +72,30 @@ class ProtectionsTest extends TokenFixture {
   }
 
   @Test
-  void aDepartureGivesCapacityBackAndItsRefundUsesIt() throws IOException {
+  void aDepartureFreesNoCapacityAndItsRefundUsesSome() throws IOException {
     peer.setLimit(ether, 100, 1);
-    assertArrives(ether, 100, holder.address());
+    assertArrives(ether, 70, holder.address());
     OutboxEntry sent = send(ether, 30);
     assertArrives(ether, 30, holder.address());
 
     assertReadyAfter(30, assertWaits(peer.fail(sent)), 30);
+  }
+
+  /** The TypeScript client does not simulate, and gives {@code release} a budget of 2,800. */
+  @ParameterizedTest
+  @ValueSource(longs = {10, 5_000})
+  void anUnfundedRefundEntersTheLimitWithinAFixedBudget(long amount) throws IOException {
+    usdAsset.give(holder, amount);
+    OutboxEntry sent = send(usd, amount);
+    assertArrives(usd, amount, holder.address());
+    Transaction release = releasing(assertWaits(peer.fail(sent)), holder.address());
+    send(usd, amount);
+    peer.setLimit(usd, 10, 1);
+
+    long budget = bridge.plan(List.of(release)).simulation().budgetConsumed();
+
+    assertTrue(budget <= 2_800, () -> "release needs a budget of " + budget);
+    assertEquals(amount > 10, events(release).getLast() instanceof TokenEvent.Delayed);
   }
 
   @Test
@@ -160,6 +178,26 @@ class ProtectionsTest extends TokenFixture {
   }
 
   @Test
+  void depositsStopFromTheEndOfTheConfirmedSetUntilALaterOneIsConfirmed() throws IOException {
+    assertArrives(ether, 10, holder.address());
+    long end = remote.stream().confirmedEnd();
+    bridge.passSeconds(20 * DAY);
+    remote.deliver(remote.system(remote.newTable(2, 1)));
+    beginEpoch();
+    bridge.passSeconds(10 * DAY);
+    assertEquals(end, bridge.now());
+    send(usd, 1);
+
+    bridge.passSeconds(1);
+    bridge.assertRefused("last confirmed validator set has expired", sending(usd, 1));
+    send(ether, 1);
+
+    remote.deliver(remote.system(SystemPayloads.confirmation(2)));
+    assertEquals(end + 20 * DAY, remote.stream().confirmedEnd());
+    send(usd, 1);
+  }
+
+  @Test
   void aPauseStopsOneChainForAWeekAtMost() throws IOException {
     TestPeer second = TestPeer.connect(bridge, 0);
     second.registerHome(0);
@@ -191,7 +229,10 @@ class ProtectionsTest extends TokenFixture {
     assertArrives(ether, 10, holder.address());
     bridge.passSeconds(10 * DAY);
     remote.deliver(remote.system(remote.newTable(2, 1)));
-    bridge.passSeconds(30 * DAY);
+    bridge.passSeconds(15 * DAY);
+    beginEpoch();
+    remote.deliver(remote.system(SystemPayloads.confirmation(2)));
+    bridge.passSeconds(15 * DAY);
     send(algo, 1);
     bridge.passSeconds(1);
 
@@ -355,6 +396,11 @@ class ProtectionsTest extends TokenFixture {
     bridge.assertRefused("the payout is not ready", releasing(payout, holder.address()));
     bridge.passSeconds(1);
     assertPaysOnce(ether, amount, holder.address(), releasing(payout, holder.address()));
+  }
+
+  private void beginEpoch() throws IOException {
+    bridge.awake(bridge.validators());
+    bridge.run(bridge.registry().endEpoch(bridge.user(), 1));
   }
 
   private void assertNoticesRestarted() throws IOException {

@@ -177,7 +177,6 @@ class RandomTransfersTest {
     if (attempt("send", isAllowed, client.send(sender, FEE + random.nextInt(2), transfer))) {
       model.add(sender.address(), route.asset, -amount);
       model.add(sender.address(), 0, -FEE);
-      route.refill(amount);
       OutboxEntry sent = peer.remote().sent().getLast();
       assertEquals(route.origin.bytes(), sent.payload().slice(0, Origin.BYTES));
       assertEquals(

@@ -8,6 +8,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.SharedAlgod;
 import dev.mallard.chain.algorand.internal.app.SystemPayloads;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
@@ -52,7 +53,11 @@ abstract class TokenFixture {
   private long nonces;
 
   TokenFixture(DevAlgod algod) throws IOException {
-    bridge = TestBridge.start(algod, 1);
+    this(algod, Generation.CURRENT);
+  }
+
+  TokenFixture(DevAlgod algod, Generation generation) throws IOException {
+    bridge = TestBridge.start(algod, generation, 1);
     peer = TestPeer.connect(bridge, 2);
     remote = peer.remote();
     client = peer.client();

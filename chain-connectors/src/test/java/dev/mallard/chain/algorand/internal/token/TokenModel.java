@@ -75,8 +75,11 @@ final class TokenModel {
     private long capacity;
     private long perSecond;
 
-    /** What the limit allows now. It is negative while payouts queue. */
+    /** What the limit allows now. It is negative while payouts wait for an hour at most. */
     private long allowance;
+
+    /** What the payouts with longer waits have used, and has not refilled. */
+    private long queued;
 
     Route(Chain chain, Origin origin, long asset) {
       this.chain = chain;
@@ -93,10 +96,22 @@ final class TokenModel {
       capacity = newCapacity;
       perSecond = newPerSecond;
       allowance = newCapacity;
+      queued = 0;
     }
 
     void refill(long amount) {
       allowance = Math.min(capacity, allowance + amount);
+      queued = Math.max(0, queued - amount);
+    }
+
+    /** Counts a payout, and returns how much must refill before it is paid. */
+    long use(long amount) {
+      if (amount - allowance <= 3_600 * perSecond) {
+        allowance -= amount;
+        return -allowance;
+      }
+      queued += amount;
+      return queued - Math.max(0, allowance);
     }
   }
 
@@ -180,8 +195,8 @@ final class TokenModel {
       payThere(transfer);
       return;
     }
-    route.allowance -= transfer.amount;
-    transfer.readyAt = isExcess ? now + Math.ceilDiv(-route.allowance, route.perSecond) : 0;
+    long excess = route.use(transfer.amount);
+    transfer.readyAt = isExcess ? now + Math.ceilDiv(excess, route.perSecond) : 0;
     transfer.stage = Stage.WAITING;
     if (isPayable && !isExcess) {
       payHere(transfer, transfer.owner.address());

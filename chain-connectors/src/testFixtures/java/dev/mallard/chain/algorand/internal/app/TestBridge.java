@@ -48,6 +48,11 @@ public final class TestBridge {
 
   /** Deploys the applications, without validators. */
   public TestBridge(DevAlgod algod, RegistryRules rules, long windowRounds) throws IOException {
+    this(algod, Generation.CURRENT, rules, windowRounds);
+  }
+
+  public TestBridge(DevAlgod algod, Generation generation, RegistryRules rules, long windowRounds)
+      throws IOException {
     this.algod = algod;
     this.admin = algod.newAccount(100_000 * ALGO);
     this.guardian = algod.newAccount(10 * ALGO);
@@ -55,13 +60,19 @@ public final class TestBridge {
     this.apps =
         deployer()
             .deploy(
+                generation,
                 new Deployer.Settings(
                     CHAIN, guardian.address(), NOTICE_SECONDS, windowRounds, rules));
   }
 
   /** Deploys the applications, and begins the first epoch with validators of equal stake. */
   public static TestBridge start(DevAlgod algod, int validators) throws IOException {
-    TestBridge bridge = new TestBridge(algod, RULES, WINDOW_ROUNDS);
+    return start(algod, Generation.CURRENT, validators);
+  }
+
+  public static TestBridge start(DevAlgod algod, Generation generation, int validators)
+      throws IOException {
+    TestBridge bridge = new TestBridge(algod, generation, RULES, WINDOW_ROUNDS);
     bridge.activate(TestKey.sorted("local", validators));
     return bridge;
   }
