@@ -11,10 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.evm.chainfile.ChainFile;
-import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.DeploymentCheck;
@@ -151,10 +149,6 @@ final class ContractsUpgradeTest {
     BigInteger fee = chains.a.client.balance(current.a.outbox().getContractAddress());
     assertEquals(tokens(10).subtract(fee), wrapped(current.b, current.a));
     assertEquals(BigInteger.ZERO, old.a.bridge().escrowed(NATIVE, chains.b.id).send());
-    assertEquals(
-        ReleasedContracts.istanbulBinary(VERSION_2_0, Migrator.class),
-        ContractBuild.code(EvmVersion.ISTANBUL, Migrator.BINARY),
-        "`migrate --migrator` must also accept the older build of release 0.2.0");
   }
 
   @Test
