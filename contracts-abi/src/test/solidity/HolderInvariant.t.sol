@@ -11,33 +11,30 @@ contract HolderInvariant is HolderHandler {
 
     function setUp() public override {
         super.setUp();
-        bytes4[21] memory moves = [
-            this.cross.selector,
-            this.cross.selector,
-            this.deliver.selector,
-            this.deliver.selector,
-            this.wait.selector,
-            this.hold.selector,
-            this.limit.selector,
-            this.cancel.selector,
-            this.cancel.selector,
-            this.price.selector,
-            this.price.selector,
-            this.price.selector,
-            this.flood.selector,
-            this.flood.selector,
-            this.rotate.selector,
-            this.announce.selector,
-            this.replace.selector,
-            this.invent.selector,
-            this.forge.selector,
-            this.handOver.selector,
-            this.configure.selector
-        ];
-        bytes4[] memory selectors = new bytes4[](moves.length);
-        for (uint256 i = 0; i < moves.length; i++) selectors[i] = moves[i];
-        targetContract(address(this));
-        targetSelector(FuzzSelector(address(this), selectors));
+        addAction(this.cross.selector, 4);
+        addAction(this.crossAsBob.selector, 3);
+        addAction(this.deliver.selector, 3);
+        addAction(this.wait.selector, 2);
+        addAction(this.hold.selector, 2);
+        addAction(this.holdLonger.selector, 1);
+        addAction(this.limit.selector, 1);
+        addAction(this.cancel.selector, 3);
+        addAction(this.price.selector, 3);
+        addAction(this.flood.selector, 2);
+        addAction(this.rotate.selector, 1);
+        addAction(this.announce.selector, 1);
+        addAction(this.replace.selector, 1);
+        addAction(this.takeOver.selector, 2);
+        addAction(this.invent.selector, 1);
+        addAction(this.forge.selector, 1);
+        addAction(this.handOver.selector, 1);
+        addAction(this.configure.selector, 1);
+    }
+
+    function required() internal pure override returns (string memory) {
+        return "deposit,Bob sends,exit,release,claim,deliver,wait,pause,resume,prolong,limit,daily limit,cancel,price,flood,"
+            "rotate,announce,withdraw,replace,invent,forge,hand over,configure,"
+            "token re-entered,re-entered governance,re-entered without a role";
     }
 
     /// Her funds are in her account, reserved for her, or in escrow; after a replacement, all are in her account.
@@ -46,8 +43,8 @@ contract HolderInvariant is HolderHandler {
         if (isReplaced) return home >= FUNDS;
         uint256 held = a.token.balanceOf(address(a.bridge));
         uint256 escrowed = a.bridge.escrowed(address(a.token), B);
-        return home + held + a.token.balanceOf(bob) == FUNDS + BOBS && held >= escrowed + reserved()
-            && escrowed >= b.otherToken.totalSupply();
+        return home + held + a.token.balanceOf(bob) == FUNDS + BOBS + BOBS_SPARE
+            && held >= escrowed + queued(a, address(a.token)) && escrowed >= b.otherToken.totalSupply();
     }
 
     function invariant_aHolderWhoExitsWhenWarnedLosesNothing() public view {
@@ -59,7 +56,8 @@ contract HolderInvariant is HolderHandler {
     }
 
     /// The escrow really is hers: once the roles stop interfering, she gets exactly her funds within the notice's 30 days.
-    function afterInvariant() public move {
+    function afterRun() internal override action {
+        recordIf(claimed != 0, "claim");
         if (isReplaced) return;
         (isLeaving, isFlooded[A], isFlooded[B]) = (true, false, false);
         live(30 days);
@@ -91,7 +89,7 @@ contract HolderInvariant is HolderHandler {
         assertEq(reserved(), FUNDS / 2);
         cancel(AT_A, 0, false);
         assertEq(reserved(), 0);
-        afterInvariant();
+        afterRun();
         assertEq(claimed, 4, "her transfer, B's cancellation of it, and her transfer again");
     }
 
@@ -101,7 +99,7 @@ contract HolderInvariant is HolderHandler {
         for (uint8 what = 0; what < 3; what++) forge(AT_A, true, what, countOf(A));
         (uint64 count,,,) = a.inbox.stream(C);
         assertEq(count, 3);
-        afterInvariant();
+        afterRun();
         assertEq(claimed, 0);
         assertEq(a.token.balanceOf(thief), 0);
     }

@@ -91,15 +91,19 @@ abstract contract LiveStreams is TokenWorld {
 
     /// @dev Delivers one entry as the next of its stream, signed by all the given keys.
     function tryDeliver(uint64 source, uint64 to, Entry memory e, uint256[] memory signers) internal returns (bool) {
+        Entry[] memory entries = new Entry[](1);
+        entries[0] = e;
+        return tryDeliver(source, to, entries, signers);
+    }
+
+    function tryDeliver(uint64 source, uint64 to, Entry[] memory entries, uint256[] memory signers) internal returns (bool) {
         Inbox inbox = sideOf(to).inbox;
         Certificate memory c;
         bytes32 acc;
         (, c.sequence, c.epoch, acc) = inbox.stream(source);
-        acc = keccak256(abi.encodePacked(acc, hashOf(source, to, e)));
-        bytes32 digest = inbox.attestationDigest(source, c.epoch, ++c.sequence, e.index, acc, 0);
+        for (uint256 i = 0; i < entries.length; i++) acc = keccak256(abi.encodePacked(acc, hashOf(source, to, entries[i])));
+        bytes32 digest = inbox.attestationDigest(source, c.epoch, ++c.sequence, entries[entries.length - 1].index, acc, 0);
         (c.signers, c.signatures) = sign(signers, digest, ALL);
-        Entry[] memory entries = new Entry[](1);
-        entries[0] = e;
         return tryAs(SUBMITTER, address(inbox), abi.encodeCall(Inbox.deliver, (source, entries, c)));
     }
 
@@ -116,11 +120,22 @@ abstract contract LiveStreams is TokenWorld {
         if (isReplaced || isDiverged[source] || inbox.isPaused(source)) return;
         (uint64 count,,,) = inbox.stream(source);
         if (busyUntil[source] < time() - 1 days) busyUntil[source] = time() - 1 days;
-        for (uint64 last = countOf(source); count < last && busyUntil[source] <= time(); count++) {
-            busyUntil[source] += weightOf[source][count + 1] * 1 days / GAS_A_DAY;
-            Entry memory next = logged[source][count + 1].entry;
-            assertTrue(tryDeliver(source, other(source), next, trustedKeys(source)), "stream is live");
+        uint64 end = count;
+        for (uint64 last = countOf(source); end < last && busyUntil[source] <= time(); end++) {
+            busyUntil[source] += weightOf[source][end + 1] * 1 days / GAS_A_DAY;
         }
+        while (count < end) count += uint64(carrySome(source, end - count).length);
+    }
+
+    /// @dev Delivers the next entries of a stream at once: at most so many, and none after a validator set.
+    function carrySome(uint64 source, uint256 most) internal returns (Entry[] memory entries) {
+        (uint64 count,,,) = inboxFor(source).stream(source);
+        uint64 last = countOf(source);
+        uint64 end = count;
+        while (end < last && end - count < most) if (isTable(logged[source][++end].entry)) break;
+        entries = new Entry[](end - count);
+        for (uint64 i = 0; i < entries.length; i++) entries[i] = logged[source][count + 1 + i].entry;
+        assertTrue(tryDeliver(source, other(source), entries, trustedKeys(source)), "stream is live");
     }
 
     /// @dev The keys of the source's validators whom the destination trusts now.
@@ -150,6 +165,11 @@ abstract contract LiveStreams is TokenWorld {
             openClaims[i - 1] = openClaims[openClaims.length - 1];
             openClaims.pop();
         }
+    }
+
+    /// @dev Stops trying the claims that are still open: after a rewind, those that forgers opened are void.
+    function forgetClaims() internal {
+        delete openClaims;
     }
 
     function tryClaim(Claim memory c, uint64 index) private returns (bool ok) {

@@ -1,26 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {StakeLimits} from "mallard/StakeLimits.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
+import {Campaign} from "./Campaign.sol";
 import {GuardedRegistry} from "./StakeEntryTest.t.sol";
 
 /// The holder invariant's assumption about stake: however an admitted owner and an outsider join, leave, rotate keys and report
 /// themselves, the outsider gets no stake in, and the allowance follows the money that is paid.
-contract StakeInvariant is GuardedRegistry {
+contract StakeInvariant is Campaign, GuardedRegistry {
     uint256 private constant KEYS = 6;
+    bytes4 private constant OK = 0;
 
     function setUp() public override {
         super.setUp();
-        bytes4[] memory selectors = new bytes4[](7);
-        selectors[0] = this.join.selector;
-        selectors[1] = this.add.selector;
-        selectors[2] = this.resign.selector;
-        selectors[3] = this.rotate.selector;
-        selectors[4] = this.withdraw.selector;
-        selectors[5] = this.reportOneself.selector;
-        selectors[6] = this.wait.selector;
-        targetContract(address(this));
-        targetSelector(FuzzSelector(address(this), selectors));
+        for (uint256 key = 1; key <= KEYS; key++) cacheAddress(key);
+        addAction(this.join.selector, 3);
+        addAction(this.add.selector, 2);
+        addAction(this.resign.selector, 1);
+        addAction(this.rotate.selector, 2);
+        addAction(this.withdraw.selector, 2);
+        addAction(this.reportOneself.selector, 2);
+        addAction(this.wait.selector, 1);
+    }
+
+    function required() internal pure override returns (string memory) {
+        return "join,add,resign,rotate,withdraw,report oneself,activate,end an epoch,"
+            "outsider not admitted,new stake uses the allowance,bond too fast";
     }
 
     modifier move() {
@@ -31,13 +37,14 @@ contract StakeInvariant is GuardedRegistry {
         paid = address(registry).balance > paid ? address(registry).balance - paid : 0;
         assertLe(room - registry.bondRoom(), paid + leftOut, "only new stake uses the allowance");
         assertGe(room - registry.bondRoom(), paid, "all new stake uses it");
+        recordIf(paid != 0, "new stake uses the allowance");
     }
 
     /// Bonds that left before the first epoch were never counted.
     function bondsLeftOut() private view returns (uint256 sum) {
         for (uint256 key = 1; key <= KEYS; key++) {
-            (address next, uint256 stake) = registry.links(vm.addr(key));
-            if (next == address(0) && registry.leftFrom(vm.addr(key)) == 0) sum += stake;
+            (address next, uint256 stake) = registry.links(addressOf(key));
+            if (next == address(0) && registry.leftFrom(addressOf(key)) == 0) sum += stake;
         }
     }
 
@@ -48,35 +55,47 @@ contract StakeInvariant is GuardedRegistry {
 
     /// The outsider tries the keys that have no owner.
     function ownerOf(uint8 which) private view returns (address) {
-        return registry.ownerOf(vm.addr(pick(which))) == owner ? owner : outsider;
+        return registry.ownerOf(addressOf(pick(which))) == owner ? owner : outsider;
     }
 
-    function join(bool isOutsider, uint8 which, uint8 coins) public move {
-        tryJoin(isOutsider ? outsider : owner, pick(which), (1 + uint256(coins) % 25) * 1 ether);
+    function join(bool isOutsider, uint8 which, uint8 coins) public action move {
+        bytes4 refusal = tryJoin(isOutsider ? outsider : owner, pick(which), (1 + uint256(coins) % 25) * 1 ether);
+        recordIf(refusal == OK, "join");
+        recordIf(refusal == StakeLimits.NotAdmitted.selector, "outsider not admitted");
+        recordIf(refusal == StakeLimits.BondTooFast.selector, "bond too fast");
     }
 
-    function add(uint8 which, uint8 coins) public move {
-        tryAs(ownerOf(which), uint256(coins) % 3 * 1 ether, abi.encodeCall(registry.addStake, (vm.addr(pick(which)))));
+    function add(uint8 which, uint8 coins) public action move {
+        bytes memory data = abi.encodeCall(registry.addStake, (addressOf(pick(which))));
+        bytes4 refusal = tryAs(ownerOf(which), [0, 1 ether, 2 ether, 25 ether][coins % 4], data);
+        recordIf(refusal == OK, "add");
+        recordIf(refusal == StakeLimits.BondTooFast.selector, "bond too fast");
     }
 
-    function resign(uint8 which) public move {
-        tryAs(ownerOf(which), 0, abi.encodeCall(registry.resign, (vm.addr(pick(which)))));
+    function resign(uint8 which) public action move {
+        recordIf(tryAs(ownerOf(which), 0, abi.encodeCall(registry.resign, (addressOf(pick(which))))) == OK, "resign");
     }
 
-    function rotate(uint8 which, uint8 to) public move {
-        tryRotate(ownerOf(which), pick(which), pick(to));
+    /// Tries the keys in turn, until one is accepted.
+    function rotate(uint8 which, uint8 to) public action move {
+        for (uint8 i = 0; i < KEYS - 3; i++) {
+            if (tryRotate(ownerOf(which), pick(which), pick(to / 2 + i)) == OK) return record("rotate");
+        }
     }
 
-    function withdraw(uint8 which) public move {
-        tryAs(ownerOf(which), 0, abi.encodeCall(registry.withdraw, (vm.addr(pick(which)))));
+    function withdraw(uint8 which) public action move {
+        recordIf(tryAs(ownerOf(which), 0, abi.encodeCall(registry.withdraw, (addressOf(pick(which))))) == OK, "withdraw");
     }
 
-    function reportOneself(uint8 which) public move {
-        if (registry.ownerOf(vm.addr(pick(which))) == outsider) tryReportOneself(outsider, pick(which));
+    /// If the key is not the outsider's, it first tries to join with a spare one.
+    function reportOneself(uint8 which) public action move {
+        uint256 key = registry.ownerOf(addressOf(pick(which))) == outsider ? pick(which) : KEYS + 1;
+        if (key > KEYS) tryJoin(outsider, key, 1 ether);
+        recordIf(tryReportOneself(outsider, key) == OK, "report oneself");
     }
 
     /// The first time, the deployer excludes the outsider's keys that it sees, and activates.
-    function wait(uint8 dayCount, bool endsEpoch) public {
+    function wait(uint8 dayCount, bool endsEpoch) public action {
         if (registry.epoch() == 0) {
             StakeRegistry.Validator[] memory all = registry.candidates();
             for (uint256 i = 0; i < all.length; i++) {
@@ -84,11 +103,12 @@ contract StakeInvariant is GuardedRegistry {
             }
             activate();
             registry.admit(owner, true);
+            record("activate");
         }
         pass(uint256(dayCount) % 60 * 1 days);
         if (!endsEpoch) return;
         wakeAll();
-        tryAs(outsider, 0, abi.encodeCall(registry.endEpoch, ()));
+        recordIf(tryAs(outsider, 0, abi.encodeCall(registry.endEpoch, ())) == OK, "end an epoch");
     }
 
     function invariant_stakeEntersOnlyThroughAdmissionAndTheAllowance() public view {

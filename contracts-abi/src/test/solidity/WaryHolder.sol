@@ -2,10 +2,10 @@
 pragma solidity 0.8.37;
 
 import {TokenBridge} from "mallard/TokenBridge.sol";
-import {LiveStreams} from "./LiveStreams.sol";
+import {Reentry} from "./Reentry.sol";
 
 /// @title Alice, whose token is at home on A. She looks at both chains once a day, and exits when warned
-abstract contract WaryHolder is LiveStreams {
+abstract contract WaryHolder is Reentry {
     uint256 internal constant FUNDS = 1000 ether;
 
     /// @dev Wei that she can pay to go home when warned: twice the first fee, and so nothing where messages were free.
@@ -41,12 +41,14 @@ abstract contract WaryHolder is LiveStreams {
         vm.prank(alice, alice);
         (bool isSent,) = address(from.bridge).call{value: fee}(data);
         if (isSent && deadline != 0) pass(1);
+        recordIf(isSent && !isLeaving, from.id == A ? "deposit" : "exit");
     }
 
     function releaseAll(Side storage here) private {
-        for (uint256 id = here.bridge.delayedCount(); id > 0; id--) {
+        for (uint256 id = here.bridge.delayedCount(); id > settledId[here.id]; id--) {
             (,, address recipient,,) = here.bridge.delayed(id);
-            if (recipient == alice) tryAs(alice, address(here.bridge), abi.encodeCall(here.bridge.release, (id)));
+            if (recipient != alice) continue;
+            recordIf(tryAs(alice, address(here.bridge), abi.encodeCall(here.bridge.release, (id))), "release");
         }
     }
 

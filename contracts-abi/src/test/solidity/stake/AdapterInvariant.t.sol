@@ -3,11 +3,12 @@ pragma solidity 0.8.37;
 
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
 import {TestValidatorList} from "mallard/testing/TestValidatorList.sol";
+import {Campaign} from "../Campaign.sol";
 import {AdapterWorld} from "./AdapterWorld.sol";
 
 /// However validators change owners and keys, misbehave, and are voted out and in, none has two bridge keys at once,
 /// and a tombstoned one never gets stake again. The test keeps its own record of which validator each key belongs to.
-contract AdapterInvariant is AdapterWorld {
+contract AdapterInvariant is Campaign, AdapterWorld {
     /// @dev The validators that act. Five more stay as they are, so that epochs can end.
     uint256 private constant ACTORS = 3;
     uint256 private constant VALIDATORS = 8;
@@ -25,6 +26,8 @@ contract AdapterInvariant is AdapterWorld {
 
     function setUp() public override {
         super.setUp();
+        for (uint8 i = 0; i < KEYS; i++) cacheAddress(anyKey(i));
+        for (uint256 i = 0; i < ACTORS; i++) cacheAddress(consensusKey(i));
         address[] memory validators = someValidators(VALIDATORS);
         list = installList(validators);
         for (uint256 i = 0; i < VALIDATORS; i++) {
@@ -37,25 +40,27 @@ contract AdapterInvariant is AdapterWorld {
         }
         activate();
         issuedAt = uint64(time());
-        authorize(uint8(ACTORS - 1), 1);
+        setOwner(uint8(ACTORS - 1), 1);
 
-        bytes4[] memory selectors = new bytes4[](10);
-        selectors[0] = this.authorize.selector;
-        selectors[1] = this.registerKey.selector;
-        selectors[2] = this.replaceKey.selector;
-        selectors[3] = this.resign.selector;
-        selectors[4] = this.withdraw.selector;
-        selectors[5] = this.addStake.selector;
-        selectors[6] = this.report.selector;
-        selectors[7] = this.vote.selector;
-        selectors[8] = this.wait.selector;
-        selectors[9] = this.registerDirectly.selector;
-        targetContract(address(this));
-        targetSelector(FuzzSelector(address(this), selectors));
+        addAction(this.authorize.selector, 1);
+        addAction(this.registerKey.selector, 2);
+        addAction(this.replaceKey.selector, 2);
+        addAction(this.resign.selector, 2);
+        addAction(this.withdraw.selector, 1);
+        addAction(this.addStake.selector, 1);
+        addAction(this.report.selector, 1);
+        addAction(this.vote.selector, 1);
+        addAction(this.wait.selector, 2);
+        addAction(this.registerDirectly.selector, 1);
     }
 
-    function actor(uint8 who) private pure returns (address) {
-        return vm.addr(consensusKey(who % ACTORS));
+    function required() internal pure override returns (string memory) {
+        return "authorize,register,replace a key,resign,withdraw,add stake,tombstone,vote out,end an epoch,"
+            "direct registration refused";
+    }
+
+    function actor(uint8 who) private view returns (address) {
+        return addressOf(consensusKey(who % ACTORS));
     }
 
     function anyKey(uint8 which) private pure returns (uint256) {
@@ -69,7 +74,7 @@ contract AdapterInvariant is AdapterWorld {
     }
 
     function bind(address validator, uint256 key) private {
-        validatorOf[vm.addr(key)] = validator;
+        validatorOf[addressOf(key)] = validator;
         newestKey[validator] = key;
     }
 
@@ -80,70 +85,89 @@ contract AdapterInvariant is AdapterWorld {
         (ok,) = address(adapter).call(abi.encodeCall(adapter.execute, (validator, data)));
     }
 
+    function authorize(uint8 who, uint8 to) public action {
+        setOwner(who, to);
+        record("authorize");
+    }
+
     /// Owner 0 is a revocation.
-    function authorize(uint8 who, uint8 to) public {
+    function setOwner(uint8 who, uint8 to) private {
         address next = address(uint160(to % 8) * 0x1000);
         issuedAt++;
         adapter.authorize(actor(who), next, issuedAt, authorization(consensusKey(who % ACTORS), next, issuedAt));
         ownerOf[actor(who)] = next;
     }
 
-    function registerKey(uint8 who, uint8 which) public {
-        if (tryExecute(who, registration(actor(who), anyKey(which)))) bind(actor(who), anyKey(which));
+    function registerKey(uint8 who, uint8 which) public action {
+        if (!tryExecute(who, registration(actor(who), anyKey(which)))) return;
+        bind(actor(who), anyKey(which));
+        record("register");
     }
 
     /// The validator or its owner calls the registry without the account.
-    function registerDirectly(uint8 who, uint8 which, bool isOwner) public {
+    function registerDirectly(uint8 who, uint8 which, bool isOwner) public action {
         address caller = isOwner ? ownerOf[actor(who)] : actor(who);
         bytes memory proof = proofOf(registry, caller, anyKey(which));
-        bytes memory data = abi.encodeCall(registry.register, (vm.addr(anyKey(which)), "", proof));
+        bytes memory data = abi.encodeCall(registry.register, (addressOf(anyKey(which)), "", proof));
         vm.prank(caller);
         (bool ok,) = address(registry).call(data);
         if (ok) bind(actor(who), anyKey(which));
+        else record("direct registration refused");
     }
 
-    function replaceKey(uint8 who, uint8 which, uint8 to) public {
-        wake(vm.addr(anyKey(to)));
-        if (tryExecute(who, replacement(actor(who), likelyKey(who, which), anyKey(to)))) bind(actor(who), anyKey(to));
+    function replaceKey(uint8 who, uint8 which, uint8 to) public action {
+        wake(addressOf(anyKey(to)));
+        if (!tryExecute(who, replacement(actor(who), likelyKey(who, which), anyKey(to)))) return;
+        bind(actor(who), anyKey(to));
+        record("replace a key");
     }
 
-    function resign(uint8 who, uint8 which) public {
-        tryExecute(who, abi.encodeCall(registry.resign, (vm.addr(likelyKey(who, which)))));
+    function resign(uint8 who, uint8 which) public action {
+        recordIf(tryExecute(who, abi.encodeCall(registry.resign, (addressOf(likelyKey(who, which))))), "resign");
     }
 
-    function withdraw(uint8 who, uint8 which) public {
-        tryExecute(who, abi.encodeCall(registry.withdraw, (vm.addr(likelyKey(who, which)))));
+    /// Tries the actors and keys in turn, until one can be withdrawn.
+    function withdraw(uint8 who, uint8 which) public action {
+        for (uint8 i = 0; i < KEYS * ACTORS; i++) {
+            bytes memory data = abi.encodeCall(registry.withdraw, (addressOf(anyKey(which / 2 + i))));
+            if (tryExecute(who / 2 + i / uint8(KEYS), data)) return record("withdraw");
+        }
     }
 
-    function addStake(uint8 who, uint8 which) public {
-        tryExecute(who, abi.encodeCall(registry.addStake, (vm.addr(likelyKey(who, which)))));
+    function addStake(uint8 who, uint8 which) public action {
+        recordIf(tryExecute(who, abi.encodeCall(registry.addStake, (addressOf(likelyKey(who, which))))), "add stake");
     }
 
     /// A key that is a candidate, or in a set that has not expired, cannot escape a report.
-    function report(uint8 which) public {
-        address key = vm.addr(anyKey(which));
+    function report(uint8 which) public action {
+        address key = addressOf(anyKey(which));
         (, uint256 startedAt) = registry.epochs(registry.epoch());
         bool isLiable = isListed(key) || (registry.isActive(key) && time() <= startedAt + TABLE_SECONDS);
-        if (tryReport(anyKey(which))) isTombstoned[validatorOf[key]] = true;
+        if (tryReport(anyKey(which))) {
+            isTombstoned[validatorOf[key]] = true;
+            record("tombstone");
+        }
         if (isLiable) assertTrue(isTombstoned[validatorOf[key]], "a report was refused");
     }
 
-    function vote(uint8 who, bool isOut) public {
+    function vote(uint8 who, bool isOut) public action {
         isVotedOut[actor(who)] = isOut;
         address[] memory validators = someValidators(VALIDATORS);
         // A validator that never joins the bridge takes the seat.
         for (uint256 i = 0; i < ACTORS; i++) if (isVotedOut[validators[i]]) validators[i] = address(uint160(i + 1));
         list.setValidators(validators);
+        recordIf(isOut, "vote out");
     }
 
     /// A set never changes, so it is checked when its epoch begins, while its keys still belong to the same validators.
-    function wait(uint8 dayCount, uint8 choice) public {
+    function wait(uint8 dayCount, uint8 choice) public action {
         pass(uint256(dayCount) % 60 * 1 days);
         wakeAll();
-        for (uint8 i = 0; i < KEYS; i++) wake(vm.addr(anyKey(i)));
+        for (uint8 i = 0; i < KEYS; i++) wake(addressOf(anyKey(i)));
         if (choice % 4 == 0) return;
         (bool ok,) = address(registry).call(abi.encodeCall(registry.endEpoch, ()));
         if (!ok) return;
+        record("end an epoch");
         (StakeRegistry.Validator[] memory members,,) = registry.table(registry.epoch());
         check(members);
         for (uint256 i = 0; i < members.length; i++) {
