@@ -338,7 +338,7 @@ final class ClaimCommandTest extends HolderTestBase {
     chains.b.asAdmin(
         limited, limited.setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     bridge.transfer("--amount 2");
-    String others = bridge.transfer("--amount 1 --recipient " + address(OTHER));
+    String others = bridge.transfer("--amount 3 --recipient " + address(OTHER));
     bridge.deliver(others).expect(0);
     bridge.run("claim").expect(0, "Payout 1 on chain 72 cannot be released yet");
 
@@ -347,7 +347,7 @@ final class ClaimCommandTest extends HolderTestBase {
     assertEquals(tokens(2), wrappedBalance(bridge));
     assertEquals(BigInteger.ZERO, chains.b.balance(token, OTHER));
     bridge.run("claim " + others).expect(0, "release payout 2");
-    assertEquals(tokens(1), chains.b.balance(token, OTHER));
+    assertEquals(tokens(3), chains.b.balance(token, OTHER));
   }
 
   @Test
