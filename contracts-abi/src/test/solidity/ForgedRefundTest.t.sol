@@ -43,6 +43,22 @@ contract ForgedRefundTest is HostileWorld {
         assertEq(b.otherToken.totalSupply(), 0);
     }
 
+    function test_aRefundThatWasReleasedFromTheQueueIsNotPaidAgain() public {
+        transfer(a, alice, COIN, alice, 10 ether);
+        transfer(a, alice, COIN, alice, 10 ether, uint64(time()), "", bob);
+        uint64 index = lastIndex(A);
+        bytes memory answer =
+            abi.encodePacked(uint8(2), index, uint8(3), a.bridge, uint16(0), entryAt(A, index).payload);
+        pause(a, true);
+        forge(B, system(answer));
+        pause(a, false);
+        release(a, 1);
+        assertEq(bob.balance, 10 ether);
+        forge(B, system(answer));
+        assertEq(bob.balance, 10 ether);
+        assertEq(a.bridge.escrowed(COIN, B), 10 ether);
+    }
+
     function test_anotherSendersMessageProvesNoTransfer() public {
         Entry memory e = theft(LOCKED);
         hoax(thief);

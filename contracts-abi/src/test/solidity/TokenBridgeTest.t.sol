@@ -363,6 +363,24 @@ contract TokenBridgeTest is TokenWorld {
         assertEq(b.otherCoin.balanceOf(bob), 3 ether);
     }
 
+    function test_aTokenWithoutALimitHasNoReleaseTime() public {
+        b.bridge.setLimit(address(b.otherCoin), A, 1, 1);
+        pause(b, true);
+        sendToken(bob, 5 ether, "");
+        settle();
+        (, uint64 readyAt,,, uint256 amount) = b.bridge.delayed(1);
+        assertEq(amount, 5 ether);
+        assertEq(readyAt, 0);
+    }
+
+    function test_eventsTellWhatWasSent() public {
+        uint256 fee = a.bridge.quote(B, 0, 0);
+        vm.expectEmit(address(a.bridge));
+        emit TokenBridge.TransferSent(B, 1, alice, address(a.token), bob, 5 ether);
+        vm.prank(alice);
+        a.bridge.send{value: fee}(address(a.token), B, bob, 5 ether, 0, 0, "", address(0));
+    }
+
     /// What is minted has no event of the bridge; the token's and the Inbox's, in this order, say all of it.
     function test_eventsTellWhatWasMinted() public {
         sendToken(bob, 5 ether, "");

@@ -347,6 +347,18 @@ contract TokenMistakesTest is TokenWorld {
         assertEq(a.bridge.delayedCount(), 1);
     }
 
+    /// A contract has no code while its constructor runs.
+    function test_aCallerWithoutCodeReleasesOnlyInItsOwnTransaction() public {
+        pause(b, true);
+        transfer(a, alice, address(a.token), bob, 1 ether);
+        settle();
+        pause(b, false);
+        address underConstruction = makeAddr("under construction");
+        vm.expectRevert(abi.encodeWithSelector(TokenPayouts.OnlyPlainAccount.selector, underConstruction));
+        vm.prank(underConstruction, alice);
+        b.bridge.release(1);
+    }
+
     /// Nobody chooses within which call, or with how little gas, somebody else is paid.
     function test_strangersPayFromPlainAccountsWithEnoughGas() public {
         pause(b, true);
