@@ -161,7 +161,7 @@ final class AlgorandTransferRestTest {
     bridge.algorand.send(List.of(client.cancel(admin.signer(), payout(second))));
     assertEquals(Optional.empty(), records.arrival(cancelled, since));
 
-    awaitAll(released, "/state='receipt'", GONE);
+    awaitAll(released, "/state='receipt'", "/transfer/wasDelayed=true", GONE);
     awaitAll(cancelled, "/state='failed'", "/error/name='Cancelled'", GONE);
     assertCommand(released, "executed", "/payout='paid'");
     assertCommand(cancelled, "failed", "/payout='cancelled'");
@@ -184,7 +184,7 @@ final class AlgorandTransferRestTest {
     bridge.asset.give(owner.signer(), 0);
     bridge.algorand.send(List.of(client.release(admin.signer(), payout(waiting), owner.address())));
 
-    awaitAll(id, "/isFinal=true", GONE);
+    awaitAll(id, "/isFinal=true", "/transfer/wasDelayed=true", GONE);
     assertCommand(id, "failed", "/refund='paid'");
   }
 
@@ -209,7 +209,10 @@ final class AlgorandTransferRestTest {
                 "message " + id + " --config " + bridge.folder.resolve("evm/node.toml")));
     assertHas(direct, "/state='" + state + "'", fromChains);
     assertHas(reported, "/state='" + state + "'", "/payout=", "/refund=");
-    assertEquals(reported.withObject("/transfer").without("waits"), direct.path("transfer"));
+    // Only a node keeps a transfer's delay and its history.
+    assertEquals(
+        reported.withObject("/transfer").without(List.of("waits", "wasDelayed")),
+        direct.path("transfer"));
     return direct;
   }
 

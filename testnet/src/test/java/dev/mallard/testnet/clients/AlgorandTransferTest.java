@@ -72,7 +72,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
             1,
             IN + "--amount 1.000000019 --wait --timeout 1",
             "rounded down to 1.00000001 ETH.",
-            "0.000000009 ETH stays",
+            "keeps the remaining 0.000000009 ETH",
             "it is not lost");
     assertFalse(sent.contains("not checked"), sent);
     follow(0, sent, "executed");
