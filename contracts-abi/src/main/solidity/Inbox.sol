@@ -122,14 +122,14 @@ contract Inbox is Replacements {
         if (entry.flags & FLAG_SYSTEM != 0) {
             (uint64 index, uint8 outcome, address sender, bytes calldata answer, bytes calldata sent) =
                 SystemPayload.decodeAnswer(entry.payload);
-            _call(sender, entry.index, _receiptCall(source, index, outcome, answer, sent, hash));
+            _call(source, sender, entry.index, _receiptCall(source, index, outcome, answer, sent, hash));
             emit AnswerReceived(source, index, outcome, answer, true, entry.index);
         } else {
             if (entry.deadline != 0 && block.timestamp > entry.deadline) revert DeadlinePassed(entry.deadline);
             if (isPaused(source)) revert IsPaused();
             bytes memory data =
                 abi.encodeCall(IMessageReceiver.onMessageDelivered, (source, entry.index, entry.sender, entry.payload));
-            _call(entry.recipient, entry.index, abi.encodePacked(data, hash));
+            _call(source, entry.recipient, entry.index, abi.encodePacked(data, hash));
             emit Retried(source, entry.index);
         }
     }
@@ -143,12 +143,16 @@ contract Inbox is Replacements {
         checkStanding(chain, cause);
         if (!outbox.settleClaim(chain, cause, entry, accBefore)) return;
         bytes memory reason = abi.encodeWithSelector(PayoutCancelled.selector);
-        _call(entry.sender, entry.index, _receiptCall(chain, entry.index, FAILED, reason, entry.payload, cause));
+        _call(chain, entry.sender, entry.index, _receiptCall(chain, entry.index, FAILED, reason, entry.payload, cause));
     }
 
     /// Calls with at least `RETRY_GAS`, and fails as the call does.
-    function _call(address to, uint64 index, bytes memory data) private {
+    /// The TokenBridge is not called while the source's validator set is expired. Forged entries become void only after a notice
+    /// without any pause, so forgers could otherwise store failed transfers and claims, and have them paid during that notice.
+    function _call(uint64 source, address to, uint64 index, bytes memory data) private {
         if (to.code.length == 0) revert CannotBeCalled(to);
+        uint256 end = _endOf(sources[source].table);
+        if (block.timestamp > end && to == outbox.bridge()) revert TableEnded(end);
         IsolatedCall.requireGas(RETRY_GAS, index);
         if (!LowLevelCall.callNoReturn(to, data)) LowLevelCall.bubbleRevert();
     }

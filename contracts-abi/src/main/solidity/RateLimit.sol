@@ -23,7 +23,7 @@ struct Limit {
 
 /// @title Two leaky buckets that give each payout a release time instead of refusing it
 /// @notice Large payouts wait in a bucket of their own, so they do not delay small ones. Only time drains a bucket: if deposits
-/// did, a forger could deposit each payout again to make room for the next. Of the payouts that enter a bucket after any moment,
+/// did, a forger could deposit each payout again to free capacity for the next. Of the payouts that enter a bucket after any moment,
 /// at most `capacity + perSecond * t` are therefore due within a time t under `WAIT_SECONDS_MAX`.
 library RateLimit {
     /// @notice The longest wait. The queue does not count amounts beyond it.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Inbox} from "mallard/Inbox.sol";
 import {SystemPayload} from "mallard/SystemPayload.sol";
 import {Entry, FLAG_SYSTEM} from "mallard/Types.sol";
@@ -15,6 +16,7 @@ abstract contract ForgerHandler is Reentry {
     /// @param capacity of its limit on both chains, unless B's administrator has changed it there
     /// @param worth what the forgers had of it after the last recovery, at home and wrapped
     /// @param gain what they gained in the last incident, and `gainMax` what the limit allowed
+    /// @param unbacked by how much its wrapped supply exceeds its escrow, and `loss` how much the last incident added to that
     struct Asset {
         uint64 home;
         address token;
@@ -24,6 +26,8 @@ abstract contract ForgerHandler is Reentry {
         uint256 worth;
         uint256 gain;
         uint256 gainMax;
+        uint256 unbacked;
+        uint256 loss;
     }
 
     /// @dev A transfer of the forgers. Its refund goes to an account that gets nothing else and spends nothing.
@@ -38,6 +42,7 @@ abstract contract ForgerHandler is Reentry {
     /// @param entries the last copy of each forgery
     struct Incident {
         bool hasBegun;
+        bool isPausedFirst;
         uint64 sentBefore;
         uint64 count;
         uint64 sequence;
@@ -61,7 +66,7 @@ abstract contract ForgerHandler is Reentry {
     Incident private incident;
     /// @dev The asset that most actions of this incident use, so that they meet.
     uint256 private focus;
-    /// @dev Whether this incident's amounts are small, so that the limits mostly have room for them.
+    /// @dev Whether this incident's amounts are small, so that they mostly fit the limits.
     bool private isSmall;
     mapping(bytes32 entryHash => bool) private isForged;
 
@@ -111,7 +116,7 @@ abstract contract ForgerHandler is Reentry {
         return 0;
     }
 
-    /// @dev The notice only delays the recovery. Its abuse by B's council is beyond any limit (docs/SECURITY.md).
+    /// @dev `outlastForgers` stands in for A's notice. The abuse of B's notice is beyond any limit (docs/SECURITY.md).
     function noticeSeconds() internal pure override returns (uint64) {
         return 0;
     }
@@ -234,7 +239,7 @@ abstract contract ForgerHandler is Reentry {
     function pauseA(bytes32) external action {
         if (incident.forgedAt == 0 && roll(4) != 0) return;
         if (!tryAs(guardian, address(a.bridge), abi.encodeCall(a.bridge.setPaused, (B, true)))) return;
-        incident.pausedAt = time();
+        (incident.pausedAt, incident.isPausedFirst) = (time(), incident.forgedAt == 0);
         record("pause");
     }
 
@@ -345,11 +350,15 @@ abstract contract ForgerHandler is Reentry {
         isHostile = false;
         uint256 end = incident.pausedAt == 0 ? time() : incident.pausedAt;
         uint256 exposure = incident.forgedAt == 0 || end < incident.forgedAt ? 0 : end - incident.forgedAt;
+        bool wasExposed = incident.forgedAt != 0 && !incident.isPausedFirst;
         cancelForged();
         pause(a, false);
         pause(b, false);
         tryAs(address(this), address(b.outbox), abi.encodeCall(b.outbox.withdrawReplacement, (A)));
-        if (incident.forgedAt != 0) rewind();
+        if (incident.forgedAt != 0) {
+            outlastForgers();
+            rewind();
+        }
         deliverAll();
         // What the Inbox has kept of the forgeries must be void now.
         retryForged();
@@ -359,7 +368,7 @@ abstract contract ForgerHandler is Reentry {
         releaseAll(b);
         deliverAll();
         forgetClaims();
-        measure(exposure);
+        measure(wasExposed, exposure);
     }
 
     function cancelForged() private {
@@ -368,6 +377,23 @@ abstract contract ForgerHandler is Reentry {
             a.bridge.cancel(id);
             record("forged payout cancelled");
         }
+    }
+
+    /// @dev Nothing is paid until the forgers' set has expired. A's notice follows, without any pause or cancellation. In it
+    /// the forgers try all that they have stored, and release the resulting payouts.
+    function outlastForgers() private {
+        while (time() <= a.inbox.tableEnd(B)) passWithEpochs(14 days);
+        retryForged();
+        claimAll();
+        passWithEpochs(7 days);
+        releaseAll(a);
+    }
+
+    function passWithEpochs(uint256 duration) private {
+        pass(duration);
+        endEpochIfDue(a);
+        endEpochIfDue(b);
+        carry(A);
     }
 
     function rewind() private {
@@ -399,7 +425,7 @@ abstract contract ForgerHandler is Reentry {
         }
     }
 
-    function measure(uint256 exposure) private {
+    function measure(bool wasExposed, uint256 exposure) private {
         for (uint256 i = 0; i < deposits.length; i++) {
             uint256 refunded = balanceOf(deposits[i].token, refundAccount(i));
             if (refunded > deposits[i].amount) refundExcess = refunded - deposits[i].amount;
@@ -409,10 +435,18 @@ abstract contract ForgerHandler is Reentry {
             Asset storage asset = assets[i];
             uint256 worth = worthOf(asset);
             asset.gain = worth > asset.worth ? worth - asset.worth : 0;
-            asset.gainMax = 2 * (asset.capacity + asset.perSecond * exposure);
+            asset.gainMax = wasExposed ? 2 * (asset.capacity + asset.perSecond * exposure) : 0;
+            uint256 unbacked = unbackedOf(asset);
+            (asset.loss, asset.unbacked) = (unbacked > asset.unbacked ? unbacked - asset.unbacked : 0, unbacked);
             asset.worth = worth;
             recordIf(asset.gain >= 1 ether && asset.gain >= asset.capacity, "forgers gained a whole capacity");
         }
+    }
+
+    function unbackedOf(Asset storage asset) private view returns (uint256) {
+        uint256 supply = IERC20(asset.wrapped).totalSupply();
+        uint256 escrow = sideOf(asset.home).bridge.escrowed(asset.token, other(asset.home));
+        return supply > escrow ? supply - escrow : 0;
     }
 
     /// @dev Wrapped tokens count in full, as if all could be redeemed.

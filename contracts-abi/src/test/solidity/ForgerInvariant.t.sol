@@ -29,7 +29,10 @@ contract ForgerInvariant is ForgerHandler {
     }
 
     function invariant_forgersGainAtMostTwiceTheLimit() public view {
-        for (uint256 i = 0; i < assets.length; i++) assertLe(assets[i].gain, assets[i].gainMax, "the limit bounds the gain");
+        for (uint256 i = 0; i < assets.length; i++) {
+            assertLe(assets[i].gain, assets[i].gainMax, "the limit bounds the gain");
+            assertLe(assets[i].loss, assets[i].gainMax, "the limit bounds the unbacked supply");
+        }
         checkPayouts();
     }
 
@@ -40,7 +43,7 @@ contract ForgerInvariant is ForgerHandler {
 }
 
 /// Whatever forgers repeat and recipients re-enter, no transfer's refund account gets more than the transfer's amount. The
-/// actions are the same, but amounts are mostly small, so that the limits have room for a second refund.
+/// actions are the same, but amounts are mostly small, so that a second refund fits the limit.
 contract RefundInvariant is ForgerHandler {
     function setUp() public override {
         super.setUp();

@@ -2,6 +2,8 @@
 pragma solidity 0.8.37;
 
 import {TokenPayouts} from "mallard/TokenPayouts.sol";
+import {Entry} from "mallard/Types.sol";
+import {FLAG_KEEP} from "mallard/app/IOutbox.sol";
 import {HostileWorld} from "./HostileWorld.sol";
 import {Vault} from "./TokenReceivers.sol";
 
@@ -50,7 +52,7 @@ contract RateLimitTest is HostileWorld {
 
     // --- the bound ---
 
-    function test_depositingAForgedPayoutMakesNoRoomForAnother() public {
+    function test_depositingAForgedPayoutFreesNoCapacity() public {
         for (uint256 i = 0; i < 10; i++) {
             forge(B, theft(CAPACITY));
             recycle();
@@ -82,6 +84,33 @@ contract RateLimitTest is HostileWorld {
             recycle();
         }
         assertLe(stolen(), 2 * (CAPACITY + (time() - start) * RATE));
+    }
+
+    /// The notice of a replacement needs 30 days without a pause, and forged entries become void only after it.
+    function test_storedForgeriesAreNotPaidOnceTheForgersSetHasExpired() public {
+        a.token.mint(alice, 0.5 ether);
+        transfer(a, alice, address(a.token), thief, 0.5 ether, 0, "", thief);
+        uint64 deposit = lastIndex(A);
+        bytes32 cause = forge(B, system(abi.encodePacked(uint8(6), lastHash(A))));
+        Entry memory starved = theft(1 ether);
+        (starved.gasLimit, starved.flags) = (10_000, FLAG_KEEP);
+        pass(1 days);
+        forge(B, starved);
+        uint256 end = a.inbox.tableEnd(B);
+        bytes32 accBefore = prove(A, deposit);
+        Entry memory sent = entryAt(A, deposit);
+
+        vm.warp(end + 1);
+        vm.expectRevert(abi.encodeWithSignature("TableEnded(uint256)", end));
+        retry(B, starved);
+        vm.expectRevert(abi.encodeWithSignature("TableEnded(uint256)", end));
+        vm.prank(SUBMITTER, SUBMITTER);
+        a.inbox.claim(B, cause, sent, accBefore);
+
+        vm.warp(end);
+        retry(B, starved);
+        claim(A, cause, deposit);
+        assertEq(a.token.balanceOf(thief), 1.5 ether, "both are paid while the set is trusted");
     }
 
     // --- waits ---

@@ -6,7 +6,7 @@ import {TokenPayouts} from "mallard/TokenPayouts.sol";
 import {HostileWorld} from "./HostileWorld.sol";
 
 /// @dev Makes one prepared call when it is triggered, and keeps the result.
-abstract contract CallsBack {
+abstract contract PreparedCall {
     address private target;
     bytes private data;
     bytes public result;
@@ -22,13 +22,13 @@ abstract contract CallsBack {
     }
 }
 
-contract CallingWallet is CallsBack {
+contract CallingWallet is PreparedCall {
     receive() external payable {
         callBack();
     }
 }
 
-contract CallingToken is ERC20("Calling", "C"), CallsBack {
+contract CallingToken is ERC20("Calling", "C"), PreparedCall {
     function mint(address to, uint256 amount) external {
         _mint(to, amount);
     }

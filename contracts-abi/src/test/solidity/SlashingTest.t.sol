@@ -184,6 +184,11 @@ contract SlashingTest is World {
 
     /// A certificate condemns all who signed it, also if one of them was reported before. No bond is lost twice.
     function test_allSignersOfACertificateLose() public {
+        // The stake stays for a whole period of 30 days, which raises the floor.
+        for (uint256 i = 0; i < 4; i++) {
+            pass(14 days);
+            endEpoch(a);
+        }
         Evidence.Attestation memory t = attest(99, LIE);
         lie(keys[1]);
         bytes memory signatures = sign(newcomer, t);
@@ -191,8 +196,12 @@ contract SlashingTest is World {
         report(t, abi.encodePacked(signatures, signatures));
         assertEq(reporter.balance, 140 ether / 20);
         for (uint256 i = 0; i < 4; i++) assertEq(isListed(validators[i]), i == 3);
+        vm.expectRevert(abi.encodeWithSignature("BelowStakeFloor(uint256,uint256)", 10 ether, 37.5 ether));
+        registry.endEpoch();
+        hoax(owner);
+        registry.addStake{value: 27.5 ether}(validators[3]);
         endEpoch(a);
-        (StakeRegistry.Validator[] memory v,,) = registry.table(3);
+        (StakeRegistry.Validator[] memory v,,) = registry.table(7);
         assertEq(v.length, 1);
     }
 

@@ -67,6 +67,17 @@ contract StakeFloorTest is RegistryWorld {
         assertEq(registry.stakeFloor(), 50 ether);
     }
 
+    function test_stakeThatJoinsDuringAPeriodCountsFromTheNext() public {
+        register(2, 2 ether);
+        endEpoch();
+        register(3, 97 ether);
+        endEpoch();
+        endEpochAfter(29 days);
+        assertEq(registry.stakeFloor(), 0.75 ether);
+        endEpochAfter(30 days);
+        assertEq(registry.stakeFloor(), 25 ether);
+    }
+
     function test_theFloorNeverFalls() public {
         register(2, 29 ether);
         address leaver = register(3, 70 ether);

@@ -410,7 +410,7 @@ contract TokenBridgeTest is TokenWorld {
         settle();
     }
 
-    function test_aReturnGivesNoRoomBack() public {
+    function test_aReturnFreesNoCapacity() public {
         b.bridge.setLimit(address(b.otherToken), A, 10 ether, 1);
         sendToken(bob, 10 ether, "");
         settle();
