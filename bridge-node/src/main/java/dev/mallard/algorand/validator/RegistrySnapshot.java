@@ -12,6 +12,7 @@ import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.EpochOutlook.Member;
 import dev.mallard.family.validator.RegistryTraits;
 import dev.mallard.family.validator.StakeLimits;
+import dev.mallard.guide.OldContracts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
@@ -34,6 +35,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param confirmedEpoch the newest epoch that all connected chains have adopted
  * @param stakes the current validator set
  * @param hasMoreBonds whether algod listed only some of the bonds
+ * @param oldPrograms the release of the programs, if they have known weaknesses
  */
 record RegistrySnapshot(
     RsmId chain,
@@ -44,7 +46,8 @@ record RegistrySnapshot(
     Map<BridgeAddress, BigInteger> stakes,
     List<Candidate> candidates,
     Map<BridgeAddress, Bond> bonds,
-    boolean hasMoreBonds) {
+    boolean hasMoreBonds,
+    Optional<OldContracts> oldPrograms) {
   /** The most bonds that are read besides those of validators, candidates and the user's key. */
   private static final int BONDS_MAX = 1_000;
 
@@ -53,13 +56,7 @@ record RegistrySnapshot(
   /**
    * The applications have no version number of their own, and speak the protocol of contracts 2.0.
    */
-  private static final RegistryTraits TRAITS =
-      new RegistryTraits(
-          "2.0",
-          List.of(),
-          AlgorandChain.ALGO,
-          /* exemptsReturningBonds= */ true,
-          /* shortensUnbondingOnRequest= */ true);
+  private static final String VERSION = "2.0";
 
   /** Reads the registry. Algod serves each box at its last round, so a new epoch forces a retry. */
   static RegistrySnapshot read(AlgorandChain chain, Optional<BridgeAddress> own)
@@ -128,7 +125,8 @@ record RegistrySnapshot(
         stakes,
         candidates,
         bonds,
-        page.hasMore());
+        page.hasMore(),
+        AlgorandChain.oldContracts(globals));
   }
 
   EpochOutlook outlook(Optional<BridgeAddress> own) {
@@ -149,11 +147,27 @@ record RegistrySnapshot(
         keys.stream().map(this::member).toList(),
         List.of(),
         Duration.ofSeconds(rules.evidenceSeconds()),
-        TRAITS,
+        traits(),
         Optional.of(
             new StakeLimits(
                 BigInteger.valueOf(state.stakeFloor()), cap(), /* needsAdmission= */ false)),
         hasMoreBonds ? Optional.of(describeOmission()) : Optional.empty());
+  }
+
+  private RegistryTraits traits() {
+    List<String> weaknesses =
+        oldPrograms.stream()
+            .flatMap(old ->
+                old.weaknesses().stream()
+                    .map(weakness ->
+                        "in the programs of release " + old.version() + ", " + weakness))
+            .toList();
+    return new RegistryTraits(
+        VERSION,
+        weaknesses,
+        AlgorandChain.ALGO,
+        /* exemptsReturningBonds= */ true,
+        /* shortensUnbondingOnRequest= */ true);
   }
 
   private String describeOmission() {

@@ -2,11 +2,13 @@ package dev.mallard.family.quote;
 
 import dev.mallard.guide.OldContracts;
 import dev.mallard.guide.Quote;
+import dev.mallard.stake.RsmId;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -34,10 +36,12 @@ public final class TrustWarnings {
       SetTrust onSource, Optional<SetTrust> onDestination, boolean isDeposit) {
     List<SetTrust> both = Stream.concat(Stream.of(onSource), onDestination.stream()).toList();
     List<Quote.Warning> warnings = new ArrayList<>();
-    both.stream()
-        .filter(set -> set.oldContracts().isPresent())
-        .max(Comparator.comparingInt(set -> set.oldContracts().orElseThrow().weaknesses().size()))
-        .ifPresent(set -> warnings.add(oldContracts(set)));
+    Set<OldContracts> named = new HashSet<>();
+    for (SetTrust set : both) {
+      set.oldContracts()
+          .filter(named::add)
+          .ifPresent(old -> warnings.add(oldContracts(set.chain(), old)));
+    }
     // If both chains share notices, the source refuses deposits once it learns that the
     // destination has announced a validator set replacement. The warning is fatal even while that
     // report is still in flight.
@@ -66,11 +70,10 @@ public final class TrustWarnings {
     return warnings;
   }
 
-  private static Quote.Warning oldContracts(SetTrust set) {
-    OldContracts old = set.oldContracts().orElseThrow();
+  private static Quote.Warning oldContracts(RsmId chain, OldContracts old) {
     return new Quote.Warning(
         OLD_CONTRACTS,
-        ("Chain " + set.chain() + " has version " + old.version())
+        ("Chain " + chain + " has version " + old.version())
             + (" contracts: " + old.weaknesses().getFirst() + "."),
         "`mallard audit` lists all weaknesses. If the bridge has a successor, move there: between"
             + " EVM chains, with `mallard migrate`.",

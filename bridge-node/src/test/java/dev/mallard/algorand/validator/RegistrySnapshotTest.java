@@ -11,7 +11,9 @@ import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.family.validator.EpochOutlook;
 import dev.mallard.family.validator.EpochOutlook.Member;
+import dev.mallard.family.validator.RegistryTraits;
 import dev.mallard.family.validator.StakeLimits;
+import dev.mallard.guide.OldContracts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
@@ -67,7 +69,8 @@ final class RegistrySnapshotTest {
             Map.of(),
             List.of(),
             Map.of(KEY, bond),
-            false)
+            false,
+            Optional.empty())
         .outlook(Optional.empty());
   }
 
@@ -123,10 +126,32 @@ final class RegistrySnapshotTest {
   void onlyAnIncompleteListOfBondsIsReported() {
     RegistrySnapshot incomplete =
         new RegistrySnapshot(
-            CHAIN, RULES, state(1, 0), START, 1, Map.of(), List.of(), Map.of(), true);
+            CHAIN,
+            RULES,
+            state(1, 0),
+            START,
+            1,
+            Map.of(),
+            List.of(),
+            Map.of(),
+            true,
+            Optional.empty());
     String omission = incomplete.outlook(Optional.empty()).omission().orElse("none");
     assertTrue(omission.startsWith("chain 4160 has too many bonds"), omission);
     assertEquals(Optional.empty(), outlook(1, 1, 0, 0).omission());
+  }
+
+  @Test
+  void oldProgramsNameTheirWeaknessesAndKeepTheVersion() {
+    Optional<OldContracts> old = OldContracts.of("0.3.0", List.of("it is weak"));
+    RegistryTraits traits =
+        new RegistrySnapshot(
+                CHAIN, RULES, state(1, 0), START, 1, Map.of(), List.of(), Map.of(), false, old)
+            .outlook(Optional.empty())
+            .traits();
+    assertEquals("2.0", traits.version());
+    assertEquals(List.of("in the programs of release 0.3.0, it is weak"), traits.weaknesses());
+    assertEquals(List.of(), outlook(1, 1, 0, 0).traits().weaknesses());
   }
 
   @Test

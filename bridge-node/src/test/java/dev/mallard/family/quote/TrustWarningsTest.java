@@ -1,8 +1,9 @@
 package dev.mallard.family.quote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.guide.OldContracts;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.stake.RsmId;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,8 +20,12 @@ final class TrustWarningsTest {
   private static final RsmId SOURCE = new RsmId(1);
   private static final RsmId DESTINATION = new RsmId(2);
 
+  private static SetTrust trust(RsmId chain, boolean isExpired, boolean isOwnSetExpired) {
+    return trust(chain, isExpired, isOwnSetExpired, Optional.empty());
+  }
+
   private static SetTrust trust(
-      RsmId chain, boolean isExpired, boolean isOwnSetExpired, String... weaknesses) {
+      RsmId chain, boolean isExpired, boolean isOwnSetExpired, Optional<OldContracts> old) {
     return new SetTrust(
         chain,
         chain.equals(SOURCE) ? DESTINATION : SOURCE,
@@ -29,7 +35,7 @@ final class TrustWarningsTest {
         Optional.empty(),
         /* isAnnouncedOnlyThere= */ false,
         /* sharesNotices= */ true,
-        OldContracts.of("2.0", List.of(weaknesses)));
+        old);
   }
 
   /** An exclamation mark stands for a fatal warning. */
@@ -62,14 +68,37 @@ final class TrustWarningsTest {
             trust(SOURCE, false, false), Optional.of(trust(DESTINATION, false, true)), true));
   }
 
-  @Test
-  void theWarningAboutOldContractsNamesTheWeakerChain() {
+  @ParameterizedTest
+  @CsvSource({
+    "1.0, 2.0, 1.0 2.0",
+    "2.0, 1.0, 2.0 1.0",
+    "2.1, 0.3.0, 2.1 0.3.0",
+    "2.1, 2.1, 2.1",
+    "2.2, 0.3.0, 0.3.0"
+  })
+  void eachOldVersionIsNamedOnce(String source, String destination, String named) {
     List<Warning> warnings =
         TrustWarnings.of(
-            trust(SOURCE, false, false, "shared"),
-            Optional.of(trust(DESTINATION, false, false, "worst", "shared")),
+            trust(SOURCE, false, false, released(source)),
+            Optional.of(trust(DESTINATION, false, false, released(destination))),
             true);
-    assertEquals(1, warnings.size());
-    assertTrue(warnings.getFirst().text().matches("Chain 2 .*: worst\\."), warnings.toString());
+    assertEquals(
+        Stream.of(named.split(" "))
+            .map(version ->
+                ("Chain " + (version.equals(source) ? SOURCE : DESTINATION))
+                    + (" has version " + version + " contracts: ")
+                    + (released(version).orElseThrow().weaknesses().getFirst() + "."))
+            .toList(),
+        warnings.stream().map(Warning::text).toList());
+  }
+
+  private static Optional<OldContracts> released(String version) {
+    String[] parts = version.split("\\.", -1);
+    return OldContracts.of(
+        version,
+        version.equals(Generation.V0_3_0.name())
+            ? Generation.V0_3_0.weaknesses()
+            : new ContractsVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1]))
+                .weaknesses());
   }
 }
