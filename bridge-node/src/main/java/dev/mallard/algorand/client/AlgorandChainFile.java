@@ -114,7 +114,7 @@ public record AlgorandChainFile(
             .orElseThrow(() ->
                 new IOException(
                     ("application " + application + " at " + algod.name())
-                        + " is no Inbox or StakeRegistry of this release"));
+                        + " is no Inbox or StakeRegistry that this release serves"));
     return new AlgorandChainFile(id, url, algod.genesisHash(), apps, 0, ChainListing.NONE);
   }
 

@@ -3,6 +3,7 @@ package dev.mallard.algorand.deploy;
 import static dev.mallard.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.algorand.account.AlgodEndpoint;
+import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
@@ -23,6 +24,7 @@ import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainListing;
+import dev.mallard.guide.OldContracts;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -189,8 +191,16 @@ public final class AppDeployment {
 
   /** Plans the rest of a deployment whose chain file exists. */
   AlgorandPlan planCompletion(BridgeApps apps) throws IOException {
-    Address present = new BridgeReader(node.algod(), apps).globals().admin();
-    if (!isLinked(apps) && !present.equals(admin.address())) {
+    BridgeReader.Globals globals = new BridgeReader(node.algod(), apps).globals();
+    boolean isUnfinished = !isLinked(apps);
+    Optional<OldContracts> old = AlgorandChain.oldContracts(globals);
+    if (isUnfinished && old.isPresent()) {
+      throw new IOException(
+          ("release " + old.get().version() + " left the deployment in " + path + " unfinished,")
+              + " and its programs have known weaknesses: deploy again with another file");
+    }
+    Address present = globals.admin();
+    if (isUnfinished && !present.equals(admin.address())) {
       throw new IOException(
           "account "
               + admin.address()

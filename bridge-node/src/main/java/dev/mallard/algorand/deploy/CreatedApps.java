@@ -55,12 +55,8 @@ record CreatedApps(
     return outbox().flatMap(this::tokenBridgeOf);
   }
 
-  /** Also finds the TokenBridge of an earlier release's Outbox, if a chain file names that. */
   Optional<Long> tokenBridgeOf(long outbox) {
-    return Optional.ofNullable(created.get(outbox))
-        .flatMap(Generation::of)
-        .flatMap(generation ->
-            find(generation.tokenBridge(), app -> has(app, "outbox", outbox)).findFirst());
+    return find(CompiledApp.TOKEN_BRIDGE, app -> has(app, "outbox", outbox)).findFirst();
   }
 
   /** Returns the applications that a chain file names, if all of them exist. */

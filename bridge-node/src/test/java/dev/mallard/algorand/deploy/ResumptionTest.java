@@ -121,7 +121,6 @@ final class ResumptionTest {
     assertEquals(List.of(), created.adopted());
     assertEquals(List.of(linked), created.completed());
     assertEquals(List.of(outbox, mixed, tokenBridge), created.unused());
-    assertEquals(Optional.of(tokenBridge), created.tokenBridgeOf(outbox));
   }
 
   @ParameterizedTest

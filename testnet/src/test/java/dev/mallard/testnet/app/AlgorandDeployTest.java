@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.algorand.account.AlgodEndpoint;
 import dev.mallard.algorand.client.AlgorandChain;
 import dev.mallard.algorand.client.AlgorandChainFile;
 import dev.mallard.algorand.deploy.AppDeployment;
@@ -14,26 +15,37 @@ import dev.mallard.chain.algorand.internal.algod.AlgodInventory;
 import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.app.RegistryClient;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.family.Families;
+import dev.mallard.family.chain.ChainListing;
 import dev.mallard.family.chain.Fingerprint;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -222,6 +234,38 @@ final class AlgorandDeployTest {
         apps.registry().initialize(other, DeploySettings.defaults(new RsmId(7), admin).rules()));
     TestCli.run(deploy(""));
     assertEquals(apps, chain().apps());
+  }
+
+  @Test
+  void anUnfinishedDeploymentOfAnEarlierReleaseIsNotLinked() throws IOException {
+    URI rpc = TokenUrl.with(algod.url(), algod.token());
+    AlgodEndpoint node = AlgodEndpoint.detect(rpc);
+    Signer signer = node.wallet(key).signer();
+    Deployer.Settings settings = DeploySettings.defaults(new RsmId(7), admin);
+    Generation old = Generation.V0_3_0;
+    long outbox =
+        create(
+            node,
+            OutboxClient.create(old, signer, settings.chain(), admin, settings.noticeSeconds()));
+    long registry = create(node, RegistryClient.create(old, signer, outbox, settings.rules()));
+    long inbox = create(node, InboxClient.create(old, signer, outbox, settings.windowRounds()));
+    create(node, Deployer.createTokenBridge(old, signer, outbox));
+    BridgeApps apps = BridgeApps.of(outbox, inbox, registry);
+    new AlgorandChainFile(settings.chain(), rpc, node.genesisHash(), apps, 0, ChainListing.NONE)
+        .write(file);
+
+    assertContains(TestCli.runFailing(deploy("")), "release 0.3.0 left", "with another file");
+    assertEquals(Optional.empty(), BridgeReader.find(node.algod(), outbox));
+    file = file.resolveSibling("b.toml");
+    TestCli.run(deploy(""));
+    assertEquals(Optional.of(Generation.CURRENT), chain().reader().globals().generation());
+  }
+
+  private long create(AlgodEndpoint node, Transaction creation) throws IOException {
+    return new GroupPlanner(node.algod(), node.wallet(key).signer())
+        .execute(List.of(creation), Optional.of(node.genesisHash()))
+        .getFirst()
+        .applicationId();
   }
 
   @Test
