@@ -35,7 +35,10 @@ public record Governance(String version, List<Notice> notices) {
     LAPSED,
     /** A rewind of the Inbox has begun and is not complete yet. */
     REWIND,
-    /** A remote validator set has expired, or is about to. */
+    /**
+     * A remote validator set has expired, or is about to; or this chain's last set that the remote
+     * chain has confirmed has expired.
+     */
     EXPIRY,
     /**
      * The range within which the administrator may set a stream's message price has moved in the
@@ -94,6 +97,23 @@ public record Governance(String version, List<Notice> notices) {
               + end
               + "; once it has expired, no messages are delivered until the administrator replaces"
               + " it");
+    }
+
+    /**
+     * Returns the notice that a chain's last validator set that the remote chain has confirmed has
+     * expired.
+     *
+     * @param hasTokens whether the connection carries tokens
+     */
+    public static Notice ownSetExpiry(RsmId chain, RsmId remote, Instant end, boolean hasTokens) {
+      return new Notice(
+          Kind.EXPIRY,
+          Optional.of(remote),
+          Optional.of(end),
+          ("the last validator set of chain " + chain + " that chain " + remote)
+              + (" has confirmed expired at " + end + ", so ")
+              + (hasTokens ? "deposits are closed" : "delivery may have stopped")
+              + (" until chain " + remote + " confirms a later one"));
     }
   }
 

@@ -71,6 +71,10 @@ public final class GovernanceNotices {
       notices.add(Notice.expiry(remote, state.trustedUntil(), state.isExpired()));
     }
     state
+        .ownSetExpiredAt()
+        .ifPresent(
+            end -> notices.add(Notice.ownSetExpiry(chain, remote, end, wording.hasTokens())));
+    state
         .pausedUntil()
         .map(end ->
             notice(

@@ -1,6 +1,7 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.chain.evm.ContractsFeature.OWN_SET_EXPIRY;
 import static dev.mallard.evm.client.ContractViews.callView;
 
 import dev.mallard.contracts.Council;
@@ -149,6 +150,19 @@ final class GovernanceReader {
     Instant end = ChainTime.instant(seconds);
     if (seconds.signum() != 0 && end.isBefore(now.plus(Notice.EXPIRY_WARNING))) {
       notices.add(Notice.expiry(remote, end, end.isBefore(now)));
+    }
+    // Before the chains are connected, the Outbox reports the first epoch's set, or none.
+    if (seconds.signum() != 0 && pinned.version().has(OWN_SET_EXPIRY)) {
+      readOwnSetExpiry(remote);
+    }
+  }
+
+  private void readOwnSetExpiry(RsmId remote) throws IOException {
+    BigInteger seconds =
+        callView(pinned.outbox().confirmedSetEnd(BigInteger.valueOf(remote.value())));
+    Instant end = ChainTime.instant(seconds);
+    if (seconds.signum() != 0 && end.isBefore(now)) {
+      notices.add(Notice.ownSetExpiry(pinned.id(), remote, end, wording(remote).hasTokens()));
     }
   }
 

@@ -33,6 +33,7 @@ final class ConnectionRulesTest {
   private long pausedUntil;
   private long announcedAt;
   private long segments;
+  private long confirmedEnd;
 
   private static Instant day(long number) {
     return Instant.ofEpochSecond(number * DAY);
@@ -40,7 +41,8 @@ final class ConnectionRulesTest {
 
   private ConnectionState state() {
     StreamBox stream =
-        TestStreams.of(pausedUntil * DAY, announcedAt * DAY, segments, trustedUntil * DAY);
+        TestStreams.of(
+            pausedUntil * DAY, announcedAt * DAY, segments, trustedUntil * DAY, confirmedEnd * DAY);
     return new ConnectionState(stream, day(trustedUntil), day(blockTime), day(wallTime));
   }
 
@@ -129,6 +131,14 @@ final class ConnectionRulesTest {
     assertEquals(Map.of(Kind.PAUSE, day(101)), notices());
     blockTime = 101;
     assertEquals(Map.of(), notices());
+  }
+
+  @Test
+  void theExpiryOfTheOwnConfirmedSetIsANotice() {
+    confirmedEnd = 100;
+    assertEquals(Map.of(), notices());
+    blockTime = 101;
+    assertEquals(Map.of(Kind.EXPIRY, day(100)), notices());
   }
 
   @Test

@@ -221,7 +221,14 @@ final class AlgorandRestTest {
     started.remove(started.size() - 2).close();
     algod.advanceTime(Duration.ofDays(40));
     evm.advanceTime(Duration.ofDays(40));
-    assertNotices(List.of(Kind.REMOTE_REPLACEMENT, Kind.LAPSED, Kind.EXPIRY, Kind.EXPIRY));
+    assertNotices(
+        List.of(
+            Kind.REMOTE_REPLACEMENT,
+            Kind.LAPSED,
+            Kind.EXPIRY,
+            Kind.EXPIRY,
+            Kind.EXPIRY,
+            Kind.EXPIRY));
     assertEquals(List.of("set-expired", "set-expired"), warnings(IN, ""));
     assertEquals(List.of("set-expired", "set-expired"), warnings(OUT, ""));
   }

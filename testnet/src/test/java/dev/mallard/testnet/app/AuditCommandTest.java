@@ -245,8 +245,10 @@ final class AuditCommandTest {
     assertTrue(bounded.getLast().text().contains("proposal 2 and older ones are not read"));
     a.advanceTime(Duration.ofDays(40));
     assertEquals(
-        List.of(Kind.LAPSED, Kind.EXPIRY),
+        List.of(Kind.LAPSED, Kind.EXPIRY, Kind.EXPIRY),
         governance(a).notices().stream().map(Governance.Notice::kind).toList());
+    assertTrue(
+        governance(a).notices().getLast().text().contains("deposits are closed until chain 31452"));
   }
 
   @Test
