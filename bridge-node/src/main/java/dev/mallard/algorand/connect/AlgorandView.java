@@ -270,7 +270,8 @@ public record AlgorandView(AlgorandChain chain) implements ChainView {
     var admin = chain.reader().globals().admin();
     return admin.bytes().isZero()
         ? new Administrator.None()
-        : new Administrator.Account(admin.toString());
+        : new Administrator.Account(
+            admin.toString(), /* mayBeMultisignature= */ true, /* hasCouncil= */ false);
   }
 
   @Override

@@ -260,7 +260,8 @@ public record EvmChainView(DeployedChain deployment) implements ChainView {
     }
     for (BridgeAddress admin : admins) {
       if (!deployment.chain().isContract(admin.toHex())) {
-        return new Administrator.Account(notation().address(admin));
+        return new Administrator.Account(
+            notation().address(admin), /* mayBeMultisignature= */ false, /* hasCouncil= */ true);
       }
     }
     return new Administrator.Contract();

@@ -23,6 +23,8 @@ import java.util.Optional;
 final class StakeModuleCheck {
   private static final String AVOID = "do not bridge assets of value";
   private static final int SAMPLES = 4;
+  private static final Duration PERMISSIONED_TRUST =
+      RegistryRules.permissioned(BigInteger.ONE).trustingPeriod();
 
   private StakeModuleCheck() {}
 
@@ -58,7 +60,7 @@ final class StakeModuleCheck {
     }
     Duration trusting = DeploymentCheck.seconds(callView(registry.tableSeconds()));
     Duration evidence = DeploymentCheck.seconds(callView(registry.evidenceSeconds()));
-    if (trusting.compareTo(RegistryRules.permissioned(BigInteger.ONE).trustingPeriod()) < 0) {
+    if (trusting.compareTo(PERMISSIONED_TRUST) < 0) {
       warnings.add(
           new Warning(
               "the trusting period is only "
@@ -76,7 +78,11 @@ final class StakeModuleCheck {
         .ifPresent(warnings::add);
     attempt(
             "the chain's unbonding period",
-            () -> source.unbonding().flatMap(period -> shortUnbonding(period, liable)))
+            () ->
+                source
+                    .unbonding()
+                    .flatMap(period ->
+                        period.isZero() ? longTrust(trusting) : shortUnbonding(period, liable)))
         .ifPresent(warnings::add);
     return warnings;
   }
@@ -132,14 +138,28 @@ final class StakeModuleCheck {
                     + " chain's validators: see docs/STAKE.md"));
   }
 
+  /** Warns if the set of a chain on which nothing is staked is trusted for longer than usual. */
+  private static Optional<Warning> longTrust(Duration trusting) {
+    if (trusting.compareTo(PERMISSIONED_TRUST) <= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Warning(
+            ("other chains trust a set of its permissioned validators for up to "
+                    + RuleText.duration(trusting))
+                + ", longer than the default, so removed validators, who have no stake to lose, can"
+                + " forge payouts from those chains' escrows for longer",
+            "set rate limits on the other chains accordingly: see docs/STAKE.md"));
+  }
+
   /**
-   * Warns of an unbonding period that is too short. A period of zero means that nothing is staked.
+   * Warns of an unbonding period that is too short.
    *
    * @param liable the sum of the trusting and evidence periods
    */
   private static Optional<Warning> shortUnbonding(Duration period, Duration liable) {
     boolean endsEarly = period.compareTo(liable) <= 0;
-    if (period.isZero() || (!endsEarly && period.compareTo(RegistryRules.UNBONDING_MIN) >= 0)) {
+    if (!endsEarly && period.compareTo(RegistryRules.UNBONDING_MIN) >= 0) {
       return Optional.empty();
     }
     return Optional.of(

@@ -53,6 +53,10 @@ final class StakeSelection {
     if (place == Place.STAKING_MODULE) {
       requireUsableUnbondingDays();
     }
+    requireUsableTrustingDays();
+  }
+
+  private void requireUsableTrustingDays() {
     RegistryRules _ = permissioned(BigInteger.ONE);
   }
 
@@ -64,6 +68,14 @@ final class StakeSelection {
     } catch (IllegalArgumentException outOfRange) {
       throw feedback.usageError("--trusting-days " + outOfRange.getMessage());
     }
+  }
+
+  private void requireNoTrustingDays(Source staked) {
+    feedback.require(
+        choice.trustingPeriod().isEmpty(),
+        "--trusting-days is for permissioned chains, on which nothing is staked. With "
+            + staked.describe()
+            + ", the trusting period follows from the unbonding period: leave the option out");
   }
 
   private void warnOfLongTrust(Duration period) {
@@ -144,7 +156,7 @@ final class StakeSelection {
    * Returns the registry's rules, with a trusting period that suits the source.
    *
    * @param isDeployed whether the registry exists. Its periods are then fixed, so the chain's
-   *     unbonding period, which may have changed since, is not read
+   *     unbonding period, which may have changed since, does not determine them
    */
   RegistryRules rules(Optional<Source> source, BigInteger stakeMin, boolean isDeployed)
       throws IOException {
@@ -152,6 +164,9 @@ final class StakeSelection {
     if (source.isEmpty()) {
       rules = RegistryRules.defaults(stakeMin);
     } else if (isDeployed && choice.trustingPeriod().isPresent()) {
+      if (source.get().unbonding().filter(Duration::isZero).isEmpty()) {
+        requireNoTrustingDays(source.get());
+      }
       rules = permissioned(stakeMin);
     } else if (isDeployed) {
       requireUsableUnbondingDays();
@@ -177,11 +192,7 @@ final class StakeSelection {
       choice.trustingPeriod().ifPresent(this::warnOfLongTrust);
       return permissioned(stakeMin);
     }
-    feedback.require(
-        choice.trustingPeriod().isEmpty(),
-        "--trusting-days is for permissioned chains, on which nothing is staked. With "
-            + source.describe()
-            + ", the trusting period follows from the unbonding period: leave the option out");
+    requireNoTrustingDays(source);
     requireUsableUnbondingDays();
     Duration unbonding;
     if (unbondingDays != null) {

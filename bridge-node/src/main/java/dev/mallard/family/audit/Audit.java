@@ -1,6 +1,8 @@
 package dev.mallard.family.audit;
 
 import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.connect.Administrator;
+import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.connect.Comparison;
 import dev.mallard.family.connect.Finding;
 import dev.mallard.guide.EscrowCover;
@@ -73,14 +75,8 @@ public final class Audit {
                     + " has no free slot for a delayed payout, so transfers above a rate limit are refunded: see `mallard token slots`");
       }
     }
-    a.view()
-        .administrator()
-        .escrowRisk(a.view().id(), b.view().id())
-        .ifPresent(findings.warnings()::add);
-    b.view()
-        .administrator()
-        .escrowRisk(b.view().id(), a.view().id())
-        .ifPresent(findings.warnings()::add);
+    checkAdministrator(a.view(), b.view());
+    checkAdministrator(b.view(), a.view());
     Solvency solvency = Solvency.read(cut);
     List<EscrowCover> covers = readCovers(cut, solvency.tokens());
     solvency.check(findings);
@@ -117,6 +113,14 @@ public final class Audit {
     return List.of(
         Exposure.cover(cut.first().stakes(), cut.second().stakes(), tokens, coinValue),
         Exposure.cover(cut.second().stakes(), cut.first().stakes(), tokens, inverse));
+  }
+
+  private void checkAdministrator(ChainView chain, ChainView remote) throws IOException {
+    Administrator administrator = chain.administrator();
+    String remedy = administrator.remedy().map(clause -> "; " + clause).orElse("");
+    administrator
+        .escrowRisk(chain.id(), remote.id())
+        .ifPresent(risk -> findings.warnings().add(risk + remedy));
   }
 
   private void addFinding(Finding finding) {

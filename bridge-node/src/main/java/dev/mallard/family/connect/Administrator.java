@@ -9,8 +9,11 @@ public sealed interface Administrator {
    * An account that signs for itself.
    *
    * @param address the account in its chain's notation
+   * @param mayBeMultisignature whether a multisignature account would look the same
+   * @param hasCouncil whether the chain has a council that can take over
    */
-  record Account(String address) implements Administrator {}
+  record Account(String address, boolean mayBeMultisignature, boolean hasCouncil)
+      implements Administrator {}
 
   /** A contract, such as the council or a multisignature wallet. */
   record Contract() implements Administrator {}
@@ -26,12 +29,22 @@ public sealed interface Administrator {
     String expiry = "if the validator set of chain " + remote + " expires there";
     String loss = ", the set cannot be replaced, and the escrow is locked forever";
     return switch (this) {
-      case Account(String address) ->
+      case Account account ->
           Optional.of(
-              ("a single account, " + address + ", administers chain " + chain + ": ")
+              ("a single account, " + account.address() + ", administers chain " + chain)
+                  + (account.mayBeMultisignature()
+                      ? " (unless it is a multisignature account): "
+                      : ": ")
                   + (expiry + " and that account's key is lost" + loss));
       case None _ -> Optional.of("chain " + chain + " has no administrator: " + expiry + loss);
       case Contract _ -> Optional.empty();
     };
+  }
+
+  /** Returns a clause that says how to end the {@link #escrowRisk}, if a command can. */
+  default Optional<String> remedy() {
+    return this instanceof Account account && account.hasCouncil()
+        ? Optional.of("`mallard connect --hand-over` makes the council the administrator")
+        : Optional.empty();
   }
 }

@@ -8,7 +8,9 @@ import dev.mallard.family.register.TokenLink;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -192,7 +194,7 @@ public final class Connection {
   private Result stop(Result end, List<Finding> findings) throws IOException {
     if (end == Result.ONLY_SHOWN) {
       printWarnings(findings);
-      printEscrowRisks(terms.isHandOverRequested());
+      escrowWarnings().values().forEach(dialog::println);
       Optional<Gateways> gateways = first.gatewaysWith(second, dialog);
       if (gateways.isPresent()) {
         gateways.get().preview();
@@ -373,8 +375,13 @@ public final class Connection {
       return Result.REFUSED;
     }
     boolean isHandingOver = isDone && terms.isHandOverRequested();
-    printEscrowRisks(isHandingOver);
+    // No request may follow the hand-over: if it failed, this key could not repeat the run.
+    Map<ConnectionSide, String> risks = escrowWarnings();
     Result end = isHandingOver ? handOver() : Result.DONE;
+    if (isHandingOver && end.isDone()) {
+      withCouncil().forEach(risks::remove);
+    }
+    risks.values().forEach(dialog::println);
     if (!end.isDone()) {
       return end;
     }
@@ -407,16 +414,16 @@ public final class Connection {
     return dialog.execute(plans);
   }
 
-  /** Warns of each chain whose escrow will still depend on one key after this run. */
-  private void printEscrowRisks(boolean isHandingOver) throws IOException {
+  /** Returns a warning for each chain whose escrow depends on one key. */
+  private Map<ConnectionSide, String> escrowWarnings() throws IOException {
+    Map<ConnectionSide, String> warnings = new LinkedHashMap<>();
     for (ConnectionSide side : List.of(first, second)) {
-      if (!isHandingOver || !withCouncil().contains(side)) {
-        side.view()
-            .administrator()
-            .escrowRisk(side.id(), remoteOf(side).id())
-            .ifPresent(risk -> dialog.println("Warning: " + risk + "."));
-      }
+      side.view()
+          .administrator()
+          .escrowRisk(side.id(), remoteOf(side).id())
+          .ifPresent(risk -> warnings.put(side, "Warning: " + risk + "."));
     }
+    return warnings;
   }
 
   private void printRemainingPowers(boolean isHandedOver) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.family.chain.Currency;
+import dev.mallard.family.chain.Plan;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -135,6 +136,31 @@ final class ConnectionTest {
     for (String later : List.of(run(HAND_OVER), run(USUAL))) {
       assertTrue(!later.contains(onEvm) && later.contains(onAlgorand), later);
     }
+  }
+
+  @Test
+  void aDeclinedHandOverStillGetsTheWarning() throws IOException {
+    run(USUAL);
+    StringBuilder output = new StringBuilder();
+    Dialog declining =
+        new Dialog() {
+          @Override
+          public void println(String line) {
+            output.append(line);
+          }
+
+          @Override
+          public Result execute(List<? extends Plan> plans) throws IOException {
+            for (Plan plan : plans) {
+              if (!plan.remaining().descriptions().isEmpty()) {
+                return Result.REFUSED;
+              }
+            }
+            return Result.DONE;
+          }
+        };
+    assertEquals(Dialog.Result.REFUSED, new Connection(evm, algorand, HAND_OVER, declining).run());
+    assertTrue(output.toString().contains("administers chain 101"), output::toString);
   }
 
   @Test

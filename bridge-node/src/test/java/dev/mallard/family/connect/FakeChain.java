@@ -342,7 +342,9 @@ public final class FakeChain implements ChainView, ConnectionSide {
 
   @Override
   public Administrator administrator() {
-    return isHandedOver ? new Administrator.Contract() : new Administrator.Account(account());
+    return isHandedOver
+        ? new Administrator.Contract()
+        : new Administrator.Account(account(), /* mayBeMultisignature= */ false, hasCouncil);
   }
 
   @Override

@@ -310,7 +310,8 @@ final class AlgorandConnectTest {
     assertContains(
         TestCli.run(connect(RATE, "--hand-over")),
         "--hand-over applies only to chain 31441, because chain 4160 has no council",
-        "a single account, " + algorand.admin.address() + ", administers chain 4160");
+        "a single account, " + algorand.admin.address() + ", administers chain 4160",
+        "(unless it is a multisignature account)");
     assertFalse(evm.chainEnd().isAdmin());
     assertEquals(algorand.admin.address(), algorand.chain.reader().globals().admin());
   }

@@ -37,6 +37,7 @@ import org.web3j.abi.datatypes.Address;
 final class LostAdministratorTest {
   private static final String MONTH = "--trusting-days=30";
   private static final String LOCKED = "the escrow is locked forever";
+  private static final String LONG_TRUST = "longer than the default";
 
   @TempDir private Path folder = Path.of("");
   private SetupChain chain;
@@ -59,6 +60,7 @@ final class LostAdministratorTest {
     assertFalse(TestCli.run(chain.deployCommand(CUSTOM)).contains("--trusting-days"));
     assertEquals(seconds(Duration.ofHours(224)), chain.registry().tableSeconds().send());
     List<Object> usual = otherRulesAndFindings();
+    assertFalse(DeploymentCheck.run(chain.deployed()).toString().contains(LONG_TRUST));
     chain.reset();
 
     assertContains(
@@ -86,6 +88,10 @@ final class LostAdministratorTest {
     assertRefused("not both", CUSTOM, MONTH, "--unbonding-days=45");
     installSonic(chain, Duration.ofDays(21));
     assertRefused("follows from the unbonding period", "--stake=chain", MONTH);
+    TestCli.run(chain.deployCommand("--stake=chain"));
+    assertContains(
+        TestCli.output(chain.deployCommand("--stake=chain", MONTH)),
+        "follows from the unbonding period");
   }
 
   @Test
@@ -97,9 +103,11 @@ final class LostAdministratorTest {
       String single = "a single account, " + chain.admin().address() + ", administers chain ";
       for (String output :
           List.of(connect(other, "--dry-run"), connect(other), TestCli.run(audit))) {
-        assertContains(output, single + chain.id, single + other.id, LOCKED);
+        assertContains(output, single + chain.id, single + other.id, LOCKED, LONG_TRUST);
         assertFalse(output.contains("would trust a forged"), output);
       }
+
+      assertContains(TestCli.run(audit), "`mallard connect --hand-over`");
 
       String snapshot = other.rpc.ask("evm_snapshot");
       other.send(other.inbox(), other.inbox().setAdmin(BridgeAddress.ZERO.toHex()));
@@ -130,7 +138,10 @@ final class LostAdministratorTest {
         chain.registry().epochSecondsMin().send(),
         chain.registry().epochSecondsMax().send(),
         chain.registry().evidenceSeconds().send(),
-        DeploymentCheck.run(chain.deployed()).stream().map(Finding::detail).toList());
+        DeploymentCheck.run(chain.deployed()).stream()
+            .map(Finding::detail)
+            .filter(detail -> !detail.contains(LONG_TRUST))
+            .toList());
   }
 
   private void assertRefused(String reason, String... options) {
