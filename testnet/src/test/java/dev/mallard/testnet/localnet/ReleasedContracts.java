@@ -1,6 +1,5 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.chain.algorand.internal.tx.Programs;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -21,13 +20,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Deploys released versions of the contracts from jars in the test fixtures: version 1 (release
@@ -143,18 +139,6 @@ public final class ReleasedContracts {
    */
   public static String algorandFile(String name) throws IOException {
     return resource(VERSION_2_1, "algorand/" + name);
-  }
-
-  /**
-   * Returns the programs with which release 0.3.0 creates an Algorand application, such as Outbox.
-   */
-  public static Programs algorandPrograms(String application) throws IOException {
-    JsonNode description = JsonMapper.shared().readTree(algorandFile(application + ".arc56.json"));
-    return new Programs(
-        Bytes.fromBase64String(description.at("/byteCode/approval").asString()),
-        Bytes.fromBase64String(description.at("/byteCode/clear").asString()),
-        description.at("/state/schema/global/ints").asInt(),
-        description.at("/state/schema/global/bytes").asInt());
   }
 
   private static String resource(ContractsVersion version, String name) throws IOException {

@@ -1,19 +1,18 @@
 package dev.mallard.testnet.upgrade;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
-import java.util.jar.JarFile;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the Algorand programs that this build recognizes with those that 0.3.0 shipped. */
 final class AlgorandProgramsTest {
-  private static final String RESOURCES = "dev/mallard/contracts/";
+  private static final String RESOURCES = "/dev/mallard/contracts/";
 
   /** All generations share the logic signatures, which give each bridge key its account. */
   @ParameterizedTest
@@ -25,13 +24,10 @@ final class AlgorandProgramsTest {
     "algorand, logic-signatures.json"
   })
   void theReleasedProgramsAreKeptUnchanged(String folder, String file) throws IOException {
-    Path release =
-        Checkout.find("testnet/src/test/fixtures/01c387d3/contracts-abi-0.3.0.jar").orElseThrow();
-    try (JarFile jar = new JarFile(release.toFile());
-        InputStream released = jar.getInputStream(jar.getEntry(RESOURCES + "algorand/" + file));
-        InputStream kept =
-            Generation.class.getResourceAsStream("/" + RESOURCES + folder + "/" + file)) {
-      assertArrayEquals(released.readAllBytes(), kept.readAllBytes());
+    try (InputStream kept = Generation.class.getResourceAsStream(RESOURCES + folder + "/" + file)) {
+      assertEquals(
+          ReleasedContracts.algorandFile(file),
+          new String(kept.readAllBytes(), StandardCharsets.UTF_8));
     }
   }
 }
