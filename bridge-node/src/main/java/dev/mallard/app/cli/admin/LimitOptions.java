@@ -26,8 +26,8 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
   static final List<String> NAMES = List.of("--limit", "--limit-refill-hours", "--no-limit");
 
   static final String QUEUE_HELP =
-      "Current contracts queue large payouts apart from small ones, so up to twice the capacity and"
-          + " refill can be paid out: see docs/TOKENS.md.";
+      "Current contracts apply the limit to small and to large payouts separately, so the total"
+          + " paid out can be twice the limit: see docs/TOKENS.md.";
 
   private static final String NONE = "none";
   private static final int REFILL_HOURS_MAX = 24 * 365;
