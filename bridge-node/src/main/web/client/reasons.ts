@@ -23,6 +23,10 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
     'The last validator set of this chain that the other chain has confirmed has expired, so nothing might arrive.',
     'Wait until the other chain has confirmed a later set. Wrapped tokens can still be sent to their origin chain.',
   ],
+  TableEnded: [
+    'The validator set of the other chain has expired, so nothing from that chain can be retried or claimed.',
+    'Try again when the administrator has replaced it.',
+  ],
   AlreadyAnswered: ['A forged copy of this transfer has failed, so the other chain would skip it.', 'Change the amount.'],
   NoticeLapsed: ['The announcement of this replacement has lapsed.', 'Announce it again, or withdraw it.'],
   InsideDelivery: ['Governance cannot execute inside a delivery.', 'Send it in a transaction of its own.'],

@@ -120,6 +120,8 @@ test('a transaction that failed says why, also with an error that only its contr
   };
   const notKept = ({ inbox: abi }) => encodeErrorResult({ abi, errorName: 'NotKept', args: [zeroHash] });
   await assert.rejects(refuse(notKept), { contractError: 'NotKept', message: /cannot be retried/ });
+  const ended = ({ inbox: abi }) => encodeErrorResult({ abi, errorName: 'TableEnded', args: [1n] });
+  await assert.rejects(refuse(ended), { contractError: 'TableEnded', message: /retried or claimed/ });
   const ownSet = ({ bridge: abi }) => encodeErrorResult({ abi, errorName: 'OwnSetExpired', args: [2n, 1n] });
   await assert.rejects(refuse(ownSet), { contractError: 'OwnSetExpired', remedy: /confirmed a later set/ });
   const data = encodeErrorResult({ abi: own, args: [7n] });

@@ -8,6 +8,7 @@ import static dev.mallard.evm.client.RemoteSetStatus.time;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.recovery.AcceptedHistory;
 import dev.mallard.evm.recovery.AcceptedHistory.AcceptedEntry;
@@ -45,7 +46,7 @@ public final class RecoveryStatus {
   private final boolean hasForgedSet;
   private final OptionalLong rewind;
   private final ReplacementNotice notice;
-  private final boolean isLapsed;
+  private final RemoteSetStatus trustedSet;
 
   /**
    * Creates the status from a comparison of a stream's Inbox with its Outbox. It reads the rest
@@ -63,8 +64,8 @@ public final class RecoveryStatus {
     this.slashable = certificates.canBeReported() ? certificates.slashable() : List.of();
     this.hasForgedSet = divergence.hasForgedSet();
     this.rewind = Rewind.target(divergence);
-    this.notice = ReplacementNotice.read(destination, destination.version(), source.number());
-    this.isLapsed = notice.isLapsed(ChainTime.now(destination.chain()));
+    this.trustedSet = RemoteSetStatus.read(destination, source.number());
+    this.notice = trustedSet.notice();
   }
 
   /** Returns whether no recovery step remains. */
@@ -196,14 +197,37 @@ public final class RecoveryStatus {
     if (!divergence.falseDeliveries().isEmpty() && !certificates.canBeReported()) {
       lines.add("  no signer can be slashed: the source's Outbox does not know this Inbox");
     }
-    if (isLapsed) {
+    if (trustedSet.isLapsed()) {
       String remedy = needsReanchor() ? "" : "; " + notice.describeWithdrawal();
       lines.add("  " + notice.describeLapse() + remedy);
     }
     if (!isHealthy()) {
-      lines.add("  Next: " + nextStep());
+      String next = nextStep();
+      if (awaitsRewindWithTokens()) {
+        lines.add(
+            "  Change no rate limit before the rewind: that restores its capacity for the forgers");
+        if (!trustedSet.isExpired() && !next.equals(holdAdvice())) {
+          lines.add("  Meanwhile: " + holdAdvice());
+        }
+      }
+      lines.add("  Next: " + next);
     }
     return lines;
+  }
+
+  private boolean awaitsRewindWithTokens() throws IOException {
+    return needsReanchor()
+        && rewind.isEmpty()
+        && destination.version().has(REWIND)
+        && !destination.isMessagesOnly(source.number());
+  }
+
+  /** The forgers can deliver more payouts for as long as the Inbox trusts their set. */
+  private String holdAdvice() throws IOException {
+    return ("keep payouts held until the forgers' validator set expires at "
+            + time(trustedSet.end()))
+        + (", by running " + adminCommand(destination, "TokenBridge.prolongPause " + source.id()))
+        + " before each pause ends; then cancel the forged payouts again, and only then resume";
   }
 
   private static void list(List<String> lines, List<String> items) {
@@ -242,7 +266,7 @@ public final class RecoveryStatus {
       return "run `mallard recover unwind` from any account";
     }
     boolean isPaused = callView(destination.bridge().isPaused(source.number()));
-    boolean isAnnounced = notice.readyAt().isPresent() && !isLapsed;
+    boolean isAnnounced = notice.readyAt().isPresent() && !trustedSet.isLapsed();
     boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
     if (needsReanchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
       return "the guardian must pause payouts: " + pauseCommand(destination, source, true);
@@ -274,6 +298,9 @@ public final class RecoveryStatus {
     if (!isAnnounced) {
       return "start the notice: "
           + adminCommand(destination, "Outbox.announceReplacement " + source.id());
+    }
+    if (isPaused && !trustedSet.isExpired() && awaitsRewindWithTokens()) {
+      return holdAdvice();
     }
     if (isPaused) {
       return "the notice runs once payouts resume: " + pauseCommand(destination, source, false);

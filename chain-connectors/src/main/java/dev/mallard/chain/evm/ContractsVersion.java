@@ -56,6 +56,10 @@ public record ContractsVersion(long major, long minor) {
           "deposits are accepted after this chain's own validator set has expired on the other"
               + " chain");
 
+  /** Version 1 has no recovery whose notice ends a pause. */
+  private static final String STORED_FORGERY_WEAKNESS =
+      "forgers can store failed transfers and claims, and have them paid after a pause has ended";
+
   /** Version 1 has no stake floor. */
   private static final String FLOOR_WEAKNESS =
       "stake that stays for one epoch raises the stake floor permanently, so its departure can stop"
@@ -135,6 +139,9 @@ public record ContractsVersion(long major, long minor) {
       weaknesses.addAll(protectsHolders() ? WEAKNESSES_OF_2_0 : WEAKNESSES_OF_1);
     }
     weaknesses.addAll(WEAKNESSES_BEFORE_2_2);
+    if (protectsHolders()) {
+      weaknesses.add(STORED_FORGERY_WEAKNESS);
+    }
     if (has(ContractsFeature.STAKE_LIMITS)) {
       weaknesses.add(FLOOR_WEAKNESS);
     }

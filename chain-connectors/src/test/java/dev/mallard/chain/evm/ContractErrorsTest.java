@@ -32,6 +32,12 @@ final class ContractErrorsTest {
   }
 
   @Test
+  void anExpiredSetIsExplainedForRetriesAndClaimsToo() {
+    String text = explain(selector(Inbox.TABLEENDED_ERROR), FORTY_TWO);
+    assertTrue(text.matches(".*1970-01-01T00:00:42Z.*retries and claims wait.*"), text);
+  }
+
+  @Test
   void oneNativeTokenIsSingular() {
     BigInteger one = BigInteger.TEN.pow(18);
     assertEquals(

@@ -23,6 +23,7 @@ final class ContractsWeaknessesTest {
     "refunded twice, 1.0 2.0 2.1",
     "one large payout delays, 1.0 2.0 2.1",
     "own validator set has expired, 1.0 2.0 2.1",
+    "store failed transfers, 2.0 2.1",
     "stake floor, 2.0 2.1"
   })
   void eachWeaknessIsNamedForTheVersionsThatHaveIt(String weakness, String versions) {

@@ -257,6 +257,32 @@ final class RecoverCommandsTest {
   }
 
   @Test
+  void payoutsStayHeldUntilTheForgersSetHasExpired() throws Exception {
+    restoreAdminRole();
+    run("council call TokenBridge.setPaused 94 true" + admin);
+    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+    String status = "recover status --from 94";
+    String prolong = "council call TokenBridge.prolongPause 94";
+    assertContains(
+        runFailing(status), "Meanwhile: keep payouts held", prolong, "Change no rate limit");
+
+    run("recover report" + holder);
+    run("council call TokenBridge.cancel 1" + admin);
+    source.advanceTime(DAY);
+    newEpoch(5);
+    run("council call Outbox.announceReplacement 94" + admin);
+    assertContains(runFailing(status), "Next: keep payouts held");
+
+    for (int days = 0; days <= 30; days += 6) {
+      origin.advanceTime(DAY.multipliedBy(6));
+      run(prolong + admin);
+    }
+    String expired = runFailing(status);
+    assertContains(expired, "TokenBridge.setPaused 94 false", "Change no rate limit");
+    assertFalse(expired.contains(prolong), expired);
+  }
+
+  @Test
   void responseToAForgedTransferIsNotCountedAsARefund() throws Exception {
     Inbox.Entry tooMuch = forger.payout(2, coins(11));
     forger.deliver(List.of(Forger.withFlags(tooMuch, OutboxEntry.RECEIPT)), 2);

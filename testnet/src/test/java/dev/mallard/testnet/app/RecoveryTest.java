@@ -137,7 +137,8 @@ final class RecoveryTest {
   }
 
   private void reanchor() throws Exception {
-    assertNext("TokenBridge.setPaused " + source.id + " false");
+    assertNext("TokenBridge.prolongPause " + source.id);
+    // This forger delivers nothing more, so the test does not wait for its set to expire.
     run("council call TokenBridge.setPaused " + source.id + " false --yes --key " + guardian);
     await("the notice passes", () -> status().contains("the notice has passed"));
     String reanchor = "council propose Inbox.reanchor " + source.id + asValidator();

@@ -76,8 +76,9 @@ public final class KnownErrors {
     add(Inbox.TABLENOTSTORED_ERROR);
     add(
         Inbox.TABLEENDED_ERROR,
-        "the validator set that signed this certificate expired at {0 time}; renew it with `mallard"
-            + " council propose Inbox.renewTable CHAIN`");
+        "the validator set expired at {0 time}, so its certificates are refused, and retries and"
+            + " claims wait until it is replaced; the administrator renews it with `mallard council"
+            + " propose Inbox.renewTable CHAIN`");
     add(
         Inbox.TABLESTILLCOUNTS_ERROR,
         "the registered validator set is trusted until {0 time} and cannot be replaced before"
