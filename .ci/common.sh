@@ -33,6 +33,15 @@ install_package() {
   apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "$1" >/dev/null
 }
 
+# Installs the Python packages that the file $1 pins into the virtual environment $2, unless it has them.
+install_python_tools() {
+  ! cmp -s "$1" "$2/requirements.txt" || return 0
+  python3 -c 'import ensurepip' 2>/dev/null || install_package python3-venv
+  python3 -m venv --clear "$2"
+  "$2/bin/pip" install --quiet --disable-pip-version-check --no-compile --requirement "$1"
+  cp "$1" "$2/requirements.txt"
+}
+
 # Installs Debian's package $2 unless the command $1 exists.
 require_command() { command -v "$1" >/dev/null || install_package "$2"; }
 

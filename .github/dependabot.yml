@@ -52,6 +52,14 @@ updates:
         update-types: [minor, patch]
 
   - package-ecosystem: pip
+    directory: /config/symbolic
+    schedule:
+      interval: monthly
+    groups:
+      halmos:
+        update-types: [minor, patch]
+
+  - package-ecosystem: pip
     directory: /contracts-abi
     schedule:
       interval: monthly

@@ -58,3 +58,19 @@ jobs:
             */target/surefire-reports
             */target/failsafe-reports
           retention-days: 14
+
+  symbolic:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    container:
+      image: buildpack-deps:bookworm
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: '22'
+      - run: .ci/symbolic
+      - run: .ci/symbolic --mutants
