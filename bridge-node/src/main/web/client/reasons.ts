@@ -24,7 +24,7 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
     'Wait until the other chain has confirmed a later set. Wrapped tokens can still be sent to their origin chain.',
   ],
   TableEnded: [
-    'The validator set of the other chain has expired, so nothing from that chain can be retried or claimed.',
+    'The validator set of the other chain has expired, so no transfer or refund can be retried or claimed.',
     'Try again when the administrator has replaced it.',
   ],
   AlreadyAnswered: ['A forged copy of this transfer has failed, so the other chain would skip it.', 'Change the amount.'],
