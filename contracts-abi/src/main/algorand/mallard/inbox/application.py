@@ -1,4 +1,9 @@
-"""The Inbox: entries are accepted in order by their hashes, and then settled one by one ([AVM-3])."""
+"""The Inbox: entries are accepted in order by their hashes, and then settled one by one ([AVM-3]).
+
+The Inbox stores only hashes. A caller *shows* an entry or a payload by passing it as an argument, which the Inbox
+checks against the hash. A *page* is a box that tracks 64 consecutive entries. An entry's *window* is the number of
+rounds in which it can be executed but not given up.
+"""
 
 from algopy import Application, Bytes, Global, Txn, UInt64, arc4, gtxn, op, size_of, subroutine, urange, zero_bytes
 
@@ -28,8 +33,9 @@ from mallard.system_payloads import ANSWER, CANCELLATION, encode_reason, kind_of
 # The longest trusting period from a set's arrival, unless the source's first set had a longer one.
 TABLE_SECONDS_MAX = 31 * DAY
 FIRST_TABLE_SECONDS_MAX = 3_660 * DAY
-# A sender can occupy each page for two windows. With a page for this many rounds of the window, the
-# other chain's whole backlog still passes within days. One more page is needed, as a delivery can touch two.
+# Failing messages can block a page for two windows, so a longer window needs more pages. With one page for every
+# 25 rounds of the window, a full backlog of such messages passes within days. A stream needs one further page,
+# because a delivery can span two.
 WINDOW_ROUNDS_PER_PAGE = 25
 WINDOW_ROUNDS_MAX = (PAGES_MAX - 1) * WINDOW_ROUNDS_PER_PAGE
 INVALID_SYSTEM_ENTRY = b"the system entry is invalid"

@@ -24,7 +24,7 @@ from mallard.outbox.application import Outbox
 from mallard.system_payloads import ANSWER_HEAD_BYTES, encode_answer, encode_cancellation, encode_reason
 
 ON_MESSAGE = "on_message(uint64,uint64,byte[20],byte[])(bool,byte[])"
-# How the last log begins if it is such a result: ARC-4's prefix, the bool, and the offset of the `byte[]`.
+# The first bytes of `on_message`'s logged return value: ARC-4's prefix, the bool, and the offset of the `byte[]`.
 ACCEPTING_HEAD = b"\x15\x1f\x7c\x75\x80\x00\x03"
 REJECTING_HEAD = b"\x15\x1f\x7c\x75\x00\x00\x03"
 HEAD_BYTES = 7

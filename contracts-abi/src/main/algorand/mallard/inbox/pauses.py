@@ -8,9 +8,9 @@ from mallard.inbox.sources import Sources
 from mallard.outbox.application import Outbox
 from mallard.outbox.notices import PAUSE_SECONDS_MAX
 
-# After a pause, this many times its length must pass before the next one.
+# After a pause, the guardian must wait REST_TIMES times its length before it can pause again.
 REST_TIMES = 9
-# A shorter pause counts as this long, so that many short ones cannot replace a long one.
+# The minimum length that is assumed for that wait, so that the guardian cannot repeat short pauses rapidly.
 PAUSE_SECONDS_COUNTED = 3_600
 
 
@@ -21,7 +21,7 @@ class Pauses(Sources):
     def pause(self, chain: UInt64) -> None:
         """Stop sending to a chain and delivering from it; for the guardian.
 
-        A pause lasts a week at most, and half of the time that the chain's validator set has left.
+        A pause ends after 7 days, or after half of the remote validator set's remaining lifetime if that is sooner.
         """
         require_role(self.outbox, Bytes(b"guardian"))
         now = Global.latest_timestamp
@@ -38,7 +38,7 @@ class Pauses(Sources):
 
     @arc4.abimethod
     def resume(self, chain: UInt64) -> None:
-        """End a pause early; for the guardian. After its end any account may call, to restart the clock."""
+        """End a pause early; for the guardian. Once the pause has expired, any account may call to restart `_clock`."""
         assert self.sources[chain].stopped_round != 0, "the stream is not paused"
         if Global.latest_timestamp < self.sources[chain].paused_until:
             require_role(self.outbox, Bytes(b"guardian"))
@@ -62,5 +62,5 @@ class Pauses(Sources):
 
     @subroutine
     def _clock(self, source: UInt64) -> UInt64:
-        """Return the number of rounds in which a running stream could execute entries."""
+        """Return the current round minus all paused rounds. Windows are measured by this clock."""
         return Global.round - self.sources[source].paused_rounds

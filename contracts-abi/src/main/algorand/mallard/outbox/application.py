@@ -172,7 +172,8 @@ class Outbox(TokenCalls):
     ) -> tuple[UInt64, Hash]:
         """Send a transfer, and return its index and entry hash; for the TokenBridge.
 
-        A deposit is refused if it could not arrive or return, or only at the administrator's discretion.
+        A deposit is refused if its delivery or its later return would depend on the administrator: while either
+        chain's validator set has expired, or a replacement is announced.
         """
         self._require_caller(self.token_bridge)
         if is_deposit:

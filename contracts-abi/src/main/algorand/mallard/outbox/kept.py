@@ -1,7 +1,8 @@
 """Incoming system entries that wait for a retry or a claim, without a time limit ([AVM-5]).
 
-The Outbox stores them because it holds the reserve, which senders fill. Some cancellations have no sender here, and
-can empty the reserve. Entries then go onto a stack of which only a hash is stored, so the stream never waits.
+Each kept entry needs a box. The Outbox pays for it from a reserve, to which a sender adds one deposit when it asks for
+its message's outcome. No sender has paid for some cancellations, so they can empty the reserve. Further entries then
+go onto an overflow stack, of which only the hash is stored, so that missing storage never blocks the stream.
 """
 
 from algopy import BoxMap, Bytes, Global, UInt64, arc4, gtxn, op, subroutine
@@ -13,7 +14,7 @@ from mallard.outbox.prices import KEPT_DEPOSIT
 
 
 class Overflowed(arc4.Struct, frozen=True):
-    """An entry is kept without a box. The stack's hash and round were `below` and `below_round`."""
+    """An entry was pushed onto the overflow stack. `below` and `below_round` are the stack's former hash and round."""
 
     chain: UInt64
     entry_hash: Hash
@@ -55,7 +56,7 @@ class KeptEntries(History):
 
     @arc4.abimethod
     def release(self, chain: UInt64, entry_hash: Hash) -> None:
-        """Forget a kept entry, and abort if it is not kept; for the Inbox and the TokenBridge."""
+        """Delete a kept entry, or abort if there is none; for the Inbox and the TokenBridge."""
         self._require_caller(self.inbox if Global.caller_application_id == self.inbox.id else self.token_bridge)
         assert entry_hash in self.kept, "the entry is not kept"
         del self.kept[entry_hash]

@@ -60,7 +60,7 @@ class Notices(Streams):
     def receive_disturbance(self, chain: UInt64) -> None:
         """Restart the notice because the other chain has reported a disturbance; for the Inbox."""
         self._require_caller(self.inbox)
-        # It may be a pause, whose end is not reported.
+        # The disturbance may be a pause. Its end is not reported, so assume the longest pause, up to one notice period.
         self._restart(chain, Global.latest_timestamp + smaller(UInt64(PAUSE_SECONDS_MAX), self.notice_seconds))
 
     @arc4.abimethod

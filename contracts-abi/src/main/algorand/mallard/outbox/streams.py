@@ -49,7 +49,7 @@ class Stream(Struct, kw_only=True):
     # When this chain announced a replacement of the other chain's validator set, and whether that still stands.
     announced_at: UInt64
     is_announced: bool
-    # Whether the other chain has announced one, and the index of the entry that said so.
+    # Whether the other chain has announced a replacement of this chain's set, and the index of its last notice entry.
     is_announced_there: bool
     notice_index: UInt64
     disturbed_until: UInt64
@@ -66,7 +66,7 @@ class Stream(Struct, kw_only=True):
     shares_paid: UInt64
     # Delivery fees that go to the next validator that delivers.
     waiting: UInt64
-    # What pays for the boxes of kept entries ([AVM-5]).
+    # The balance that pays for the boxes of kept entries ([AVM-5]).
     reserve: UInt64
     # The backlog: how many messages the newest segment has, how many complete segments lack a receipt, and the
     # last index of each of those, oldest first.
@@ -128,7 +128,7 @@ class Streams(BridgeApplication):
 
     @subroutine
     def _request_receipt(self, destination: UInt64) -> None:
-        """Append a confirmation of epoch 0, which every Inbox ignores and answers ([OUT-6])."""
+        """Append a confirmation of epoch 0. It has no effect, but makes the other Inbox send a receipt ([OUT-6])."""
         payload = encode_confirmation(UInt64(0))
         header = system_header(Address20(op.bzero(20)), UInt64(FLAG_RECEIPT), payload)
         _index = self._append(destination, header, payload)

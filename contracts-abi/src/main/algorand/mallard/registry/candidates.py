@@ -60,7 +60,7 @@ class Candidate(arc4.Struct, kw_only=True):
 
 
 class State(Struct, kw_only=True):
-    """What changes over time. It is a box, because algod names the round only when it returns a box."""
+    """The registry's mutable state. It is a box, because algod names the round only when it returns a box."""
 
     # Zero before the first epoch.
     epoch: UInt64
@@ -92,7 +92,7 @@ class Rules(Struct, frozen=True, kw_only=True):
     table_seconds: UInt64
     # How long a bond stays slashable once no chain trusts its key.
     evidence_seconds: UInt64
-    # The time in which the allowance for new stake comes back; zero for no cap.
+    # The time in which the allowance for new stake refills; zero for no cap.
     growth_seconds: UInt64
     # Zero for half of the first epoch's stake.
     stake_floor: UInt64

@@ -12,7 +12,7 @@ from mallard.registry.growth import Growth
 # How long a heartbeat counts, and how long a member without one stays in the set.
 AWAKE_SECONDS = DAY
 SILENT_SECONDS = 30 * DAY
-# An epoch ends early only if one part in this many of the stake comes or goes.
+# An epoch ends early only if at least 1/CHANGE_PARTS of the stake joins or leaves.
 CHANGE_PARTS = 20
 
 
@@ -95,7 +95,7 @@ class Epochs(Growth):
         if age < self.rules.epoch_seconds_max:
             change = state.active_stake + total - 2 * kept
             assert change * CHANGE_PARTS >= state.active_stake, "too little has changed"
-            # More than a third may leave early only as others come.
+            # Leaving stake still counts here, so over 1/3 can leave early only if new stake replaces it.
             counted = larger(counted, state.active_stake - state.slashed_stake)
         responsive = counted - silent
         needed = larger(responsive - _less_than_third(responsive), counted - saturating_sub(counted, UInt64(1)) // 2)
@@ -131,7 +131,7 @@ class Epochs(Growth):
         """Choose the next set, and write each candidate's stake in it to the list.
 
         New stake counts once it is `epoch_seconds_min` old and its node is awake. A member without
-        a recent heartbeat keeps what it had, until it is left out after a long silence.
+        a recent heartbeat keeps its current stake, and is removed after `SILENT_SECONDS` without one.
 
         Returns:
             the set's rows and total stake; the stake that is awake; the stake that is left out for

@@ -5,7 +5,7 @@ from algopy import BigUInt, Global, UInt64, subroutine
 from mallard.arithmetic import DAY, larger, saturate, saturating_sub, smaller
 from mallard.registry.candidates import Candidates
 
-# One part in this many of the current stake may be newly bonded at once, and again each `growth_seconds`.
+# The allowance for new bonds is 1/GROWTH_PARTS of the current stake. It refills in `growth_seconds`.
 GROWTH_PARTS = 10
 # Only stake that has stayed this long raises the floor, so that a short visit cannot stop all later epochs.
 FLOOR_SECONDS = 30 * DAY
@@ -16,7 +16,7 @@ class Growth(Candidates):
 
     @subroutine
     def _use_allowance(self, amount: UInt64, least_bond: UInt64) -> None:
-        """Count new stake. While the allowance is unused, the least bond that gets a place always passes."""
+        """Count new stake. An unused allowance always admits `least_bond`, the smallest bond that can join."""
         allowance = self.state.value.allowance
         if allowance == 0 or self.rules.growth_seconds == 0:
             return
@@ -34,7 +34,7 @@ class Growth(Candidates):
         """Refuse an epoch below the floor. Otherwise adjust the floor and the allowance to its stake."""
         floor = self.state.value.stake_floor
         assert total >= floor, "the stake is below the floor"
-        # What has come back so far counts at the former rate.
+        # Refill the allowance up to now at the old rate, before the rate changes.
         self._use_allowance(UInt64(0), UInt64(0))
         if floor == 0:
             floor = (total + 1) // 2

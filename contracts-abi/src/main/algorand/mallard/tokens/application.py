@@ -58,7 +58,7 @@ class TokenBridge(Arrivals):
             destination: the id of the other chain
             recipient: an EVM address of 20 bytes, or an account of 32 bytes on another Algorand network
             refund_to: the owner of the refund, if the transfer fails
-            nonce: a random number. It ends the ticket, which names the transfer's record
+            nonce: a random number. It forms the last 8 bytes of the ticket, the name of the transfer's record
             deadline: the latest time of arrival, in seconds since 1970; 0 for none
             extra_gas: for a token or a recipient that needs more than the peer's arrival gas
         """

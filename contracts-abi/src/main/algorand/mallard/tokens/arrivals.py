@@ -87,7 +87,7 @@ class Arrivals(Payouts):
             return reason
         limit, ready_at = after_payout(self.routes[route].limit, amount)
         if ready_at != 0 and self.peers[source].free_slots == 0:
-            # Otherwise, an administrator could keep holders from leaving with a low limit.
+            # Restart the notices, or an administrator could block exits with a low limit while a notice runs.
             arc4.abi_call(Outbox.note_refused_transfer, source, app_id=self.outbox)
             return Bytes(b"too many payouts are delayed")
         self.routes[route].available -= amount

@@ -1,7 +1,8 @@
 """Two leaky buckets that give each payout a time of release, as `RateLimit.sol` does ([AVM-8]).
 
-A payout that would wait over an hour enters the second bucket, so it does not delay the small ones after it. Deposits
-free no capacity: a forger could otherwise deposit each payout, and be paid again.
+Both buckets, `used` and `queued`, drain at `per_second`. A payout is added to `used`, unless it would then wait over
+an hour. In that case it is added to `queued`, so that it does not delay later small payouts. Deposits free no
+capacity: a forger could otherwise deposit each payout, and be paid again.
 """
 
 from algopy import Global, Struct, UInt64, subroutine
@@ -13,7 +14,7 @@ WAIT_SECONDS_MAX = 7 * DAY
 
 
 class Limit(Struct, frozen=True):
-    """A capacity of zero means no limit. Both levels were right at the time `since`, which is zero if never set."""
+    """A capacity of zero means no limit. `used` and `queued` are the levels at time `since` (zero if never set)."""
 
     capacity: UInt64
     per_second: UInt64
@@ -32,7 +33,7 @@ def new_limit(capacity: UInt64, per_second: UInt64) -> Limit:
 
 @subroutine
 def after_payout(limit: Limit, amount: UInt64) -> tuple[Limit, UInt64]:
-    """Return the limit once a payout has used it, and when that may be paid: zero if it need not wait."""
+    """Add a payout to a limit. Return the new limit and the payout's release time, or zero if it need not wait."""
     capacity = limit.capacity
     if capacity == 0:
         return limit, UInt64(0)
