@@ -173,12 +173,13 @@ class Outbox(TokenCalls):
         """Send a transfer, and return its index and entry hash; for the TokenBridge.
 
         A deposit is refused if its delivery or its later return would depend on the administrator: while either
-        chain's validator set has expired, or a replacement is announced.
+        chain's validator set has expired, a replacement is announced, or payouts are held.
         """
         self._require_caller(self.token_bridge)
         if is_deposit:
             assert Global.latest_timestamp <= self.streams[destination].table_end, "the validator set has expired"
             assert not self._is_under_notice(destination), "a replacement is announced"
+            assert Global.latest_timestamp >= self.streams[destination].hold_end, "the payouts are held"
             assert Global.latest_timestamp <= self.streams[destination].confirmed_end, (
                 "this chain's last confirmed validator set has expired"
             )

@@ -1,7 +1,7 @@
 """The notice that precedes the replacement of a remote validator set ([EPOCH-8]).
 
-Only undisturbed time counts. A pause, a cancelled payout, a move of the price range or a full stream on either chain
-restarts the notice, because users may be unable to leave.
+Only undisturbed time counts. A pause, a hold of payouts, a cancelled payout, a move of the price range or a full stream
+on either chain restarts the notice, because users may be unable to leave.
 """
 
 from algopy import Global, Txn, UInt64, arc4, subroutine
@@ -88,7 +88,8 @@ class Notices(Streams):
 
     @subroutine
     def _quiet_since(self, chain: UInt64) -> UInt64:
-        return larger(self.streams[chain].disturbed_until, self.streams[chain].paused_until)
+        stopped_until = larger(self.streams[chain].paused_until, self.streams[chain].hold_end)
+        return larger(self.streams[chain].disturbed_until, stopped_until)
 
     @subroutine
     def _restart(self, chain: UInt64, until: UInt64) -> None:

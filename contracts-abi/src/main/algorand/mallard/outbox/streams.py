@@ -85,6 +85,9 @@ class Stream(Struct, kw_only=True):
     overflow_round: UInt64
     # When the other chain stops trusting this chain's validator set of `confirmed_epoch`.
     confirmed_end: UInt64
+    # When the administrator's hold of payouts ends, and when a hold was last reported to the other chain.
+    hold_end: UInt64
+    hold_reported_at: UInt64
 
 
 class Sent(arc4.Struct):

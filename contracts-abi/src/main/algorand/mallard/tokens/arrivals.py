@@ -86,13 +86,14 @@ class Arrivals(Payouts):
         if reason:
             return reason
         limit, ready_at = after_payout(self.routes[route].limit, amount)
-        if ready_at != 0 and self.peers[source].free_slots == 0:
+        is_delayed = ready_at != 0 or self._is_held(source)
+        if is_delayed and self.peers[source].free_slots == 0:
             # Restart the notices, or an administrator could block exits with a low limit while a notice runs.
             arc4.abi_call(Outbox.note_refused_transfer, source, app_id=self.outbox)
             return Bytes(b"too many payouts are delayed")
         self.routes[route].available -= amount
         self.routes[route].limit = limit
-        if ready_at == 0:
+        if not is_delayed:
             self._pay(origin, recipient, amount)
             arc4.emit(
                 PayoutMade(chain=source, index=index, is_refund=False, receiver=recipient, asset=asset, amount=amount)

@@ -44,6 +44,8 @@ class Peer(Struct):
     arrival_gas: UInt64
     # How many more of its transfers can be delayed here.
     free_slots: UInt64
+    # When the hold of its payouts ends. The Outbox has a copy, so that an arrival needs no call to read it.
+    hold_end: UInt64
 
 
 class Token(Struct):
@@ -87,7 +89,7 @@ class Directory(BridgeApplication):
         assert bridge.bytes != op.bzero(20), "the peer is missing"
         take(deposit, box_deposit(9 + size_of(Peer)) + (UInt64(0) if self.is_funded else Global.min_balance))
         self.is_funded = True
-        self.peers[chain] = Peer(bridge, UInt64(0), UInt64(0))
+        self.peers[chain] = Peer(bridge, UInt64(0), UInt64(0), UInt64(0))
         self.set_arrival_gas(chain, arrival_gas)
         arc4.abi_call(Outbox.note_binding, chain, app_id=self.outbox)
 

@@ -5,7 +5,7 @@ Both have one layout and a name of 20 bytes, so a sender's deposit also pays for
 
 from algopy import Account, BoxMap, Bytes, Global, Struct, Txn, UInt64, arc4, gtxn, op, size_of, subroutine
 
-from mallard.base import box_deposit, take
+from mallard.base import box_deposit, require_role, take
 from mallard.entries import Address20, Hash
 from mallard.outbox.application import Outbox
 from mallard.tokens.directory import Directory
@@ -69,7 +69,7 @@ class PayoutCancelled(arc4.Struct):
 
 
 class Payouts(Directory):
-    """Pays, delays and cancels."""
+    """Pays, delays, holds and cancels."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -86,6 +86,25 @@ class Payouts(Directory):
         self.peers[chain].free_slots += slots
 
     @arc4.abimethod
+    def hold_payouts(self, chain: UInt64) -> None:
+        """Hold all payouts from a chain for 7 days, or renew the hold; for the administrator.
+
+        Deliveries, messages and exits of wrapped assets continue, so a hold cannot make a validator set expire.
+        """
+        self._require_admin()
+        assert chain in self.peers, "the peer is not bound"
+        end, _call = arc4.abi_call(Outbox.note_hold, chain, app_id=self.outbox)
+        self.peers[chain].hold_end = end
+
+    @arc4.abimethod
+    def end_hold(self, chain: UInt64) -> None:
+        """End a hold early; for the guardian."""
+        require_role(self.outbox, Bytes(b"guardian"))
+        assert self._is_held(chain), "the payouts are not held"
+        self.peers[chain].hold_end = Global.latest_timestamp
+        arc4.abi_call(Outbox.note_hold_end, chain, app_id=self.outbox)
+
+    @arc4.abimethod
     def release(self, payout: Address20, receiver: Account) -> None:
         """Pay a waiting payout. Any account may have it paid to its owner, who alone may name another receiver.
 
@@ -96,6 +115,7 @@ class Payouts(Directory):
         assert record.account in (receiver, Txn.sender), "only the payout's owner may name another account"
         assert self._can_spend(receiver), "the account cannot receive tokens"
         arc4.abi_call(Outbox.require_unpaused, record.chain, app_id=self.outbox)
+        assert not self._is_held(record.chain), "the payouts are held"
         if record.state == UNFUNDED_REFUND:
             assert self._fund_refund(payout), "the escrow or the reserve is too low"
             if self.payouts[payout].ready_at != 0:
@@ -120,6 +140,10 @@ class Payouts(Directory):
         arc4.abi_call(Outbox.send_cancellation, record.chain, record.cause, app_id=self.outbox)
 
     @subroutine
+    def _is_held(self, chain: UInt64) -> bool:
+        return Global.latest_timestamp < self.peers[chain].hold_end
+
+    @subroutine
     def _refund(self, ticket: Address20, cause: Hash) -> None:
         """Refund a transfer in the state `SENT`, or make the refund wait. This never aborts."""
         record = self.transfers[ticket].copy()
@@ -128,7 +152,7 @@ class Payouts(Directory):
         record.cause = cause
         del self.transfers[ticket]
         self.payouts[ticket] = record.copy()
-        is_due = self._fund_refund(ticket) and self.payouts[ticket].ready_at == 0
+        is_due = self._fund_refund(ticket) and self.payouts[ticket].ready_at == 0 and not self._is_held(record.chain)
         if is_due and not payment_obstacle(record.asset, record.account, record.amount):
             self._pay_waiting(ticket, record.account)
         else:

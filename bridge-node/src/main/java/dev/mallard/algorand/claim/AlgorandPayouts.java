@@ -109,13 +109,8 @@ record AlgorandPayouts(Claimant claimant) implements Payouts {
                         + chain
                         + ": see `mallard release --list`"));
     TokenClient bridge = claimant.tokens().client();
-    Address admin = claimant.chain().reader().globals().admin();
-    if (!admin.equals(claimant.wallet().address())) {
-      throw new IOException(
-          ("the administrator of chain " + chain + " is " + admin)
-              + (": give its keystore with --key, or have it call application " + bridge.id())
-              + (" with cancel(" + boxName(payout).toHex() + ")"));
-    }
+    String signature = "cancel(" + boxName(payout).toHex() + ")";
+    claimant.chain().requireAdmin(claimant.wallet().address(), bridge.id(), signature);
     Transaction call = bridge.cancel(claimant.signer(), boxName(payout));
     return claimant.plan(
         List.of(

@@ -24,6 +24,9 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
   Optional<String> obstacle(Address receiver) throws IOException {
     Optional<String> obstacle = claimant.pause(payout.chain());
     if (obstacle.isEmpty()) {
+      obstacle = holdObstacle();
+    }
+    if (obstacle.isEmpty()) {
       obstacle = routeObstacle();
     }
     if (obstacle.isEmpty() && payout.asset() != 0) {
@@ -39,6 +42,13 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
                 + " --to ADDRESS`"
             : "";
     return receiverObstacle(receiver).map(why -> "account " + receiver + " " + why + remedy);
+  }
+
+  private Optional<String> holdObstacle() throws IOException {
+    Instant end = Instant.ofEpochSecond(claimant.stream(payout.chain()).holdEnd());
+    return end.isAfter(Instant.EPOCH) && claimant.chain().time().isBefore(end)
+        ? Optional.of("payouts are paused by the administrator until " + end)
+        : Optional.empty();
   }
 
   private Optional<String> routeObstacle() throws IOException {

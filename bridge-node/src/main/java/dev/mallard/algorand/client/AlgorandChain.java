@@ -4,6 +4,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.family.chain.Currency;
@@ -59,6 +60,20 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
 
   public BridgeReader reader() {
     return new BridgeReader(algod, apps());
+  }
+
+  /**
+   * Fails unless the account is the administrator. The error gives the call, because no keystore
+   * controls a multisignature account.
+   */
+  public void requireAdmin(Address account, long application, String call) throws IOException {
+    Address admin = reader().globals().admin();
+    if (!admin.equals(account)) {
+      throw new IOException(
+          ("the administrator of chain " + id() + " is " + admin)
+              + (": give its keystore with --key, or have it call application " + application)
+              + (" with " + call));
+    }
   }
 
   /** Returns the version and the weaknesses of a deployment's programs, if they have any. */

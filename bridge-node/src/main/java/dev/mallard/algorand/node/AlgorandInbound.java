@@ -65,7 +65,7 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
 
   @Override
   public boolean isPaused() {
-    return route.state().pausedUntil().isPresent();
+    return route.state().pausedUntil().isPresent() || route.state().heldUntil().isPresent();
   }
 
   @Override
@@ -97,9 +97,29 @@ record AlgorandInbound(AssetRoute route) implements Inbound {
       Payment recipient = checkRecipient(transfer, amount);
       return new Payment(
           recipient.balance(),
-          Stream.concat(checkFunds(transfer, amount).stream(), recipient.warnings().stream())
+          Stream.of(
+                  checkHold(transfer, amount).stream(),
+                  checkFunds(transfer, amount).stream(),
+                  recipient.warnings().stream())
+              .flatMap(warnings -> warnings)
               .toList());
     };
+  }
+
+  /** A held payout needs a slot. The quote itself warns if the rate limit needs one. */
+  private Optional<Warning> checkHold(OfTransfer transfer, BigInteger amount) {
+    if (route.state().heldUntil().isEmpty()
+        || canDelay()
+        || limit().filter(limit -> limit.delaySeconds(amount) > 0).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Warning(
+            "limit-full",
+            ("Payouts are paused on chain " + transfer.to())
+                + ", which has no free slot for another delayed payout.",
+            "Send later, or pay for more slots with `mallard token slots`.",
+            true));
   }
 
   private Optional<Warning> checkFunds(OfTransfer transfer, BigInteger amount) throws IOException {

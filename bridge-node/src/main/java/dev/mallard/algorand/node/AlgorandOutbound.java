@@ -14,6 +14,7 @@ import dev.mallard.guide.Quote;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.guide.QuoteRequest.OfTransfer;
+import dev.mallard.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -65,7 +66,11 @@ record AlgorandOutbound(AssetRoute route) implements Outbound {
               "Send less.",
               true));
     }
-    if (!route.isAlgo() && route.origin().chain().equals(transfer.from())) {
+    boolean isDeposit = route.origin().chain().equals(transfer.from());
+    if (isDeposit && !isPaused() && route.state().heldUntil().isPresent()) {
+      warnings.add(new StreamWarning(transfer.stream()).sourcePaused());
+    }
+    if (isDeposit && !route.isAlgo()) {
       checkEscrow(warnings);
     }
     Optional<Address> sender = AssetRoute.parseAccount(transfer.accountText());

@@ -26,6 +26,11 @@ record ConnectionState(
     return Optional.of(time(outgoing.pausedUntil())).filter(blockTime::isBefore);
   }
 
+  /** Returns the end of the administrator's current hold, which stops payouts and deposits. */
+  Optional<Instant> heldUntil() {
+    return Optional.of(time(outgoing.holdEnd())).filter(blockTime::isBefore);
+  }
+
   /** Returns since when the Outbox refuses deposits for its own last confirmed validator set. */
   Optional<Instant> ownSetExpiredAt() {
     return outgoing.confirmedEnd() == 0

@@ -86,6 +86,15 @@ public final class GovernanceNotices {
                     + " are paused until "
                     + end))
         .ifPresent(notices::add);
+    state
+        .heldUntil()
+        .map(end ->
+            notice(
+                Kind.PAUSE,
+                end,
+                ("payouts from chain " + remote + " and deposits to it are paused until " + end)
+                    + " by the administrator, who can prolong that"))
+        .ifPresent(notices::add);
     notices.addAll(AlgorandPriceView.notices(chain, remote, state.outgoing(), state.blockTime()));
     return notices;
   }
@@ -93,7 +102,7 @@ public final class GovernanceNotices {
   private Notice replacement(Duration noticePeriod) {
     StreamBox stream = state.outgoing();
     long quietSince =
-        Math.max(stream.announcedAt(), Math.max(stream.disturbedUntil(), stream.pausedUntil()));
+        Math.max(stream.announcedAt(), Math.max(stream.disturbedUntil(), stream.payoutsResumeAt()));
     Instant ready = ConnectionState.time(quietSince).plus(noticePeriod);
     Instant lapse = ready.plus(REPLACEMENT_PERIOD);
     String action = " replace the validator set of chain " + remote;

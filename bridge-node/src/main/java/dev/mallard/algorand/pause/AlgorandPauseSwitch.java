@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The Inbox's switch for one remote chain, which the Outbox and the TokenBridge also obey. */
+/**
+ * The Inbox's switch for one remote chain, which the Outbox and the TokenBridge also obey. Resuming
+ * also ends the administrator's hold of payouts, as on EVM chains.
+ */
 record AlgorandPauseSwitch(
     AlgorandChain chain, AlgorandWallet wallet, RsmId other, Consumer<AlgorandPlan.Step> plan)
     implements PauseSwitch {
@@ -37,15 +40,28 @@ record AlgorandPauseSwitch(
 
   @Override
   public boolean isPaused() throws IOException {
+    return isTrafficPaused() || isHeld();
+  }
+
+  private boolean isTrafficPaused() throws IOException {
     return source().pausedUntil() > now();
+  }
+
+  private boolean isHeld() throws IOException {
+    return holdEnd() > now();
+  }
+
+  private long holdEnd() throws IOException {
+    return chain.reader().stream(other).map(box -> box.value().holdEnd()).orElse(0L);
   }
 
   @Override
   public String state() throws IOException {
     return ("The traffic of chain " + chain.id() + " with chain " + other)
-        + (isPaused()
+        + (isTrafficPaused()
             ? " is paused until " + Instant.ofEpochSecond(source().pausedUntil()) + "."
-            : " is not paused.");
+            : " is not paused.")
+        + (isHeld() ? " Payouts are held until " + Instant.ofEpochSecond(holdEnd()) + "." : "");
   }
 
   @Override
@@ -63,7 +79,7 @@ record AlgorandPauseSwitch(
 
   @Override
   public void addPause() throws IOException {
-    if (isPaused()) {
+    if (isTrafficPaused()) {
       return;
     }
     SourceBox last = source();
@@ -77,16 +93,24 @@ record AlgorandPauseSwitch(
         "pause all traffic with chain "
             + other
             + ": no transfer or message is sent, delivered or paid out",
-        this::isPaused,
+        this::isTrafficPaused,
         chain.apps().inbox().pause(wallet.signer(), other));
   }
 
   @Override
   public void addResume() throws IOException {
-    add(
-        "resume all traffic with chain " + other,
-        () -> !isPaused(),
-        chain.apps().inbox().resume(wallet.signer(), other));
+    if (isTrafficPaused()) {
+      add(
+          "resume all traffic with chain " + other,
+          () -> !isTrafficPaused(),
+          chain.apps().inbox().resume(wallet.signer(), other));
+    }
+    if (isHeld()) {
+      add(
+          "end the administrator's hold of payouts from chain " + other,
+          () -> !isHeld(),
+          chain.tokens().client().endHold(wallet.signer(), other));
+    }
   }
 
   private void add(String description, AlgorandPlan.Check isDone, Transaction call)

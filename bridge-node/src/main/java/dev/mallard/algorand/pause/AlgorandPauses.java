@@ -6,6 +6,7 @@ import dev.mallard.algorand.client.AlgorandPlan;
 import dev.mallard.algorand.client.AlgorandWallet;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.pause.Holds;
 import dev.mallard.family.pause.Part;
 import dev.mallard.family.pause.PauseSession;
 import dev.mallard.family.pause.PauseSwitch;
@@ -15,12 +16,18 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Pauses on Algorand, where one switch stops all traffic with a chain. */
 public final class AlgorandPauses implements Pauses {
   @Override
   public boolean hasSeparateSwitches() {
     return false;
+  }
+
+  @Override
+  public Optional<Holds> holds() {
+    return Optional.of(new AlgorandHolds());
   }
 
   @Override

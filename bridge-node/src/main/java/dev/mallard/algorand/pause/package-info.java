@@ -1,4 +1,4 @@
-/** The guardian's pause on Algorand. */
+/** The guardian's pause and the administrator's hold of payouts on Algorand. */
 @NullMarked
 package dev.mallard.algorand.pause;
 

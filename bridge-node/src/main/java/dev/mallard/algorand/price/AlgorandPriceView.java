@@ -81,7 +81,7 @@ public record AlgorandPriceView(ChainView chain, AlgorandChain deployment) imple
 
   static PriceView.Terms termsOf(RsmId source, RsmId destination, StreamBox box, Instant now) {
     long quietSince =
-        Math.max(box.priceCentreMovedAt(), Math.max(box.disturbedUntil(), box.pausedUntil()));
+        Math.max(box.priceCentreMovedAt(), Math.max(box.disturbedUntil(), box.payoutsResumeAt()));
     PriceSchedule.Stage whileEmpty =
         box.hasTokens() ? PriceSchedule.Stage.BOUND : PriceSchedule.Stage.UNBOUND;
     return new PriceView.Terms(

@@ -7,7 +7,6 @@ import dev.mallard.algorand.connect.AlgorandView;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
@@ -102,15 +101,8 @@ public final class AlgorandReplacements implements Replacements {
       return chain.wallet(key).signer();
     }
 
-    /** The error gives the call, because no keystore controls a multisignature account. */
     void requireAdmin(long application, String call) throws IOException {
-      Address admin = chain.reader().globals().admin();
-      if (!admin.equals(signer().address())) {
-        throw new IOException(
-            ("the administrator of chain " + chain.id() + " is " + admin)
-                + (": give its keystore with --key, or have it call application " + application)
-                + (" with " + call));
-      }
+      chain.requireAdmin(signer().address(), application, call);
     }
 
     Plan plan(String description, long microAlgos, Transaction call) {

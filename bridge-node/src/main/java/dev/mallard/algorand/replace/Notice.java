@@ -32,7 +32,7 @@ record Notice(
                 new IOException("chain " + local.id() + " is not connected to chain " + remote))
             .value();
     long announcedAt = capped(stream.announcedAt());
-    long quietSince = Math.max(capped(stream.disturbedUntil()), capped(stream.pausedUntil()));
+    long quietSince = Math.max(capped(stream.disturbedUntil()), capped(stream.payoutsResumeAt()));
     long readyAt =
         Math.max(announcedAt, quietSince) + capped(reader.globals().settings().noticeSeconds());
     return new Notice(

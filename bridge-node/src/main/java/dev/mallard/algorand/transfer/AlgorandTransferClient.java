@@ -111,7 +111,7 @@ record AlgorandTransferClient(AlgorandChain chain, TokenReader tokens) implement
   private String whyDelayed(TransferBox payout) throws IOException {
     long now = chain.time().getEpochSecond();
     if (chain.reader().stream(payout.chain())
-        .filter(box -> box.value().pausedUntil() > now)
+        .filter(box -> box.value().payoutsResumeAt() > now)
         .isPresent()) {
       return "until the pause ends";
     }

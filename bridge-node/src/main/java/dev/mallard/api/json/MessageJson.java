@@ -56,8 +56,8 @@ public record MessageJson(
           Optional.empty());
 
   private static final String UNPAYABLE =
-      "its refund could not be paid, as when its owner has opted out or is frozen; `mallard release`"
-          + " pays it once that is fixed, or to another account that the owner names";
+      "its refund could not be paid, as when its owner has opted out or is frozen, or payouts are"
+          + " paused; `mallard release` pays it once that is fixed, or to another account that the owner names";
 
   record Failure(String name, String text, Optional<Bytes> data) {}
 

@@ -82,16 +82,15 @@ public record TransferJson(
   private Delay delay(MessageRecord message, RsmId chain, ChainTraits traits) {
     TransferDelay delay = message.status().delay().orElseThrow();
     Optional<Long> until = Json.unlessZero(delay.untilMillis());
+    boolean isRefund = chain.equals(message.stream().source());
     return new Delay(
         chain,
         until.map(Json::timeOfMillis),
         until,
         Json.word(delay.state()),
         Long.toString(delay.id()),
-        chain.equals(message.stream().source())
-            ? ticket
-            : traits.payoutName(new MessageId(message.stream(), message.index())),
-        delay.state() == TransferDelay.State.PAUSE && !traits.pauseDelaysPayouts());
+        isRefund ? ticket : traits.payoutName(new MessageId(message.stream(), message.index())),
+        isRefund && delay.state() == TransferDelay.State.PAUSE && !traits.pauseDelaysPayouts());
   }
 
   boolean involves(BridgeAddress account) {

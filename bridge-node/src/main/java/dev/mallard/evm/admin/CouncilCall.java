@@ -42,6 +42,7 @@ public record CouncilCall(
   public static final String ANNOUNCE_REPLACEMENT = "Outbox.announceReplacement";
   public static final String WITHDRAW_REPLACEMENT = "Outbox.withdrawReplacement";
   public static final String RENEW_TABLE = "Inbox.renewTable";
+  public static final String HOLD = "TokenBridge.prolongPause";
   public static final String CANCEL = "TokenBridge.cancel";
 
   /** The length of a function selector in hex: {@code 0x} and four bytes. */

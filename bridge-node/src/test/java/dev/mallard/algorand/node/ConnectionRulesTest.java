@@ -42,7 +42,12 @@ final class ConnectionRulesTest {
   private ConnectionState state() {
     StreamBox stream =
         TestStreams.of(
-            pausedUntil * DAY, announcedAt * DAY, segments, trustedUntil * DAY, confirmedEnd * DAY);
+            pausedUntil * DAY,
+            announcedAt * DAY,
+            segments,
+            trustedUntil * DAY,
+            confirmedEnd * DAY,
+            0);
     return new ConnectionState(stream, day(trustedUntil), day(blockTime), day(wallTime));
   }
 

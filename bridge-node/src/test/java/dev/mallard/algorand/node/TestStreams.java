@@ -11,11 +11,16 @@ final class TestStreams {
   private TestStreams() {}
 
   static StreamBox of(long pausedUntil, long announcedAt, long segments, long trustedUntil) {
-    return of(pausedUntil, announcedAt, segments, trustedUntil, 0);
+    return of(pausedUntil, announcedAt, segments, trustedUntil, 0, 0);
   }
 
   static StreamBox of(
-      long pausedUntil, long announcedAt, long segments, long trustedUntil, long confirmedEnd) {
+      long pausedUntil,
+      long announcedAt,
+      long segments,
+      long trustedUntil,
+      long confirmedEnd,
+      long holdEnd) {
     long price = 200_001;
     long messageGas = 600_000;
     return new StreamBox(
@@ -52,6 +57,8 @@ final class TestStreams {
         price / 2,
         Hash32.ZERO,
         0,
-        confirmedEnd);
+        confirmedEnd,
+        holdEnd,
+        0);
   }
 }

@@ -66,6 +66,7 @@ final class TransferRulesTest {
   private Optional<BigInteger> queued = Optional.of(BigInteger.ZERO);
   private long freeSlots = 1;
   private long pausedUntil;
+  private long holdEnd;
   private long announcedAt;
   private long segments;
   private boolean isExpired;
@@ -115,13 +116,24 @@ final class TransferRulesTest {
     expect(OTHER, 1, "set-expired", "paused!");
   }
 
+  @Test
+  void aHoldStopsDepositsAndDelaysArrivalsButNotExits() throws IOException {
+    holdEnd = 1_001;
+    expect(ORIGIN, 100, "paused", "paused!");
+    expect(OTHER, 1, "paused");
+    freeSlots = 0;
+    expect(OTHER, 1, "paused", "limit-full!");
+    holdEnd = 1_000;
+    expect(ORIGIN, 100);
+  }
+
   /** The programs of 0.3.0 store no end, which reads as zero. */
   @ParameterizedTest
   @CsvSource({"0, false", "999, true", "1000, false"})
   void theOwnSetExpiresAfterTheConfirmedEnd(long end, boolean isPast) {
     assertEquals(
         Optional.of(Instant.ofEpochSecond(end)).filter(_ -> isPast),
-        new ConnectionState(TestStreams.of(0, 0, 0, 0, end), NOW, NOW, NOW).ownSetExpiredAt());
+        new ConnectionState(TestStreams.of(0, 0, 0, 0, end, 0), NOW, NOW, NOW).ownSetExpiredAt());
   }
 
   @Test
@@ -227,13 +239,13 @@ final class TransferRulesTest {
     return quote;
   }
 
-  /** Pauses, notices, backlog and expiry apply to the chain of the wrapped asset. */
+  /** Pauses, notices, backlog and expiry apply to the wrapped asset's chain; a hold, to both. */
   private TransferTerms terms(RsmId chain, RsmId remote) {
     boolean isWrapped = chain.equals(OTHER);
     StreamBox stream =
         isWrapped
-            ? TestStreams.of(pausedUntil, announcedAt, segments, 0)
-            : TestStreams.of(0, 0, 0, 0);
+            ? TestStreams.of(pausedUntil, announcedAt, segments, 0, 0, holdEnd)
+            : TestStreams.of(0, 0, 0, 0, 0, holdEnd);
     Optional<Address> none = Optional.empty();
     BigInteger limit = BigInteger.valueOf(capacity);
     AssetRoute route =
@@ -257,7 +269,7 @@ final class TransferRulesTest {
                     none,
                     none)),
             new RouteBox(BigInteger.valueOf(1_000_000), limit, BigInteger.ONE, limit, 990, queued),
-            new PeerBox(BridgeAddress.ZERO, 150_000, freeSlots),
+            new PeerBox(BridgeAddress.ZERO, 150_000, freeSlots, holdEnd),
             new ConnectionState(stream, NOW, NOW, NOW));
     SetTrust set =
         new SetTrust(

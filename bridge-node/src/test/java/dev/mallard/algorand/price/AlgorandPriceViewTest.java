@@ -103,6 +103,8 @@ final class AlgorandPriceViewTest {
         PRICE,
         Hash32.ZERO,
         0,
+        0,
+        0,
         0);
   }
 }

@@ -67,7 +67,7 @@ final class AlgorandTokenCommandTest {
   @Order(1)
   void connectRegistersFourTokensWithLimitsInEachChainsUnit() throws IOException {
     assertEquals(
-        new PeerBox(bridge.evm.file().bridge(), 150_000, 32), tokens.peer(EVM).orElseThrow());
+        new PeerBox(bridge.evm.file().bridge(), 150_000, 32, 0), tokens.peer(EVM).orElseThrow());
     assertEquals(BigInteger.TEN.pow(3 + 8), capacity(BridgeAddress.ZERO));
     assertEquals(BigInteger.TEN.pow(4 + 8), capacity(bridge.erc20));
     assertContains(

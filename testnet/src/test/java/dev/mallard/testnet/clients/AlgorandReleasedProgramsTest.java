@@ -60,6 +60,10 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
     cli.expect(0, "audit", weaknesses.toArray(String[]::new));
     String checked = new AlgorandView(bridge.algorand).checkDeployment().toString();
     assertTrue(weaknesses.stream().allMatch(checked::contains), checked);
+    cli.expect(
+        1,
+        "council call TokenBridge.prolongPause 31337 --at 4160" + cli.keyOptions(0),
+        "release 0.3.0, which cannot hold payouts");
 
     ManualBridge successor = deploySuccessor(Files.createDirectory(temp.resolve("new")));
     ManualTokens newTokens = new ManualTokens(successor);

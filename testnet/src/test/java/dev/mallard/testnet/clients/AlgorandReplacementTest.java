@@ -119,6 +119,34 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
   }
 
   @Test
+  void aHoldDelaysPayoutsAndTheNoticeUntilTheGuardianResumes() throws IOException {
+    String hold = "council call TokenBridge.prolongPause";
+    AlgorandWallet user = new ManualTokens(bridge).fund(1);
+    String deposit = "transfer --from 4160 --amount 5" + cli.keyOptions(1);
+    cli.expect(0, deposit);
+    bridge.deliverToEvm();
+    cli.expect(1, hold + ON_ALGORAND + cli.keyOptions(1), "with hold_payouts(31337)");
+    asAdmin(1, hold + " 7 --at 4160", "not connected to chain 7");
+    asAdmin(0, hold + ON_ALGORAND, "hold payouts from chain 31337");
+
+    cli.expect(1, deposit, "paused");
+    cli.expect(0, "transfer --to 4160 --token ALGO --amount 5" + cli.keyOptions(1), "paused");
+    long before = user.spendable();
+    bridge.deliverToAlgorand();
+    assertEquals(before, user.spendable());
+    cli.expect(0, "audit", "payouts from chain 31337 and deposits to it are paused");
+    cli.expect(0, "release --list", "paused by the administrator");
+    asAdmin(0, ANNOUNCE + ON_ALGORAND);
+    bridge.advanceTime(Duration.ofDays(3));
+    asAdmin(1, RENEW + ON_ALGORAND, "the notice has not passed");
+
+    asAdmin(0, "pause --at 4160", "is paused until", "Payouts are held until");
+    asAdmin(0, "resume --at 4160", "end the administrator's hold", "is not paused.");
+    asAdmin(0, "release");
+    assertEquals(before + 5_000_000, user.spendable());
+  }
+
+  @Test
   void aPauseOnEitherChainRestartsTheOtherChainsNotice() throws IOException {
     asAdmin(0, ANNOUNCE + ON_EVM);
     bridge.advanceTime(Duration.ofHours(23));

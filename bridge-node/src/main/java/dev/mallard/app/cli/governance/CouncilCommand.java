@@ -24,6 +24,7 @@ import dev.mallard.family.chain.Plan;
 import dev.mallard.family.claim.ClaimChain;
 import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.ChainView;
+import dev.mallard.family.pause.Holds;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
@@ -221,7 +222,8 @@ public final class CouncilCommand extends CommandGroup {
         "",
         "It takes the same calls as `mallard council propose`, with the same checks.",
         "Any account may call Outbox.withdrawReplacement once an announcement has lapsed.",
-        "Algorand has only that call, Outbox.announceReplacement, Inbox.renewTable and",
+        "Algorand has only that call, Outbox.announceReplacement, Inbox.renewTable,",
+        "TokenBridge.prolongPause, which there needs no running pause, and",
         "TokenBridge.cancel, which there takes a transfer's ID from `mallard release --list`."
       })
   int call(
@@ -242,6 +244,16 @@ public final class CouncilCommand extends CommandGroup {
     CouncilCall call = named(what);
     if (REPLACEMENT_CALLS.contains(call.name())) {
       return callReplacement(call.name(), what.getLast(), at, options);
+    }
+    if (call.name().equals(CouncilCall.HOLD)) {
+      ChainDescriptor file = at.descriptor();
+      Optional<Holds> holds = Families.of(file).pauses().holds();
+      if (holds.isPresent()) {
+        RsmId remote = remoteId(what.getLast(), file);
+        return options
+            .execute(holds.get().planHold(file, options.openAccount(), remote))
+            .exitCode();
+      }
     }
     try (DeployedChain chain = DeployedChain.connect(at.chain())) {
       AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
@@ -272,17 +284,21 @@ public final class CouncilCommand extends CommandGroup {
     }
   }
 
-  private int callReplacement(
-      String call, String remote, ChainSelection at, TransactionOptions options)
-      throws IOException {
-    ChainDescriptor file = at.descriptor();
+  private static RsmId remoteId(String remote, ChainDescriptor file) throws IOException {
     long number = Long.parseUnsignedLong(remote);
     if (number <= 0 || number == file.id().value()) {
       throw new IOException(
           ("chain " + file.id() + " is not connected to chain " + remote)
               + ": name the remote chain in the call, and the administered one with --at");
     }
-    RsmId id = new RsmId(number);
+    return new RsmId(number);
+  }
+
+  private int callReplacement(
+      String call, String remote, ChainSelection at, TransactionOptions options)
+      throws IOException {
+    ChainDescriptor file = at.descriptor();
+    RsmId id = remoteId(remote, file);
     Family family = Families.of(file);
     Replacements replacements = family.replacements();
     try (ChainView local = family.connections().view(file)) {

@@ -34,6 +34,8 @@ public record Generation(
           "0.3.0",
           "a deposit frees capacity under a rate limit, so forged deliveries whose payouts are"
               + " deposited again can take the whole escrow",
+          "the administrator cannot hold payouts, so forged deliveries are paid again once the"
+              + " guardian's pause has ended",
           "one large payout can delay all later payouts of its token for up to 7 days",
           "a validator that joins with a large stake and leaves again can raise the stake floor"
               + " above the remaining stake, which stops epochs and, in the end, exits",

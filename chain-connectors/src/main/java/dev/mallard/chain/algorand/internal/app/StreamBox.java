@@ -30,6 +30,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param overflowRound the round in which the top of that stack overflowed
  * @param confirmedEnd the end of the trusting period of the set of {@code confirmedEpoch}, after
  *     which deposits are refused; zero in 0.3.0, which has no such rule
+ * @param holdEnd the end of the administrator's last hold of payouts; zero in 0.3.0, which has none
  */
 public record StreamBox(
     long count,
@@ -65,16 +66,18 @@ public record StreamBox(
     long lowestPrice,
     Hash32 overflow,
     long overflowRound,
-    long confirmedEnd) {
+    long confirmedEnd,
+    long holdEnd,
+    long holdReportedAt) {
   static final AbiTuple LAYOUT =
       AbiTuple.of(
           "(uint64,byte[32],uint64,uint64,uint64,byte[20],byte[20],(uint64,uint64,uint64),"
               + "uint64,uint64,bool,bool"
               + ",uint64".repeat(14)
-              + ",byte[128],uint64,bool,bool,uint64,byte[32],uint64,uint64)");
+              + ",byte[128],uint64,bool,bool,uint64,byte[32],uint64,uint64,uint64,uint64)");
 
   public static StreamBox decode(Bytes box) {
-    AbiValues v = LAYOUT.decodeExtended(box, Long.BYTES);
+    AbiValues v = LAYOUT.decodeExtended(box, 3 * Long.BYTES);
     AbiValues limits = v.tuple(7);
     return new StreamBox(
         v.uint64(0),
@@ -110,6 +113,13 @@ public record StreamBox(
         v.uint64(30),
         v.hash(31),
         v.uint64(32),
-        v.uint64(33));
+        v.uint64(33),
+        v.uint64(34),
+        v.uint64(35));
+  }
+
+  /** Returns when payouts resume, or last resumed, after both a pause and a hold. */
+  public long payoutsResumeAt() {
+    return Math.max(pausedUntil, holdEnd);
   }
 }

@@ -15,7 +15,7 @@ public final class PayoutDelays {
     return 2 * index + (isRefund ? 1 : 0);
   }
 
-  /** Returns an open delay. Without a time, it is a refund that could not be paid. */
+  /** Returns an open delay. Without a time, it is held, or a refund that could not be paid. */
   public static TransferDelay of(long index, boolean isRefund, long readyAt) {
     return new TransferDelay(
         id(index, isRefund),

@@ -37,6 +37,8 @@ public record TokenClient(long id) {
       AbiMethod.of("set_limit(uint64,byte[20],uint64,uint64,uint64)void");
   private static final AbiMethod RELEASE = AbiMethod.of("release(byte[20],address)void");
   private static final AbiMethod CANCEL = AbiMethod.of("cancel(byte[20])void");
+  private static final AbiMethod HOLD_PAYOUTS = AbiMethod.of("hold_payouts(uint64)void");
+  private static final AbiMethod END_HOLD = AbiMethod.of("end_hold(uint64)void");
   private static final AbiMethod CLAIM =
       AbiMethod.of("claim(byte[20],uint64," + EntryHeader.TYPE + ")void");
 
@@ -163,6 +165,15 @@ public record TokenClient(long id) {
 
   public Transaction cancel(Signer admin, BridgeAddress payout) {
     return CANCEL.call(admin, id, payout);
+  }
+
+  /** Holds all payouts from a chain for 7 days, or renews the hold. */
+  public Transaction holdPayouts(Signer admin, RsmId chain) {
+    return HOLD_PAYOUTS.call(admin, id, chain);
+  }
+
+  public Transaction endHold(Signer guardian, RsmId chain) {
+    return END_HOLD.call(guardian, id, chain);
   }
 
   /** Refunds a transfer, given the kept entry by which the other chain has cancelled its payout. */

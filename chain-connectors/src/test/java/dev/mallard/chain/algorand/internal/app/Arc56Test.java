@@ -56,6 +56,8 @@ class Arc56Test {
           "send_transfer",
           "note_table_end",
           "note_binding",
+          "note_hold",
+          "note_hold_end",
           "require_unpaused",
           "send_cancellation",
           "note_refused_transfer",
@@ -128,7 +130,12 @@ class Arc56Test {
 
   @Test
   void theBoxesOfRelease030AreReadWithoutTheAddedFields() throws ReflectiveOperationException {
-    assertLayout(released("Outbox"), "Stream", StreamBox::decode, Map.of("confirmedend", 0));
+    assertLayout(
+        released("Outbox"),
+        "Stream",
+        StreamBox::decode,
+        Map.of("confirmedend", 0, "holdend", 0, "holdreportedat", 0));
+    assertLayout(released("TokenBridge"), "Peer", PeerBox::decode, Map.of("holdend", 0));
     assertLayout(
         released("StakeRegistry"),
         "State",

@@ -37,6 +37,41 @@ class RateLimitTest {
     }
 
     @Test
+    void forgersGainNothingMoreUnderARenewedHold() throws IOException {
+      long gain = forgeAndRecycle();
+      long before = balance(algo, holder.address());
+      bridge.run(client.holdPayouts(bridge.admin(), peer.chain()));
+
+      // The guardian's pause ends before the second renewal, and it must then rest for 63 days.
+      for (int renewal = 0; renewal < 8; renewal++) {
+        bridge.passSeconds(6 * DAY);
+        bridge.run(client.holdPayouts(bridge.admin(), peer.chain()));
+        if (bridge.now() >= remote.stream().pausedUntil()) {
+          remote.deliver(remote.system(remote.newTable(remote.source().epoch() + 1, 1)));
+          forgeAndTryToRelease();
+        }
+      }
+
+      long total = gain + balance(algo, holder.address()) - before;
+      assertTrue(total <= BOUND, () -> "the forgers gained " + total + ", above " + BOUND);
+      assertEquals(gain, total);
+      assertEquals(14, tokens.payouts().size());
+      for (BridgeAddress payout : tokens.payouts()) {
+        bridge.run(client.cancel(bridge.admin(), payout));
+      }
+      assertEquals(ESCROW, available(algo));
+    }
+
+    /** Forges a transfer for each bucket, and tries to release every waiting payout. */
+    private void forgeAndTryToRelease() throws IOException {
+      assertWaits(arrival(algo, CAPACITY, holder.address()));
+      assertWaits(arrival(algo, 2 * CAPACITY, holder.address()));
+      for (BridgeAddress payout : tokens.payouts()) {
+        bridge.assertRefused("the payouts are held", releasing(payout, holder.address()));
+      }
+    }
+
+    @Test
     void smallPayoutsPassBesideQueuedLargeOnes() throws IOException {
       assertEquals(0, waitBehindALargeExit());
 
@@ -63,6 +98,14 @@ class RateLimitTest {
     @Test
     void forgersTakeTheWholeEscrow() throws IOException {
       assertEquals(ESCROW, forgeAndRecycle());
+    }
+
+    @Test
+    void forgedTransfersArePaidAgainAfterThePause() throws IOException {
+      bridge.run(bridge.inbox().pause(bridge.guardian(), peer.chain()));
+      bridge.passSeconds(7 * DAY);
+
+      assertEquals(0, waitOf(CAPACITY));
     }
 
     @Test

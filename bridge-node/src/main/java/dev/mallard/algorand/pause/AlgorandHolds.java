@@ -1,0 +1,47 @@
+package dev.mallard.algorand.pause;
+
+import dev.mallard.algorand.client.AlgorandChain;
+import dev.mallard.algorand.client.AlgorandChainFile;
+import dev.mallard.algorand.client.AlgorandPlan;
+import dev.mallard.algorand.client.AlgorandWallet;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.family.chain.ChainDescriptor;
+import dev.mallard.family.chain.Plan;
+import dev.mallard.family.pause.Holds;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+
+/** The administrator's hold of payouts in Algorand's TokenBridge ([AVM-8]). */
+final class AlgorandHolds implements Holds {
+  private static final long HOLD_MICROALGOS = 5_000;
+
+  @Override
+  public Plan planHold(ChainDescriptor file, AccountKey key, RsmId remote) throws IOException {
+    AlgorandChain chain = AlgorandChain.connect((AlgorandChainFile) file);
+    BridgeReader.Globals globals = chain.reader().globals();
+    if (globals.generation().filter(Generation.V0_3_0::equals).isPresent()) {
+      throw new IOException(
+          ("chain " + chain.id() + " has the programs of release 0.3.0, which cannot hold payouts:")
+              + " only the guardian's `mallard pause` stops them, for at most 7 days");
+    }
+    if (chain.tokens().peer(remote).isEmpty()) {
+      throw new IOException(
+          "the TokenBridge of chain " + chain.id() + " is not connected to chain " + remote);
+    }
+    TokenClient bridge = chain.tokens().client();
+    AlgorandWallet wallet = chain.wallet(key);
+    chain.requireAdmin(wallet.address(), bridge.id(), "hold_payouts(" + remote + ")");
+    AlgorandPlan.Step step =
+        new AlgorandPlan.Step(
+            "hold payouts from chain " + remote + ", and refuse deposits to it, for 7 days",
+            HOLD_MICROALGOS,
+            () -> false,
+            () ->
+                wallet.execute(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote))));
+    return new AlgorandPlan(chain.id().toString(), wallet, List.of(step));
+  }
+}
