@@ -155,8 +155,8 @@ function tellWaiting({ why, untilMillis, isUnpayable }: Waits, chain: string, re
   const mood = 'waits';
   if (isUnpayable) {
     const text =
-      `${refusal} ${chain} could not pay the refund: its owner must be opted in, funded and not frozen, and the ` +
-      'escrow must cover it. It stays claimable.';
+      `${refusal} ${chain} could not pay the refund: its owner must be opted in, funded and not frozen, the ` +
+      'escrow must cover it, and the administrator must not be holding payouts. It stays claimable.';
     return { mood, headline: 'Refund on hold', text };
   }
   if (untilMillis && untilMillis <= Date.now()) {
