@@ -39,12 +39,29 @@ public record LimitBucket(
    * at once.
    */
   public long delaySeconds(BigInteger amount) {
-    BigInteger excess = used.add(amount).subtract(capacity).max(BigInteger.ZERO);
+    BigInteger excess = excess(amount);
     if (queued.isPresent() && excess.compareTo(SHORT_WAIT_SECONDS.multiply(perSecond)) > 0) {
       BigInteger room = capacity.subtract(used).max(BigInteger.ZERO);
       // The contracts cap the queue's level, but only where the wait is at its maximum anyway.
       excess = queued.get().add(amount).subtract(room);
     }
+    return secondsToDrain(excess);
+  }
+
+  /**
+   * Returns after how many seconds this amount would be paid at once, if waiting for that is faster
+   * than joining the queue now. It assumes that no other payout comes first.
+   */
+  public Optional<Long> secondsToAvoidQueue(BigInteger amount) {
+    return Optional.of(secondsToDrain(excess(amount)))
+        .filter(seconds -> amount.compareTo(capacity) <= 0 && seconds < delaySeconds(amount));
+  }
+
+  private BigInteger excess(BigInteger amount) {
+    return used.add(amount).subtract(capacity).max(BigInteger.ZERO);
+  }
+
+  private long secondsToDrain(BigInteger excess) {
     BigInteger seconds = excess.add(perSecond).subtract(BigInteger.ONE).divide(perSecond);
     return seconds.min(WAIT_SECONDS_MAX).longValueExact();
   }

@@ -89,7 +89,8 @@ public final class TransferQuote {
     }
     long delay = inbound.limit().map(limit -> limit.delaySeconds(received)).orElse(0L);
     if (delay > 0) {
-      warnings.add(inbound.canDelay() ? delayed(inbound.limit().orElseThrow(), delay) : noSlot());
+      warnings.add(
+          inbound.canDelay() ? delayed(inbound.limit().orElseThrow(), received, delay) : noSlot());
     }
     warnings.addAll(cost.warnings());
     warnings.addAll(payment.warnings());
@@ -144,8 +145,13 @@ public final class TransferQuote {
                 false));
   }
 
-  private Warning delayed(LimitBucket bucket, long seconds) {
+  private Warning delayed(LimitBucket bucket, BigInteger amount, long seconds) {
     boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;
+    String advice =
+        bucket
+            .secondsToAvoidQueue(amount)
+            .map(wait -> "Send it in " + roundedUp(wait) + ", when it will fit the limit")
+            .orElse(isFull ? "Send later" : "Send less");
     return new Warning(
         "limit",
         String.format(
@@ -155,7 +161,7 @@ public final class TransferQuote {
             isFull ? ", and earlier transfers have exhausted it" : "",
             roundedUp(seconds),
             bucket.isExact() ? "" : " or longer"),
-        (isFull ? "Send later" : "Send less")
+        advice
             + (request.isCall()
                 ? ", or without a call: a call cannot be delayed."
                 : ", or wait; then any account can release it."),

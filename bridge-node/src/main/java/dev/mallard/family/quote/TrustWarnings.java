@@ -81,10 +81,19 @@ public final class TrustWarnings {
   }
 
   private static Quote.Warning expired(SetTrust set, boolean isOnSource, boolean isDeposit) {
+    String expired =
+        ("The validator set of chain " + set.remote() + " expired on chain " + set.chain())
+            + (" at " + set.expiredAt().orElseThrow());
+    if (isOnSource && !isDeposit) {
+      return new Quote.Warning(
+          EXPIRED,
+          expired + ". That does not stop this transfer, but no refund can come back.",
+          "If the transfer fails, its refund waits until the administrator replaces the set.",
+          false);
+    }
     return new Quote.Warning(
         EXPIRED,
-        ("The validator set of chain " + set.remote() + " expired on chain " + set.chain())
-            + (" at " + set.expiredAt().orElseThrow())
+        expired
             + (isOnSource
                 ? ", so no tokens or refunds can come back."
                 : ", so nothing can be delivered to the destination chain."),

@@ -56,6 +56,15 @@ final class LimitBucketTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"36100, 900000, 50, 3605", "36100, 900000, 101,", "36100, 0, 50,", "90, 900000, 50,"})
+  void sendingLaterIsAdvisedOnlyIfItIsFasterThanTheQueue(
+      BigInteger used, BigInteger queued, BigInteger amount, Long seconds) {
+    LimitBucket bucket =
+        new LimitBucket(BigInteger.valueOf(100), BigInteger.TEN, used, Optional.of(queued), true);
+    assertEquals(Optional.ofNullable(seconds), bucket.secondsToAvoidQueue(amount));
+  }
+
+  @ParameterizedTest
   @CsvSource({"0, 100", "3, 70", "11, 0", "-5, 100"})
   void aLevelDrainsToZeroAndNeverRises(long seconds, BigInteger left) {
     assertEquals(left, LimitBucket.drained(BigInteger.valueOf(100), BigInteger.TEN, seconds));

@@ -1,6 +1,7 @@
 package dev.mallard.family.quote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
@@ -58,6 +59,13 @@ final class TrustWarningsTest {
         TrustWarnings.of(trust(SOURCE, false, true), onDestination, isDeposit).stream()
             .map(warning -> warning.code() + (warning.isFatal() ? "!" : ""))
             .collect(Collectors.joining(" ")));
+  }
+
+  @Test
+  void anExitIsNotSaidToWaitForASetThatOnlyItsRefundNeeds() {
+    Warning warning =
+        TrustWarnings.of(trust(SOURCE, true, false), Optional.empty(), false).getFirst();
+    assertTrue(warning.toString().contains("does not stop this transfer"), warning::toString);
   }
 
   @Test
