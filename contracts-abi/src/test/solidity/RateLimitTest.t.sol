@@ -113,6 +113,23 @@ contract RateLimitTest is HostileWorld {
         assertEq(a.token.balanceOf(thief), 1.5 ether, "both are paid while the set is trusted");
     }
 
+    function test_aGenuineClaimIsPaidOnceTheExpiredSetIsReplaced() public {
+        a.token.mint(alice, 1 ether);
+        pause(b, true);
+        transfer(a, alice, address(a.token), bob, 1 ether);
+        uint64 deposit = lastIndex(A);
+        settle();
+        b.bridge.cancel(1);
+        bytes32 cause = lastHash(B);
+        relay(B);
+        outwaitNotice(B);
+        assertGt(time(), a.inbox.tableEnd(B));
+        endEpoch(b);
+        a.inbox.renewTable(B, b.registry.tableUpdate(2));
+        claim(A, cause, deposit);
+        assertEq(a.token.balanceOf(alice), 1 ether);
+    }
+
     // --- waits ---
 
     function test_aLonePayoutWaitsForItsExcessOverTheFreeCapacity() public {

@@ -206,7 +206,7 @@ public final class RecoveryStatus {
       if (awaitsRewindWithTokens()) {
         lines.add(
             "  Change no rate limit before the rewind: that restores its capacity for the forgers");
-        if (!trustedSet.isExpired() && !next.equals(holdAdvice())) {
+        if ((!trustedSet.isExpired() || !payouts.isEmpty()) && !next.equals(holdAdvice())) {
           lines.add("  Meanwhile: " + holdAdvice());
         }
       }
@@ -222,12 +222,16 @@ public final class RecoveryStatus {
         && !destination.isMessagesOnly(source.number());
   }
 
-  /** The forgers can deliver more payouts for as long as the Inbox trusts their set. */
+  /**
+   * The forgers can deliver more payouts for as long as the Inbox trusts their set, and a waiting
+   * payout can be released as soon as the pause ends.
+   */
   private String holdAdvice() throws IOException {
-    return ("keep payouts held until the forgers' validator set expires at "
+    return ("keep payouts held until the forgers' validator set has expired ("
             + time(trustedSet.end()))
+        + ") and the last forged payout is cancelled"
         + (", by running " + adminCommand(destination, "TokenBridge.prolongPause " + source.id()))
-        + " before each pause ends; then cancel the forged payouts again, and only then resume";
+        + " before each pause ends; only then resume";
   }
 
   private static void list(List<String> lines, List<String> items) {

@@ -272,11 +272,14 @@ final class RecoverCommandsTest {
     newEpoch(5);
     run("council call Outbox.announceReplacement 94" + admin);
     assertContains(runFailing(status), "Next: keep payouts held");
+    forger.deliver(List.of(forger.payout(3, coins(1))), 3);
 
     for (int days = 0; days <= 30; days += 6) {
       origin.advanceTime(DAY.multipliedBy(6));
       run(prolong + admin);
     }
+    assertContains(runFailing(status), "Meanwhile: keep payouts held", prolong, "Next: cancel");
+    run("council call TokenBridge.cancel 2" + admin);
     String expired = runFailing(status);
     assertContains(expired, "TokenBridge.setPaused 94 false", "Change no rate limit");
     assertFalse(expired.contains(prolong), expired);

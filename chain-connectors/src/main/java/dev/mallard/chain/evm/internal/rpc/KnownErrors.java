@@ -78,7 +78,7 @@ public final class KnownErrors {
         Inbox.TABLEENDED_ERROR,
         "the validator set expired at {0 time}, so its certificates are refused, and retries and"
             + " claims wait until it is replaced; the administrator renews it with `mallard council"
-            + " propose Inbox.renewTable CHAIN`");
+            + " propose Inbox.renewTable CHAIN`, unless `mallard audit` finds a forgery");
     add(
         Inbox.TABLESTILLCOUNTS_ERROR,
         "the registered validator set is trusted until {0 time} and cannot be replaced before"
