@@ -206,13 +206,18 @@ public final class RecoveryStatus {
       if (awaitsRewindWithTokens()) {
         lines.add(
             "  Change no rate limit before the rewind: that restores its capacity for the forgers");
-        if ((!trustedSet.isExpired() || !payouts.isEmpty()) && !next.equals(holdAdvice())) {
+        boolean mustHold = !trustedSet.isExpired() || !payouts.isEmpty();
+        if (mustHold && isPaused() && !next.equals(holdAdvice())) {
           lines.add("  Meanwhile: " + holdAdvice());
         }
       }
       lines.add("  Next: " + next);
     }
     return lines;
+  }
+
+  private boolean isPaused() throws IOException {
+    return callView(destination.bridge().isPaused(source.number()));
   }
 
   private boolean awaitsRewindWithTokens() throws IOException {
@@ -269,16 +274,17 @@ public final class RecoveryStatus {
     if (rewind.isPresent() || (!needsReanchor() && !payouts.isEmpty())) {
       return "run `mallard recover unwind` from any account";
     }
-    boolean isPaused = callView(destination.bridge().isPaused(source.number()));
+    boolean isPaused = isPaused();
     boolean isAnnounced = notice.readyAt().isPresent() && !trustedSet.isLapsed();
-    boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
-    if (needsReanchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
+    boolean mustCancel = !payouts.isEmpty() && !arePayoutsDelayedPastNotice(isAnnounced, isPaused);
+    boolean isUrgent = mustCancel || (!slashable.isEmpty() && !isAnnounced);
+    if (needsReanchor() && isUrgent && canPause(destination, source)) {
       return "the guardian must pause payouts: " + pauseCommand(destination, source, true);
     }
     if (!slashable.isEmpty()) {
       return "run `mallard recover report` from any account";
     }
-    if (!payouts.isEmpty() && !arePayoutsDelayedPastNotice(isAnnounced, isPaused)) {
+    if (mustCancel) {
       return "cancel the forged payouts: " + adminCommand(destination, cancellation());
     }
     if (!refunds.waiting().isEmpty()) {

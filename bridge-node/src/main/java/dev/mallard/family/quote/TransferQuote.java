@@ -150,7 +150,8 @@ public final class TransferQuote {
     String advice =
         bucket
             .secondsToAvoidQueue(amount)
-            .map(wait -> "Send it in " + roundedUp(wait) + ", when it will fit the limit")
+            .map(wait ->
+                "Send it in " + roundedUp(wait) + " (it then fits, unless others come first)")
             .orElse(isFull ? "Send later" : "Send less");
     return new Warning(
         "limit",
@@ -164,7 +165,7 @@ public final class TransferQuote {
         advice
             + (request.isCall()
                 ? ", or without a call: a call cannot be delayed."
-                : ", or wait; then any account can release it."),
+                : ", or accept the delay; then any account can release it."),
         request.isCall());
   }
 

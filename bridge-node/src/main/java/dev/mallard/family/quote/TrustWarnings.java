@@ -87,7 +87,7 @@ public final class TrustWarnings {
     if (isOnSource && !isDeposit) {
       return new Quote.Warning(
           EXPIRED,
-          expired + ". That does not stop this transfer, but no refund can come back.",
+          expired + ". That only affects refunds: none can come back.",
           "If the transfer fails, its refund waits until the administrator replaces the set.",
           false);
     }

@@ -56,7 +56,13 @@ final class LimitBucketTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"36100, 900000, 50, 3605", "36100, 900000, 101,", "36100, 0, 50,", "90, 900000, 50,"})
+  @CsvSource({
+    "36100, 900000, 50, 3605",
+    "36100, 900000, 100, 3610",
+    "36100, 900000, 101,",
+    "36100, 0, 50,",
+    "90, 900000, 50,"
+  })
   void sendingLaterIsAdvisedOnlyIfItIsFasterThanTheQueue(
       BigInteger used, BigInteger queued, BigInteger amount, Long seconds) {
     LimitBucket bucket =

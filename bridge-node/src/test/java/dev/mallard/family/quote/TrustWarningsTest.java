@@ -65,7 +65,8 @@ final class TrustWarningsTest {
   void anExitIsNotSaidToWaitForASetThatOnlyItsRefundNeeds() {
     Warning warning =
         TrustWarnings.of(trust(SOURCE, true, false), Optional.empty(), false).getFirst();
-    assertTrue(warning.toString().contains("does not stop this transfer"), warning::toString);
+    assertTrue(warning.toString().contains("only affects refunds"), warning::toString);
+    assertTrue(warning.toString().contains("its refund waits"), warning::toString);
   }
 
   @Test

@@ -110,7 +110,7 @@ final class QuotedWaitTest extends HolderTestBase {
 
     sendAsQuoted(v2, 3).expect(0, "earlier transfers have exhausted it", " minutes.");
     // One more token would wait over an hour in the first bucket, so it joins the queue.
-    sendAsQuoted(v2, 1).expect(0, "wait there for 9 hours.", "when it will fit the limit");
+    sendAsQuoted(v2, 1).expect(0, "wait there for 9 hours.", "Send it in 67 minutes");
   }
 
   @Test

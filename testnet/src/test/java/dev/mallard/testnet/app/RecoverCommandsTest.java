@@ -286,6 +286,18 @@ final class RecoverCommandsTest {
   }
 
   @Test
+  void withoutAPauseTheGuardianIsAskedForOneAlsoAfterTheAnnouncement() throws Exception {
+    restoreAdminRole();
+    run("council call TokenBridge.setLimit " + BridgeAddress.ZERO.toHex() + " 94 1 1" + admin);
+    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+    run("council call Outbox.announceReplacement 94" + admin);
+    origin.advanceTime(DAY.multipliedBy(8));
+    String status = runFailing("recover status --from 94");
+    assertContains(status, "Next: the guardian must pause payouts");
+    assertFalse(status.contains("prolongPause"), status);
+  }
+
+  @Test
   void responseToAForgedTransferIsNotCountedAsARefund() throws Exception {
     Inbox.Entry tooMuch = forger.payout(2, coins(11));
     forger.deliver(List.of(Forger.withFlags(tooMuch, OutboxEntry.RECEIPT)), 2);
