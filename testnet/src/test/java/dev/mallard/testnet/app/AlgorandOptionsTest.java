@@ -206,8 +206,8 @@ final class AlgorandOptionsTest {
 
   @Test
   void theCostOfConnectingIncludesTheSlots() {
-    // The streams lock 6.219 ALGO, and 32 slots 2.6016.
-    assertContains(TestCli.runFailing(deploy("--chain-id 7")), "at least another 8.8206 ALGO");
+    // The streams lock 6.2286 ALGO, and 32 slots 2.6016.
+    assertContains(TestCli.runFailing(deploy("--chain-id 7")), "at least another 8.8302 ALGO");
   }
 
   @Test

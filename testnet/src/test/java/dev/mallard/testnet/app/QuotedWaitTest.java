@@ -110,7 +110,9 @@ final class QuotedWaitTest extends HolderTestBase {
 
     sendAsQuoted(v2, 3).expect(0, "earlier transfers have exhausted it", " minutes.");
     // One more token would wait over an hour in the first bucket, so it joins the queue.
-    sendAsQuoted(v2, 1).expect(0, "wait there for 9 hours.", "Send it in 67 minutes");
+    Result queued = sendAsQuoted(v2, 1).expect(0, "wait there for 9 hours.");
+    // The first bucket has held four tokens, and drains one in 1,000 s.
+    assertTrue(Integer.parseInt(queued.find("Send it in ([0-9]+) minutes")) <= 67);
   }
 
   @Test

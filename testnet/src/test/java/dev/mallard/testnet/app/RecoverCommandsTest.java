@@ -288,7 +288,7 @@ final class RecoverCommandsTest {
   @Test
   void withoutAPauseTheGuardianIsAskedForOneAlsoAfterTheAnnouncement() throws Exception {
     restoreAdminRole();
-    run("council call TokenBridge.setLimit " + BridgeAddress.ZERO.toHex() + " 94 1 1" + admin);
+    run("council call TokenBridge.setLimit " + NATIVE + " 94 1 1" + admin);
     forger.deliver(List.of(forger.payout(2, coins(1))), 2);
     run("council call Outbox.announceReplacement 94" + admin);
     origin.advanceTime(DAY.multipliedBy(8));

@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that every guarantee in docs/SECURITY.md names a test, and that the test exists. Every line
- * that contains "cannot" counts as a guarantee.
+ * Tests that every guarantee names a test, and that the test exists. A guarantee is a line of
+ * docs/SECURITY.md that contains "cannot", or a row under "Invariants" in docs/CONTRACTS.md.
  */
 final class SecurityPageTest {
   private static final Path PAGE = Path.of("../docs/SECURITY.md");
-  private static final Pattern FORGE_TEST = Pattern.compile("`((?:test|invariant)_\\w+)`");
+  private static final Path AUDITORS_PAGE = Path.of("../docs/CONTRACTS.md");
+  private static final Pattern FORGE_TEST =
+      Pattern.compile("`((?:test|testFuzz|invariant|check)_\\w+)`");
 
   @Test
   void everyGuaranteeNamesATest() throws IOException {
@@ -29,16 +31,27 @@ final class SecurityPageTest {
   }
 
   @Test
+  void everyInvariantNamesATest() throws IOException {
+    List<String> rows =
+        Files.readAllLines(AUDITORS_PAGE).stream()
+            .dropWhile(line -> !line.equals("## Invariants"))
+            .filter(line -> line.startsWith("| ") && !line.equals("| invariant | test |"))
+            .toList();
+    assertFalse(rows.isEmpty());
+    assertEquals(List.of(), rows.stream().filter(row -> !FORGE_TEST.matcher(row).find()).toList());
+  }
+
+  @Test
   void everyNamedTestExists() throws IOException {
     StringBuilder sources = new StringBuilder();
-    try (Stream<Path> files = Files.walk(Path.of("../contracts-abi/src/test/solidity"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+    try (Stream<Path> files = Files.walk(Path.of("../contracts-abi/src/test"))) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".sol")).toList()) {
         sources.append(Files.readString(file));
       }
     }
     List<String> missing =
         FORGE_TEST
-            .matcher(Files.readString(PAGE))
+            .matcher(Files.readString(PAGE) + Files.readString(AUDITORS_PAGE))
             .results()
             .map(found -> found.group(1))
             .filter(name -> sources.indexOf("function " + name + "(") < 0)
