@@ -210,6 +210,11 @@ public final class RecoveryStatus {
         if (mustHold && isPaused() && !next.equals(holdAdvice())) {
           lines.add("  Meanwhile: " + holdAdvice());
         }
+        if (!trustedSet.isExpired() && !isPaused()) {
+          lines.add(
+              "  Payouts are not held, and the forgers' validator set is trusted until "
+                  + (time(trustedSet.end()) + ": the guardian must pause as soon as it can"));
+        }
       }
       lines.add("  Next: " + next);
     }

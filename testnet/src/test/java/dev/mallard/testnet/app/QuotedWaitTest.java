@@ -112,7 +112,8 @@ final class QuotedWaitTest extends HolderTestBase {
     // One more token would wait over an hour in the first bucket, so it joins the queue.
     Result queued = sendAsQuoted(v2, 1).expect(0, "wait there for 9 hours.");
     // The first bucket has held four tokens, and drains one in 1,000 s.
-    assertTrue(Integer.parseInt(queued.find("Send it in ([0-9]+) minutes")) <= 67);
+    int minutes = Integer.parseInt(queued.find("Send it in ([0-9]+) minutes"));
+    assertTrue(minutes > 60 && minutes <= 67, minutes + " minutes");
   }
 
   @Test

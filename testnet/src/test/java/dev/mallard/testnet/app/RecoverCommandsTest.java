@@ -295,6 +295,8 @@ final class RecoverCommandsTest {
     String status = runFailing("recover status --from 94");
     assertContains(status, "Next: the guardian must pause payouts");
     assertFalse(status.contains("prolongPause"), status);
+    run("council call TokenBridge.cancel 1" + admin);
+    assertContains(runFailing("recover status --from 94"), "Payouts are not held");
   }
 
   @Test
