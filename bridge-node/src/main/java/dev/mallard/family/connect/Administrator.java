@@ -3,7 +3,7 @@ package dev.mallard.family.connect;
 import dev.mallard.stake.RsmId;
 import java.util.Optional;
 
-/** Who can replace an expired remote validator set on a chain. */
+/** The kind of administrator of a chain, which alone can replace an expired remote set. */
 public sealed interface Administrator {
   /**
    * An account that signs for itself.
