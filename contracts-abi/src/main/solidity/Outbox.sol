@@ -145,9 +145,14 @@ contract Outbox is Fees {
         if (msg.sender != registry) revert OnlyRegistry(msg.sender);
         uint256 count = destinations.length;
         bytes32 tableHash = _hash(table);
-        for (uint256 i = 0; i < count; i++) _appendSystem(destinations[i], table, tableHash);
+        uint64 end = SystemPayload.endOfTable(table);
+        for (uint256 i = 0; i < count; i++) {
+            _appendSystem(destinations[i], table, tableHash);
+            // A chain that was connected before the first epoch starts with that epoch's set, and never confirms it.
+            if (epoch == 1) confirmed[destinations[i]].end = end;
+        }
         announcedEpoch = epoch;
-        announcements[epoch] = Announcement(uint64(count), uint64(block.timestamp), SystemPayload.endOfTable(table));
+        announcements[epoch] = Announcement(uint64(count), uint64(block.timestamp), end);
     }
 
     /// @notice Takes note that a chain has taken up the stake table of an epoch, and believes no former one any more. Only
@@ -178,11 +183,10 @@ contract Outbox is Fees {
         return confirmed[destination].epoch;
     }
 
-    /// @notice Returns when the newest validator set of this chain that a destination is known to have expires, in seconds.
-    /// @dev A chain that was connected before the first epoch starts with that epoch's set, and never confirms it.
-    function confirmedSetEnd(uint64 destination) external view returns (uint256) {
-        Confirmed storage set = confirmed[destination];
-        return set.epoch == 0 ? announcements[1].end : set.end;
+    /// @notice Returns when the newest validator set of this chain that a destination is known to have expires, in seconds;
+    /// 0 if it is not connected, or before the first epoch.
+    function confirmedSetExpiry(uint64 destination) external view returns (uint256) {
+        return confirmed[destination].end;
     }
 
     /// @inheritdoc IOutbox

@@ -265,7 +265,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         uint256 end = Inbox(inbox).tableEnd(other);
         if (block.timestamp > end) revert RemoteSetExpired(other, end);
         if (outbox.isUnderNotice(other)) revert ReplacementPending(other);
-        uint256 ownEnd = outbox.confirmedSetEnd(other);
+        uint256 ownEnd = outbox.confirmedSetExpiry(other);
         if (block.timestamp > ownEnd) revert OwnSetExpired(other, ownEnd);
         peer.checkedUntil = uint24(Math.min(Math.min(end, ownEnd), block.timestamp + 1 days) / 1 hours);
     }

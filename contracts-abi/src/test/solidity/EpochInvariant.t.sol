@@ -157,7 +157,7 @@ contract EpochInvariant is Campaign, TokenWorld {
         address from = fromA ? alice : bob;
         address token = fromA ? address(a.token) : address(b.otherToken);
         uint256 owned = fromA ? a.token.balanceOf(alice) : b.otherToken.balanceOf(bob);
-        if (fromA && (time() > a.inbox.tableEnd(B) || time() > a.outbox.confirmedSetEnd(B))) return;
+        if (fromA && (time() > a.inbox.tableEnd(B) || time() > a.outbox.confirmedSetExpiry(B))) return;
         if (owned == 0) return;
         transfer(side(fromA), from, token, fromA ? bob : alice, bound(amount, 1, owned));
         record("send");

@@ -208,7 +208,7 @@ contract GatewayTest is HostileWorld {
     }
 
     function test_anOlderOutboxIsNotAskedForItsOwnSet() public {
-        vm.mockCallRevert(address(b.outbox), abi.encodeWithSignature("confirmedSetEnd(uint64)"), "");
+        vm.mockCallRevert(address(b.outbox), abi.encodeWithSignature("confirmedSetExpiry(uint64)"), "");
         atB = install(b);
         link(atB, A, atA);
         assertTrue(atB.isUnpaid(atB.sendMessage(to, "", new bytes[](0))));

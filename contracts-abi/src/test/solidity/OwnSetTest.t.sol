@@ -42,17 +42,17 @@ contract OwnSetTest is HostileWorld {
     function test_aChainThatIsConnectedLaterStartsWithTheCurrentSet() public {
         endEpoch(b);
         b.outbox.open(7, address(7), address(7));
-        assertEq(b.outbox.confirmedSetEnd(7), time() + 30 days);
-        assertEq(b.outbox.confirmedSetEnd(A), firstEnd);
+        assertEq(b.outbox.confirmedSetExpiry(7), time() + 30 days);
+        assertEq(b.outbox.confirmedSetExpiry(A), firstEnd);
     }
 
     function test_aChainThatIsConnectedBeforeTheFirstEpochStartsWithItsSet() public {
         Outbox outbox = Outbox(deployShipped("Outbox", abi.encode(guardian)));
         outbox.setWriters(address(b.inbox), address(this));
         outbox.open(7, address(7), address(7));
-        assertEq(outbox.confirmedSetEnd(7), 0);
+        assertEq(outbox.confirmedSetExpiry(7), 0);
         outbox.announce(1, b.registry.tableUpdate(1));
-        assertEq(outbox.confirmedSetEnd(7), firstEnd);
+        assertEq(outbox.confirmedSetExpiry(7), firstEnd);
     }
 
     function test_aSetCountsOnlyOnceItIsConfirmed() public {
@@ -62,7 +62,7 @@ contract OwnSetTest is HostileWorld {
         expectExpired();
         deposit();
         relay(A);
-        assertEq(b.outbox.confirmedSetEnd(A), a.inbox.tableEnd(B));
+        assertEq(b.outbox.confirmedSetExpiry(A), a.inbox.tableEnd(B));
         deposit();
         assertEq(b.bridge.escrowed(COIN, A), 1 ether);
     }

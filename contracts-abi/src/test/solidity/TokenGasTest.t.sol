@@ -31,7 +31,7 @@ contract TokenGasTest is TokenWorld {
     }
 
     function test_depositsCheckTheValidatorSetsOnceADay() public {
-        vm.expectCall(address(a.outbox), abi.encodeCall(a.outbox.confirmedSetEnd, (B)), 2);
+        vm.expectCall(address(a.outbox), abi.encodeCall(a.outbox.confirmedSetExpiry, (B)), 2);
         transfer(a, alice, COIN, bob, 1 ether);
         pass(23 hours);
         transfer(a, alice, COIN, bob, 1 ether);

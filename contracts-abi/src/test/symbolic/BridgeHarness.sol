@@ -32,7 +32,7 @@ contract OpenStreams {
         return type(uint64).max;
     }
 
-    function confirmedSetEnd(uint64) external pure returns (uint256) {
+    function confirmedSetExpiry(uint64) external pure returns (uint256) {
         return type(uint64).max;
     }
 

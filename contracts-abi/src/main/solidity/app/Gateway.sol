@@ -21,13 +21,6 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         bytes32 entryHash;
     }
 
-    /// @param ownSetEnd the Outbox's `confirmedSetEnd` when it was last read. That value only rises, so messages before this
-    /// time need not read it again
-    struct Link {
-        address gateway;
-        uint64 ownSetEnd;
-    }
-
     /// @notice Gas for the recipient of a message without attributes.
     uint32 public constant DEFAULT_GAS = 300_000;
     /// @notice The bounds of `minGasLimit`. The maximum plus the gateway's own gas fits the Outbox's gas limit.
@@ -67,7 +60,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
 
     /// @notice Whether the administrator has given up its role.
     bool public isSealed;
-    mapping(uint64 chain => Link) private linkOf;
+    /// @inheritdoc IGateway
+    mapping(uint64 chain => address gateway) public links;
     /// @inheritdoc IGateway
     mapping(address account => mapping(address app => uint256)) public credit;
     /// @inheritdoc IGateway
@@ -106,15 +100,15 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         (outbox, inbox, admin, installer) = (outbox_, inbox_, admin_, msg.sender);
         chainId = IGatewayBridge(address(outbox_)).source();
         // solhint-disable-next-line avoid-low-level-calls
-        (KNOWS_OWN_SET,) = address(outbox_).staticcall(abi.encodeCall(IGatewayOutbox.confirmedSetEnd, (0)));
+        (KNOWS_OWN_SET,) = address(outbox_).staticcall(abi.encodeCall(IGatewayOutbox.confirmedSetExpiry, (0)));
     }
 
     /// @notice Links the gateway on a connected chain, permanently. That gateway is trusted to name any sender on its chain.
     function link(uint64 chain, address gateway) external onlyAdmin {
-        if (links(chain) != address(0)) revert AlreadyLinked(chain);
+        if (links[chain] != address(0)) revert AlreadyLinked(chain);
         if (gateway == address(0)) revert NotLinked(chain);
         if (IGatewayBridge(inbox).tableEnd(chain) == 0) revert UnknownSource(chain);
-        linkOf[chain].gateway = gateway;
+        links[chain] = gateway;
         emit Linked(chain, gateway);
     }
 
@@ -171,8 +165,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     /// its sender becomes the linked gateway.
     function onMessageDelivered(uint64 source, uint64 index, address sender, bytes calldata envelope) external {
         if (msg.sender != inbox) revert OnlyInbox(msg.sender);
-        bool isLinked = links(source) != address(0);
-        if ((isLinked && sender != links(source)) || envelope.length < ADDRESSES_BYTES) {
+        bool isLinked = links[source] != address(0);
+        if ((isLinked && sender != links[source]) || envelope.length < ADDRESSES_BYTES) {
             revert NotFromPeer(source, sender);
         }
         _receive(Arrival(source, index, sender, _entryHash(envelope.length)), envelope, isLinked);
@@ -220,11 +214,6 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         return outbox.quote(destination, _entryGas(gas, envelopeBytes), FLAG_KEEP, envelopeBytes);
     }
 
-    /// @inheritdoc IGateway
-    function links(uint64 chain) public view returns (address gateway) {
-        return linkOf[chain].gateway;
-    }
-
     /// Sends or defers a message. It reverts whenever the Outbox would refuse the message now, even if the message would be
     /// deferred for lack of credit, because the caller may have burnt tokens for it.
     function _post(bytes calldata recipient, bytes calldata payload, bytes[] calldata attributes)
@@ -251,13 +240,12 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
 
     /// Reverts if either chain's validator set has expired. The check of this chain's set is skipped on an Outbox before
     /// version 2.2, which does not report that set's expiry.
-    function _checkSets(uint64 destination) private {
+    function _checkSets(uint64 destination) private view {
         uint256 end = IGatewayBridge(inbox).tableEnd(destination);
         if (block.timestamp > end) revert RemoteSetExpired(destination, end);
-        if (!KNOWS_OWN_SET || block.timestamp <= linkOf[destination].ownSetEnd) return;
-        end = IGatewayOutbox(address(outbox)).confirmedSetEnd(destination);
+        if (!KNOWS_OWN_SET) return;
+        end = IGatewayOutbox(address(outbox)).confirmedSetExpiry(destination);
         if (block.timestamp > end) revert OwnSetExpired(destination, end);
-        linkOf[destination].ownSetEnd = uint64(end);
     }
 
     /// Charges a fee to the credit of the caller, or else of the transaction's signer. Returns the payer, or zero if neither
@@ -286,7 +274,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     function _dispatch(uint64 destination, uint256 gas, bytes memory envelope, uint256 fee) private returns (uint64) {
         uint32 entryGas = uint32(_entryGas(gas, envelope.length));
         // solhint-disable-next-line check-send-result
-        return outbox.send{value: fee}(destination, links(destination), entryGas, FLAG_KEEP, 0, envelope);
+        return outbox.send{value: fee}(destination, links[destination], entryGas, FLAG_KEEP, 0, envelope);
     }
 
     function _receive(Arrival memory arrival, bytes calldata envelope, bool isLinked) private {
@@ -347,7 +335,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     }
 
     function _linked(uint64 chain) private view returns (address gateway) {
-        gateway = links(chain);
+        gateway = links[chain];
         if (gateway == address(0)) revert NotLinked(chain);
     }
 

@@ -159,7 +159,7 @@ final class GovernanceReader {
 
   private void readOwnSetExpiry(RsmId remote) throws IOException {
     BigInteger seconds =
-        callView(pinned.outbox().confirmedSetEnd(BigInteger.valueOf(remote.value())));
+        callView(pinned.outbox().confirmedSetExpiry(BigInteger.valueOf(remote.value())));
     Instant end = ChainTime.instant(seconds);
     if (seconds.signum() != 0 && end.isBefore(now)) {
       notices.add(Notice.ownSetExpiry(pinned.id(), remote, end, wording(remote).hasTokens()));

@@ -87,7 +87,8 @@ final class EvmTransferTerms implements TransferTerms {
 
   /** Returns when this chain's last set that the remote chain has confirmed expired, if it has. */
   private Optional<Instant> ownSetExpiry(RemoteSetStatus set) throws IOException {
-    IoFuture<BigInteger> pendingEnd = IoFuture.start(chain.outbox().confirmedSetEnd(set.remote()));
+    IoFuture<BigInteger> pendingEnd =
+        IoFuture.start(chain.outbox().confirmedSetExpiry(set.remote()));
     BigInteger now = ChainTime.now(chain.chain());
     BigInteger end = pendingEnd.get();
     // Before the chains are connected, the Outbox reports the first epoch's set, or none.

@@ -96,7 +96,7 @@ public enum ContractsFeature {
 
   /**
    * The TokenBridge refuses deposits once this chain's last validator set that the destination has
-   * confirmed has expired ({@code Outbox.confirmedSetEnd}). Earlier versions check only the
+   * confirmed has expired ({@code Outbox.confirmedSetExpiry}). Earlier versions check only the
    * destination's set.
    */
   OWN_SET_EXPIRY(2, 2);
