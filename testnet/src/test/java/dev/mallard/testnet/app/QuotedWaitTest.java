@@ -17,7 +17,6 @@ import dev.mallard.testnet.app.HolderChains.Result;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -33,10 +32,9 @@ final class QuotedWaitTest extends HolderTestBase {
 
   /** Sets a rate limit with a capacity of one token on chain B's payouts. */
   private void limit(HolderBridge bridge, BigInteger perSecond) throws Exception {
-    // A quote uses the later of chain time and wall-clock time, and the chain's clock starts in the
-    // past. Moving it well ahead makes the quote independent of the wall clock.
-    Instant chainTime = ChainTime.instant(ChainTime.newest(chains.b.client));
-    chains.b.advanceTime(Duration.between(chainTime, Instant.now()).plusHours(2));
+    // A quote uses the later of chain time and wall-clock time, and the chain's clock starts an
+    // hour in the past. Moving it well ahead makes the quote independent of the wall clock.
+    chains.b.advanceTime(Duration.ofHours(6));
     TokenBridge destination = bridge.b.bridge();
     chains.b.asAdmin(
         destination,
