@@ -128,14 +128,18 @@ final class StakeModuleCheck {
   }
 
   private static Optional<Warning> staleness(StakeModule module) throws IOException {
-    return module
-        .source()
-        .discrepancy(module.address())
-        .map(problem ->
-            new Warning(
-                problem,
-                "if that lasts for more than a few blocks, the bridge no longer follows the"
-                    + " chain's validators: see docs/STAKE.md"));
+    Optional<String> discrepancy = module.source().discrepancy(module.address());
+    if (discrepancy.isEmpty()) {
+      return module
+          .source()
+          .caveat()
+          .map(doubt -> new Warning(doubt, "compare with the genesis file and its `transitions`"));
+    }
+    return discrepancy.map(problem ->
+        new Warning(
+            problem,
+            "if that lasts for more than a few blocks, the bridge no longer follows the"
+                + " chain's validators: see docs/STAKE.md"));
   }
 
   /** Warns if the set of a chain on which nothing is staked is trusted for longer than usual. */

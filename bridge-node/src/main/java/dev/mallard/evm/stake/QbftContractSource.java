@@ -10,10 +10,48 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.web3j.abi.datatypes.Address;
 
 /** The validator contract of a QBFT chain. */
 public record QbftContractSource(ChainClient chain, BridgeAddress contract) implements Source {
+  /**
+   * Returns the contract that the chain node's configuration names. Besu names the one of its
+   * genesis block even after a transition, so its consensus must confirm that contract.
+   */
+  static Optional<Source> detect(ChainClient chain) throws IOException {
+    Optional<BridgeAddress> configured = chain.node().qbftValidatorContract();
+    if (configured.isEmpty()) {
+      return Optional.empty();
+    }
+    QbftContractSource source = new QbftContractSource(chain, configured.get());
+    Comparison comparison = source.compareWithConsensus();
+    return comparison == Comparison.NOT_BESU || comparison == Comparison.EQUAL
+        ? Optional.of(source)
+        : Optional.empty();
+  }
+
+  /** The result of comparing the contract's list with that of Besu's consensus. */
+  private enum Comparison {
+    NOT_BESU,
+    UNAVAILABLE,
+    EQUAL,
+    DIFFERENT
+  }
+
+  private Comparison compareWithConsensus() throws IOException {
+    Set<BridgeAddress> before = Set.copyOf(validators());
+    Optional<BesuConsensus> besu = BesuConsensus.read(chain);
+    Optional<Set<BridgeAddress>> listed = besu.flatMap(BesuConsensus::validators);
+    if (listed.isEmpty()) {
+      return besu.isEmpty() ? Comparison.NOT_BESU : Comparison.UNAVAILABLE;
+    }
+    // A new block may have changed the list between the requests.
+    return listed.get().equals(before) || listed.get().equals(Set.copyOf(validators()))
+        ? Comparison.EQUAL
+        : Comparison.DIFFERENT;
+  }
+
   @Override
   public StakeSource kind() {
     return StakeSource.QBFT_CONTRACT;
@@ -63,8 +101,17 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
       return Optional.of(
           "the block headers are not those of a QBFT chain with a validator contract");
     }
-    Optional<BridgeAddress> configured = chain.node().qbftValidatorContract();
-    if (configured.isPresent() && !configured.get().equals(contract)) {
+    Comparison comparison = compareWithConsensus();
+    if (comparison == Comparison.DIFFERENT) {
+      return Optional.of(
+          "contract "
+              + contract.toHex()
+              + " lists other validators than the chain's consensus, which may have moved to"
+              + " another contract: see `transitions` in the genesis file");
+    }
+    Optional<BridgeAddress> configured =
+        comparison == Comparison.NOT_BESU ? otherConfigured() : Optional.empty();
+    if (configured.isPresent()) {
       return Optional.of(
           "the chain node's validator contract is "
               + configured.get().toHex()
@@ -79,5 +126,32 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
                 + " does not list "
                 + header.get().proposer().toHex()
                 + ", the proposer of the newest block");
+  }
+
+  @Override
+  public Optional<String> caveat() throws IOException {
+    Comparison comparison = compareWithConsensus();
+    if (comparison == Comparison.UNAVAILABLE) {
+      return Optional.of(
+          "could not compare contract "
+              + contract.toHex()
+              + " with the consensus's validators, because the RPC does not serve Besu's QBFT API");
+    }
+    Optional<BridgeAddress> other =
+        comparison == Comparison.EQUAL ? otherConfigured() : Optional.empty();
+    return other.isPresent()
+            && new QbftContractSource(chain, other.get()).compareWithConsensus() == Comparison.EQUAL
+        ? Optional.of(
+            "the genesis block's contract "
+                + other.get().toHex()
+                + " lists the same validators as "
+                + contract.toHex()
+                + ", so the RPC does not show which one the consensus uses")
+        : Optional.empty();
+  }
+
+  /** Returns the contract in the chain node's configuration, unless it is this one. */
+  private Optional<BridgeAddress> otherConfigured() throws IOException {
+    return chain.node().qbftValidatorContract().filter(named -> !named.equals(contract));
   }
 }

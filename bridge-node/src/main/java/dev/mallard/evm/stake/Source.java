@@ -73,6 +73,11 @@ public interface Source {
     return Optional.empty();
   }
 
+  /** Returns a sentence if the RPC cannot confirm that the chain's consensus uses this source. */
+  default Optional<String> caveat() throws IOException {
+    return Optional.empty();
+  }
+
   /** Returns the steps that bring the deployed stake module up to date, if it keeps a copy. */
   default List<Step> planRefresh(BridgeAddress module, Wallet payer) throws IOException {
     return List.of();

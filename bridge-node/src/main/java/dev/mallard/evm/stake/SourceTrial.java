@@ -70,7 +70,8 @@ public final class SourceTrial {
   }
 
   /**
-   * Returns warnings of figures that the registry would accept, but that are probably wrong.
+   * Returns warnings of an unconfirmed source, and of figures that the registry would accept, but
+   * that are probably wrong.
    *
    * @param registry the address that the StakeRegistry will have
    * @param weightMax the weight at which the registry caps a validator
@@ -84,6 +85,7 @@ public final class SourceTrial {
       Currency currency)
       throws IOException {
     List<String> warnings = new ArrayList<>();
+    source.caveat().ifPresent(warnings::add);
     BigInteger largest = largestWeight(source, registry);
     String reported =
         source.describe() + " gives a validator a weight of " + source.format(largest, currency);

@@ -79,7 +79,8 @@ public final class Sources {
       return "the chain keeps its validators in "
           + source
               .map(Source::describe)
-              .orElse("a QBFT validator contract, whose address the RPC does not reveal");
+              .orElse(
+                  "a QBFT validator contract, whose address the RPC does not reveal or confirm");
     }
   }
 
@@ -106,11 +107,6 @@ public final class Sources {
       return Detection.of(Optional.of(new QbftHeaderSource(chain)));
     }
     return new Detection(
-        Optional.of(StakeSource.QBFT_CONTRACT),
-        chain
-            .node()
-            .qbftValidatorContract()
-            .map(contract -> new QbftContractSource(chain, contract)),
-        Optional.empty());
+        Optional.of(StakeSource.QBFT_CONTRACT), QbftContractSource.detect(chain), Optional.empty());
   }
 }

@@ -23,6 +23,7 @@ import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -55,6 +56,10 @@ final class SetupChain implements AutoCloseable {
     this.anvil = AnvilChain.start(new RsmId(id), port, 0, 2, folder);
     this.rpc = new EvmNode(anvil.rpcUrl());
     this.client = ChainClient.connect(anvil.rpcUrl());
+  }
+
+  URI rpcUrl() {
+    return anvil.rpcUrl();
   }
 
   /** Deletes the chain file, so that the next deployment starts from scratch. */
