@@ -546,12 +546,10 @@ public final class ChainClient implements AutoCloseable {
 
   /** Returns a block with its full transactions. */
   public EthBlock.Block block(long number) throws IOException {
-    return requireSuccess(
-            web3j
-                .ethGetBlockByNumber(
-                    DefaultBlockParameter.valueOf(BigInteger.valueOf(number)), true)
-                .send())
-        .getBlock();
+    var which = DefaultBlockParameter.valueOf(BigInteger.valueOf(number));
+    EthBlock response = requireSuccess(web3j.ethGetBlockByNumber(which, true).send());
+    return Optional.ofNullable(response.getBlock())
+        .orElseThrow(() -> new IOException("chain " + chainId + " did not return block " + number));
   }
 
   /** Returns a contract's logs of one event from the given block on, oldest first. */

@@ -3,7 +3,7 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.TimedWait;
-import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;

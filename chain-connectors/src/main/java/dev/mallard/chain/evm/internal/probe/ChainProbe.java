@@ -8,7 +8,6 @@ import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.RpcLimits;
-import dev.mallard.chain.evm.internal.read.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
@@ -29,6 +28,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -40,11 +40,13 @@ public final class ChainProbe {
   private static final Hash32 BFT_DIGEST =
       Hash32.of("ctical byzantine fault tolerance".getBytes(StandardCharsets.US_ASCII));
 
+  private static final List<String> BESU_BFT_METHODS =
+      List.of("qbft_getValidatorsByBlockNumber", "ibft_getValidatorsByBlockNumber");
+
   private static final List<String> BFT_METHODS =
-      List.of(
-          "qbft_getValidatorsByBlockNumber",
-          "ibft_getValidatorsByBlockNumber",
-          "istanbul_getValidators");
+      Stream.concat(BESU_BFT_METHODS.stream(), Stream.of("istanbul_getValidators")).toList();
+
+  private static final RpcCall CLIENT_VERSION = new RpcCall("web3_clientVersion", List.of());
 
   /**
    * If the chain has reached this height and the {@code finalized} tag still names the genesis
@@ -61,7 +63,7 @@ public final class ChainProbe {
    */
   private static final long TIMESTAMP_SECONDS_MAX = 100_000_000_000L;
 
-  /** The default fee cap of geth and Besu, which refuse a transaction that may cost more. */
+  /** The default fee cap of geth, which refuses a transaction that may cost more. */
   private static final BigInteger USUAL_FEE_CAP_WEI = BigInteger.TEN.pow(18);
 
   private static final long GOQUORUM_TRANSACTION_BYTES = 64 * 1024;
@@ -96,16 +98,18 @@ public final class ChainProbe {
    *     query that the endpoint accepts, which a bridge node otherwise learns at run time
    */
   public ProbeReport run(Instant now, boolean withRpcLimits) throws EndpointFaultException {
-    RpcResponse latest = send(RpcCall.block("latest"));
+    List<RpcResponse> prices = new ArrayList<>();
+    for (RpcCall call : GasPrice.calls()) {
+      prices.add(send(call));
+    }
+    RpcResponse latest = prices.getFirst();
     BlockHead head = BlockReader.head(latest, "latest");
     RpcObject header = latest.object("block latest");
-    GasPrice price = GasPrice.read(endpoint, List.of(latest, send(GasPrice.calls().getLast())));
+    GasPrice price = GasPrice.read(prices);
     detectFinality(header, head.ref().number());
     detectFees(price, header);
     String client =
-        trySend(new RpcCall("web3_clientVersion", List.of()))
-            .map(name -> JsonRpcWire.sanitize(name.asString("")))
-            .orElse("");
+        trySend(CLIENT_VERSION).map(name -> JsonRpcWire.sanitize(name.asString(""))).orElse("");
     detectGasLimit(price, detectEvmVersion(), client);
     detectEmptyBlocks(header, head, now);
     checkRequirements(head);
@@ -164,14 +168,16 @@ public final class ChainProbe {
     if (latest > 0 && header.has("mixHash") && header.hash("mixHash").equals(BFT_DIGEST)) {
       return Optional.of("block headers carry the IBFT/QBFT digest");
     }
-    for (String method : BFT_METHODS) {
-      if (trySend(new RpcCall(method, List.of("latest")))
-          .filter(list -> list.isArray() && !list.isEmpty())
-          .isPresent()) {
-        return Optional.of(method + " lists validators");
-      }
-    }
-    return Optional.empty();
+    return BFT_METHODS.stream()
+        .filter(this::listsValidators)
+        .findFirst()
+        .map(method -> method + " lists validators");
+  }
+
+  private boolean listsValidators(String method) {
+    return trySend(new RpcCall(method, List.of("latest")))
+        .filter(list -> list.isArray() && !list.isEmpty())
+        .isPresent();
   }
 
   private void detectFees(GasPrice price, RpcObject header) {
@@ -263,11 +269,18 @@ public final class ChainProbe {
 
   /**
    * Infers the transaction size limit from the client's name, because no RPC method reports it. If
-   * the name is empty and the chain has instant finality, the client is assumed to be GoQuorum,
-   * whose limit is lower than geth's.
+   * the name is empty and the chain has instant finality, a client that does not respond as Besu
+   * does is assumed to be GoQuorum, whose limit is lower than geth's.
    */
   private void detectSizeLimit(String client) {
-    if (client.contains("quorum") || (client.isEmpty() && profile.isFinalityInstant())) {
+    boolean mayBeGoQuorum = client.isEmpty() && profile.isFinalityInstant() && !respondsAsBesu();
+    if (mayBeGoQuorum && !overrides.has(ProfileKey.TRANSACTION_BYTES_MAX)) {
+      warnings.add(
+          "the RPC does not name its client, so GoQuorum's transaction size limit is assumed, and"
+              + " `connect` would limit bundles permanently: enable the web3 API, or set"
+              + " transaction-bytes-max");
+    }
+    if (client.contains("quorum") || mayBeGoQuorum) {
       detect(
           ProfileKey.TRANSACTION_BYTES_MAX,
           GOQUORUM_TRANSACTION_BYTES,
@@ -277,6 +290,19 @@ public final class ChainProbe {
           ProfileKey.TRANSACTION_BYTES_MAX,
           DeliveryBudget.TRANSACTION_BYTES_USUAL,
           "assumed: geth's limit");
+    }
+  }
+
+  /** Recognizes Besu by its consensus methods, or by its error code for a disabled API. */
+  private boolean respondsAsBesu() {
+    if (BESU_BFT_METHODS.stream().anyMatch(this::listsValidators)) {
+      return true;
+    }
+    try {
+      return endpoint.send(CLIENT_VERSION) instanceof RpcResponse.Failure failure
+          && failure.code() == RpcResponse.METHOD_NOT_ENABLED;
+    } catch (EndpointFaultException forbidden) {
+      return false;
     }
   }
 
@@ -327,7 +353,7 @@ public final class ChainProbe {
    */
   private void require(String feature, RpcCall call) throws EndpointFaultException {
     if (send(call) instanceof RpcResponse.Failure failure
-        && (failure.isUnexplained() || failure.code() == RpcResponse.NO_SUCH_METHOD)) {
+        && (failure.isUnexplained() || failure.isMethodMissing())) {
       problems.add("the RPC refuses " + feature + ", with " + failure + ": use another chain node");
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Detects a chain's profile with read-only requests. This package is internal and may change in any
- * release.
+ * Detects a chain's profile and gas price with read-only requests. This package is internal and may
+ * change in any release.
  */
 @NullMarked
 package dev.mallard.chain.evm.internal.probe;

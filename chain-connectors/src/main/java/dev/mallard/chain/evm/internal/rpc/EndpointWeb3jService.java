@@ -31,8 +31,8 @@ abstract class EndpointWeb3jService extends Service {
       List<Object> params = new ArrayList<>();
       call.path("params")
           .forEach(param -> params.add(param.isString() ? param.stringValue() : param));
-      responses.add(
-          json(call.path("id"), dispatch(new RpcCall(call.path("method").asString(""), params))));
+      RpcCall sent = new RpcCall(call.path("method").asString(""), params);
+      responses.add(json(call.path("id"), dispatch(sent).withMissingStateAsError(sent)));
     }
     return new ByteArrayInputStream(
         objectMapper.writeValueAsBytes(request.isArray() ? responses : responses.getFirst()));

@@ -2,6 +2,7 @@ package dev.mallard.chain.evm.internal.rpc;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
@@ -35,6 +36,19 @@ public sealed interface RpcResponse {
   /** JSON-RPC's code for a method that the endpoint does not have. */
   long NO_SUCH_METHOD = -32601;
 
+  /** Besu's code for a method whose API is not enabled. */
+  long METHOD_NOT_ENABLED = -32604;
+
+  /** The methods that read a block's state. None of them has null as a valid result. */
+  Set<String> STATE_METHODS =
+      Set.of(
+          "eth_call",
+          "eth_estimateGas",
+          "eth_getBalance",
+          "eth_getCode",
+          "eth_getStorageAt",
+          "eth_getTransactionCount");
+
   /** A successful response, whose value may be JSON null. */
   record Result(JsonNode value) implements RpcResponse {}
 
@@ -55,7 +69,7 @@ public sealed interface RpcResponse {
         return new EndpointFaultException.Pruned(shown);
       }
       boolean unknown = UNKNOWN_BLOCK.stream().anyMatch(text::contains);
-      return unknown && code != NO_SUCH_METHOD
+      return unknown && !isMethodMissing()
           ? new EndpointFaultException.BlockUnknown(shown)
           : new EndpointFaultException(shown);
     }
@@ -73,6 +87,11 @@ public sealed interface RpcResponse {
       return KnownErrors.describe(data);
     }
 
+    /** Returns whether the endpoint lacks the method, or has not enabled it. */
+    public boolean isMethodMissing() {
+      return code == NO_SUCH_METHOD || code == METHOD_NOT_ENABLED;
+    }
+
     boolean isRateLimit() {
       return !isRevert()
           && (code == RpcThrottle.TOO_MANY_REQUESTS || RATE_LIMITED.matcher(message).find());
@@ -84,7 +103,7 @@ public sealed interface RpcResponse {
      */
     public boolean isUnexplained() {
       return !isRevert()
-          && code != NO_SUCH_METHOD
+          && !isMethodMissing()
           && fault().getClass() == EndpointFaultException.class;
     }
 
@@ -92,6 +111,18 @@ public sealed interface RpcResponse {
     public String toString() {
       return "error " + code + ": " + message;
     }
+  }
+
+  /**
+   * Returns this response to the given call, or an error in place of the null with which Besu
+   * reports a block or state that it lacks.
+   */
+  default RpcResponse withMissingStateAsError(RpcCall call) {
+    return this instanceof Result result
+            && result.value().isNull()
+            && STATE_METHODS.contains(call.method())
+        ? new Failure(0, "the state of this block is not available", "")
+        : this;
   }
 
   /** Returns the result, or throws the corresponding endpoint fault if the call failed. */

@@ -35,7 +35,9 @@ public enum SendVerdict {
       "exceeds block gas limit|gas limit (reached|exceeded|too high|is too high|cap exceeded)"
           + "|exceeds max transaction gas|oversized data|(transaction|tx) too large|max tx size"
           + "|rlp too long|initcode too large|max initcode size"),
-  /** The chain does not support EIP-1559 transactions. */
+  /** The gas limit is below the minimum that the pool demands for the transaction's data. */
+  GAS_TOO_LOW("intrinsic gas (too low|exceeds)|floor data gas"),
+  /** The chain does not support the transaction's type. */
   WRONG_TYPE(
       "transaction type not supported|(unsupported|invalid) transaction type|not supported tx type"
           + "|transaction type is not activated"),
@@ -88,7 +90,7 @@ public enum SendVerdict {
   }
 
   /**
-   * Returns whether the pool refused the transaction because of its fee, size or type, or the
+   * Returns whether the pool refused the transaction because of its fee, gas, size or type, or the
    * sender's balance, and so does not hold it now. See {@link #isFinalRejection} for whether it can
    * still be mined.
    */

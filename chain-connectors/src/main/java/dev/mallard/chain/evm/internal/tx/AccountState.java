@@ -1,7 +1,7 @@
 package dev.mallard.chain.evm.internal.tx;
 
 import dev.mallard.chain.ChainUnavailableException;
-import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.ChainTip;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -42,15 +42,16 @@ record AccountState(GasPrice price, long mined, long pending, BigInteger balance
   static AccountState read(RpcEndpoint endpoint, BridgeAddress account)
       throws EndpointFaultException {
     List<RpcCall> calls = new ArrayList<>(GasPrice.calls());
+    int first = calls.size();
     calls.add(RpcCall.nonce(account, "latest"));
     calls.add(RpcCall.nonce(account, "pending"));
     calls.add(new RpcCall("eth_getBalance", List.of(account.toHex(), "latest")));
     List<RpcResponse> responses = endpoint.send(calls);
     return new AccountState(
-        GasPrice.read(endpoint, responses.subList(0, 2)),
-        responses.get(2).object("the nonce").asNumber(),
-        responses.get(3).object("the pending nonce").asNumber(),
-        responses.get(4).object("the balance").asQuantity());
+        GasPrice.read(responses),
+        responses.get(first).object("the nonce").asNumber(),
+        responses.get(first + 1).object("the pending nonce").asNumber(),
+        responses.get(first + 2).object("the balance").asQuantity());
   }
 
   long block() {

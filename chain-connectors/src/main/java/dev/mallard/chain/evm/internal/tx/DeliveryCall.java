@@ -18,7 +18,16 @@ import java.util.Optional;
 public record DeliveryCall(
     BridgeAddress to, Optional<StreamId> stream, long firstIndex, String data, long gas) {
   DeliveryCall withGasAtMost(long gasMax) {
-    return new DeliveryCall(to, stream, firstIndex, data, Math.min(gas, gasMax));
+    return withGas(Math.min(gas, gasMax));
+  }
+
+  DeliveryCall withGas(long limit) {
+    return new DeliveryCall(to, stream, firstIndex, data, limit);
+  }
+
+  /** Returns the most that this call can cost with the given fees, in wei. */
+  BigInteger cost(Fees fees) {
+    return fees.feePerGas().multiply(BigInteger.valueOf(gas));
   }
 
   TransactionTemplate template() {

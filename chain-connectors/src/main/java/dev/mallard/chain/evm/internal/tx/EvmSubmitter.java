@@ -111,6 +111,7 @@ public final class EvmSubmitter implements DeliverySubmitter {
       }
       isMarginRefused |= sent.isTooLarge();
       refused = sent.reason();
+      gasLimitPolicy.onRefused();
     }
     throw new ChainUnavailableException("the chain rejects the transaction: " + refused);
   }

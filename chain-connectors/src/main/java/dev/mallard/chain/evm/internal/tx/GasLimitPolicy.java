@@ -75,6 +75,13 @@ final class GasLimitPolicy {
     }
   }
 
+  /**
+   * Records that a pool has refused a delivery. Its gas may be the cause, so an estimate is due.
+   */
+  synchronized void onRefused() {
+    guesses = GUESSES_MAX;
+  }
+
   /** Records the result of a gas estimate, from which later guesses are extrapolated. */
   synchronized void onEstimated(Delivery delivery, long needed, long worstCaseGas) {
     lastEstimatedGas = Math.max(0, needed - largestEntryGasLimit(delivery));
@@ -124,6 +131,10 @@ final class GasLimitPolicy {
       return Math.max(needed, worstCaseGas);
     }
     long cap = Math.max(needed, needed > worstCaseGas ? gasMax : Math.min(gasMax, worstCaseGas));
-    return Math.min(cap, needed + needed / MARGIN_DIVISOR);
+    return Math.min(cap, withMargin(needed));
+  }
+
+  static long withMargin(long needed) {
+    return needed + needed / MARGIN_DIVISOR;
   }
 }

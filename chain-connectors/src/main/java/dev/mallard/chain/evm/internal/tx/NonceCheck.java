@@ -73,11 +73,13 @@ public final class NonceCheck {
   /**
    * Returns whether the checked nonce may have been used in or before the given block. If not,
    * searching the blocks is pointless. If that block's state is pruned, the newest state is used
-   * instead.
+   * instead. Besu reports a nonce of 0 for pruned state, so that value proves nothing.
    */
   private boolean mayBeUsed(RpcEndpoint endpoint, long block) throws EndpointFaultException {
     RpcResponse count = endpoint.send(RpcCall.nonce(account, RpcCall.quantity(block)));
-    if (count instanceof RpcResponse.Failure) {
+    if (count instanceof RpcResponse.Failure
+        || count.value().isNull()
+        || count.object("the nonce").asNumber() == 0) {
       count = endpoint.send(RpcCall.nonce(account, "latest"));
     }
     return count.object("the nonce").asNumber() > nonce;

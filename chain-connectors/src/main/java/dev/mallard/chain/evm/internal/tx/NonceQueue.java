@@ -6,7 +6,7 @@ import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.FeeOptions;
-import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.NativeAmounts;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
@@ -103,15 +103,6 @@ public final class NonceQueue {
   private long loggedStalledNonce = -1;
 
   /**
-   * A call with its fees, as last broadcast under a nonce.
-   *
-   * @param isTooLow whether the next transaction with the same nonce must pay higher fees than
-   *     these, normally because a pool has refused these fees as too low to replace the transaction
-   *     that it holds
-   */
-  private record Offer(DeliveryCall call, Fees fees, boolean isTooLow) {}
-
-  /**
    * The result of an attempt to send a transaction.
    *
    * @param submission the outcome; empty if the chain refused the transaction, so that the caller
@@ -166,7 +157,7 @@ public final class NonceQueue {
     if (nonce < minedCount || deliveries.stream().anyMatch(delivery -> delivery.nonce() == nonce)) {
       return Optional.empty();
     }
-    Offer offer = offer(call, offers.get(nonce), state.price());
+    Offer offer = Offer.next(call, offers.get(nonce), sender, state.price());
     return Optional.of(broadcast(offer.call(), nonce, offer.fees(), state.price(), signed -> {}));
   }
 
@@ -195,7 +186,7 @@ public final class NonceQueue {
         "the balance of " + payer,
         endpoint -> {
           List<RpcResponse> responses = endpoint.send(calls);
-          GasPrice price = GasPrice.read(endpoint, responses);
+          GasPrice price = GasPrice.read(responses);
           onPrice(price);
           return new Funds(
               payer,
@@ -264,7 +255,7 @@ public final class NonceQueue {
     }
     Map<Long, Offer> done = offers.headMap(minedCount);
     for (Offer offer : done.values()) {
-      offer.call().stream().ifPresent(stream -> budgets.onMined(stream, cost(offer)));
+      offer.call().stream().ifPresent(stream -> budgets.onMined(stream, offer.cost()));
     }
     done.clear();
     return state;
@@ -300,8 +291,13 @@ public final class NonceQueue {
           new Submission.NotYet(before.size() + " transactions of the account are pending"));
     }
     long nonce = nonceFor(call, state);
-    Offer offer = offer(call, offers.get(nonce), state.price());
+    Offer offer = Offer.next(call, offers.get(nonce), sender, state.price());
     Optional<Submission> refusal = refusal(offer, before, state);
+    if (refusal.isPresent() && nonce >= state.pending()) {
+      // The fees may be those of an earlier offer at a higher price, which no pool seems to hold.
+      offer = Offer.next(call, null, sender, state.price());
+      refusal = refusal(offer, before, state);
+    }
     if (refusal.isPresent()) {
       return Attempt.ended(refusal.get());
     }
@@ -379,30 +375,6 @@ public final class NonceQueue {
     return Math.max(behind, state.pending());
   }
 
-  /**
-   * Returns the call and fees to broadcast under a nonce. {@code last} is the previous broadcast
-   * under that nonce, if any. It is repeated unchanged if it has the same call data, and its gas
-   * limit and fees are still acceptable. Otherwise the fees outbid it, as far as the fee limits
-   * allow.
-   */
-  private Offer offer(DeliveryCall call, @Nullable Offer last, GasPrice price) {
-    if (last == null) {
-      return new Offer(call, sender.suggest(price), false);
-    }
-    boolean isSame =
-        last.call().data().equals(call.data())
-            && !last.isTooLow()
-            && last.call().gas() <= gasMax
-            && last.fees().feePerGas().compareTo(price.total()) >= 0;
-    // Repeated send failures must not drive the fee up. So a bump that would exceed twice the
-    // suggested fee is skipped, unless a pool is known to require a higher fee for this nonce.
-    Optional<Fees> raised =
-        last.isTooLow()
-            ? sender.raise(last.fees(), price)
-            : sender.raiseAfterTimeout(last.fees(), price);
-    return isSame ? last : new Offer(call, raised.orElse(last.fees()), false);
-  }
-
   private Submission add(PendingDelivery delivery) {
     // Forget deliveries whose nonce was mined long ago: no caller asks for their status any longer.
     deliveries.removeIf(old -> old.nonce() < minedCount - UNMINED_MAX);
@@ -417,7 +389,7 @@ public final class NonceQueue {
    */
   private Optional<Submission> refusal(
       Offer offer, List<PendingDelivery> before, AccountState state) {
-    BigInteger all = cost(offer).add(cost(before));
+    BigInteger all = offer.cost().add(cost(before));
     BigInteger left = state.balance().subtract(all);
     if (left.signum() < 0) {
       return Optional.of(cannotPay(NativeAmounts.shortfall(state.balance(), all), before));
@@ -430,7 +402,7 @@ public final class NonceQueue {
         before.stream().filter(delivery -> belongsTo(delivery, stream.get())).toList();
     BigInteger largestDeliveryCost = largestDelivery(state.price());
     return budgets.allows(
-            stream.get(), cost(offer).add(cost(own)), left, state.balance(), largestDeliveryCost)
+            stream.get(), offer.cost().add(cost(own)), left, state.balance(), largestDeliveryCost)
         ? Optional.empty()
         : Optional.of(
             cannotPay(
@@ -453,16 +425,8 @@ public final class NonceQueue {
 
   private static BigInteger cost(List<PendingDelivery> deliveries) {
     return deliveries.stream()
-        .map(delivery -> cost(delivery.call(), delivery.fees()))
+        .map(delivery -> delivery.call().cost(delivery.fees()))
         .reduce(BigInteger.ZERO, BigInteger::add);
-  }
-
-  private static BigInteger cost(Offer offer) {
-    return cost(offer.call(), offer.fees());
-  }
-
-  private static BigInteger cost(DeliveryCall call, Fees fees) {
-    return fees.feePerGas().multiply(BigInteger.valueOf(call.gas()));
   }
 
   private BigInteger largestDelivery(GasPrice price) {
@@ -487,8 +451,8 @@ public final class NonceQueue {
       return checkUsedNonce(delivery, state.block());
     }
     resendIfStalled(state);
-    if (delivery.isTooLarge()) {
-      deliveries.remove(delivery); // A smaller delivery will reuse the nonce.
+    if (delivery.isGivenUp()) {
+      deliveries.remove(delivery); // The caller's next attempt will reuse the nonce.
       return new SubmissionStatus.Dropped();
     }
     return new SubmissionStatus.Pending(delivery.current());
@@ -527,6 +491,11 @@ public final class NonceQueue {
     boolean isTimedOut = Duration.between(sentAt, now).abs().compareTo(BLOCKS_TIMEOUT) >= 0;
     if (waiting.isEmpty() || !(wereBlocksProduced || isTimedOut)) {
       return;
+    }
+    if (waiting.size() > 1 && waiting.getFirst().isGivenUp()) {
+      // Its caller has not checked it since the last round, and may never do so.
+      deliveries.remove(waiting.getFirst());
+      waiting = unmined();
     }
     lastProgressBlock = wereBlocksProduced ? state.block() : lastProgressBlock;
     sentAt = now;
@@ -569,6 +538,11 @@ public final class NonceQueue {
       throws ChainUnavailableException {
     @Nullable Offer last = offers.get(nonce);
     Fees before = last == null ? delivery.fees() : delivery.fees().max(last.fees());
+    if (before.feePerGas().signum() == 0) {
+      // A price of zero is never bumped, but a later transaction may show that gas is no longer
+      // free.
+      before = unmined().stream().map(PendingDelivery::fees).reduce(before, Fees::max);
+    }
     Optional<Fees> raised =
         wereBlocksProduced || (last != null && last.isTooLow())
             ? sender.raise(before, price)
@@ -589,9 +563,7 @@ public final class NonceQueue {
         "transaction {} could not be replaced: {}",
         delivery.current().transaction(),
         sent.response());
-    if (sent.verdict().isTooLarge()) {
-      delivery.onTooLarge();
-    }
+    delivery.onRefused(sent.verdict());
     return false;
   }
 }

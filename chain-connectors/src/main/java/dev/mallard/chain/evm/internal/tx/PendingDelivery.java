@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm.internal.tx;
 
 import dev.mallard.chain.Submission;
+import dev.mallard.chain.evm.internal.rpc.SendVerdict;
 import dev.mallard.stake.Hash32;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,13 +20,16 @@ final class PendingDelivery {
    */
   static final int TRANSACTIONS_MAX = 60;
 
+  /** The number of refused resends after which a delivery is given up, if the cause may pass. */
+  private static final int REFUSALS_MAX = 3;
+
   private final DeliveryCall call;
   private final Set<Hash32> hashes = new LinkedHashSet<>();
   private Submission.Sent current;
   private SenderAccount.Signed signed;
   private long receiptMissingSinceBlock = Long.MAX_VALUE;
   private Instant receiptMissingSince = Instant.MAX;
-  private boolean isTooLarge;
+  private int refusals;
 
   /** Creates a pending delivery from the first transaction that a pool accepted. */
   PendingDelivery(DeliveryCall call, SenderAccount.Signed signed) {
@@ -56,6 +60,7 @@ final class PendingDelivery {
   void onAccepted(SenderAccount.Signed signed) {
     current = new Submission.Sent(signed.hash(), signed.nonce());
     this.signed = signed;
+    refusals = 0;
   }
 
   /**
@@ -76,16 +81,22 @@ final class PendingDelivery {
     return Duration.between(receiptMissingSince, now);
   }
 
-  /**
-   * Records that pools now refuse the transaction as too large, because their gas or size limit was
-   * lowered, or because a higher gas price puts its total fee above an endpoint's cap.
-   */
-  void onTooLarge() {
-    isTooLarge = true;
+  /** Records that pools have refused to take the transaction again. */
+  void onRefused(SendVerdict verdict) {
+    refusals =
+        switch (verdict) {
+          case TOO_LARGE, OVER_FEE_CAP, GAS_TOO_LOW -> REFUSALS_MAX;
+          case UNKNOWN, CANNOT_PAY -> Math.min(REFUSALS_MAX, refusals + 1);
+          case ACCEPTED, NONCE_USED, OUTBID, UNDERPRICED, WRONG_TYPE -> refusals;
+        };
   }
 
-  boolean isTooLarge() {
-    return isTooLarge;
+  /**
+   * Returns whether a fee bump cannot help, because the chain's limits or prices have changed. The
+   * caller must then simulate the call again, and choose its size and gas limit for the new rules.
+   */
+  boolean isGivenUp() {
+    return refusals == REFUSALS_MAX;
   }
 
   boolean hasHash(Hash32 transaction) {

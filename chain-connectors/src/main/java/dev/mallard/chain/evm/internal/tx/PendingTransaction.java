@@ -7,7 +7,7 @@ import dev.mallard.chain.evm.NonceTakenException;
 import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
-import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Finds out whether the fault behind a failed submission has ended, by repeating the step that
@@ -16,8 +17,11 @@ final class RecoveryProbe {
   private final RpcPool pool;
   private final NonceQueue queue;
   private final BridgeAddress payer;
-  private Optional<RpcPool.Reading<?>> simulation = Optional.empty();
+  private Optional<RpcPool.Reading<DeliverySimulation.Verdict>> simulation = Optional.empty();
   private Optional<Refused> refused = Optional.empty();
+
+  /** Whether {@link #simulation} is that of the refused delivery, and not of a later one. */
+  private boolean isRefusedSimulated;
 
   /**
    * The last delivery that was broadcast and not accepted.
@@ -29,6 +33,12 @@ final class RecoveryProbe {
     Refused withoutMargin() {
       return new Refused(call.withGasAtMost(gasMin), nonce, gasMin, isSplittable);
     }
+
+    /** Returns this delivery with more gas, if its simulation now needs more. */
+    Refused needing(long gas) {
+      long limit = Math.max(call.gas(), GasLimitPolicy.withMargin(gas));
+      return gas > gasMin ? new Refused(call.withGas(limit), nonce, gas, isSplittable) : this;
+    }
   }
 
   RecoveryProbe(RpcPool pool, NonceQueue queue, BridgeAddress payer) {
@@ -38,8 +48,9 @@ final class RecoveryProbe {
   }
 
   /** Remembers the latest simulation, so that {@link #run} can repeat it. */
-  void onSimulating(RpcPool.Reading<?> reading) {
+  void onSimulating(RpcPool.Reading<DeliverySimulation.Verdict> reading) {
     simulation = Optional.of(reading);
+    isRefusedSimulated = false;
   }
 
   /**
@@ -50,7 +61,11 @@ final class RecoveryProbe {
       throws ChainUnavailableException {
     NonceQueue.Attempt attempt =
         queue.send(
-            call, nonce -> refused = Optional.of(new Refused(call, nonce, gasMin, isSplittable)));
+            call,
+            nonce -> {
+              refused = Optional.of(new Refused(call, nonce, gasMin, isSplittable));
+              isRefusedSimulated = true;
+            });
     if (attempt.submission().filter(Submission.Sent.class::isInstance).isPresent()) {
       refused = Optional.empty();
     }
@@ -59,27 +74,24 @@ final class RecoveryProbe {
 
   /**
    * Tests whether deliveries can be submitted again: repeats the last simulation, and rebroadcasts
-   * the last refused delivery, if there is one and its nonce is still free. If another validator
-   * has made that delivery meanwhile, the rebroadcast transaction reverts, so a recovery wastes at
-   * most one transaction's fee.
+   * the last refused delivery, if there is one and its nonce is still free, with the gas that it
+   * needs now. If another validator has made that delivery meanwhile, the rebroadcast transaction
+   * reverts, so a recovery wastes at most one transaction's fee.
    *
    * @throws ChainUnavailableException with the current reason, if a step still fails
    */
   void run() throws ChainUnavailableException {
-    if (simulation.isPresent()) {
-      RpcPool.Reading<?> reading = simulation.get();
-      Object _ =
-          pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
-    }
+    OptionalLong needed = simulate();
     if (refused.isEmpty()) {
       AccountState _ = AccountState.read(pool, payer);
       return;
     }
-    Refused last = refused.get();
+    Refused last = refused.get().needing(needed.orElse(0));
+    refused = Optional.of(last);
     Optional<TransactionSender.Broadcast> refusal =
         queue
             .offerAgain(last.call().withGasAtMost(queue.gasMax()), last.nonce())
-            .filter(sent -> blocksNextDelivery(sent.verdict(), last));
+            .filter(sent -> blocksNextDelivery(sent.verdict(), last, needed.isPresent()));
     if (refusal.isPresent()) {
       queue.health().onBroadcast(refusal.get());
       if (refusal.get().verdict().isTooLarge()) {
@@ -93,13 +105,33 @@ final class RecoveryProbe {
   }
 
   /**
+   * Repeats the last simulation, and returns the gas that the refused delivery needs now. That is
+   * unknown once another validator has made the delivery.
+   */
+  private OptionalLong simulate() throws ChainUnavailableException {
+    if (simulation.isEmpty()) {
+      return OptionalLong.empty();
+    }
+    RpcPool.Reading<DeliverySimulation.Verdict> reading = simulation.get();
+    DeliverySimulation.Verdict verdict =
+        pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
+    return isRefusedSimulated && verdict.refusal().isEmpty()
+        ? OptionalLong.of(verdict.gas())
+        : OptionalLong.empty();
+  }
+
+  /**
    * Returns whether the verdict means that the next delivery would fail too, even with fewer
    * bundles.
+   *
+   * @param isGasCurrent whether the offered gas limit follows a new simulation
    */
-  private static boolean blocksNextDelivery(SendVerdict verdict, Refused delivery) {
+  private static boolean blocksNextDelivery(
+      SendVerdict verdict, Refused delivery, boolean isGasCurrent) {
     return switch (verdict) {
       case ACCEPTED -> false;
       case TOO_LARGE, OVER_FEE_CAP, CANNOT_PAY -> !delivery.isSplittable();
+      case GAS_TOO_LOW -> isGasCurrent;
       case NONCE_USED, OUTBID, UNDERPRICED, WRONG_TYPE, UNKNOWN -> true;
     };
   }

@@ -5,7 +5,7 @@ import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.TransactionTemplate;
-import dev.mallard.chain.evm.internal.read.GasPrice;
+import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.SendVerdict;
@@ -64,6 +64,7 @@ public final class TransactionSender {
         case OVER_FEE_CAP ->
             "raise the chain node's fee cap (rpc.txfeecap, rpc-tx-feecap or rpc-tx-fee-cap)";
         case TOO_LARGE -> "raise the chain node's limit, or set transaction-gas-max to it";
+        case GAS_TOO_LOW -> "the chain demands more gas than was estimated: try again";
         case WRONG_TYPE -> "correct or remove transaction-type";
         case CANNOT_PAY -> "fund the account";
         case NONCE_USED, OUTBID ->
@@ -107,11 +108,22 @@ public final class TransactionSender {
    * Returns bumped fees as {@link #raise} does, or empty if they would exceed twice the fee of a
    * new transaction. This is for cases in which a higher fee may not help, such as a failed
    * broadcast, or a transaction that is pending while no blocks appear because the chain may have
-   * halted.
+   * halted. That limit does not apply to fees whose tip is too low: their fee cap may date from a
+   * higher base fee, and a replacement must exceed it.
    */
   Optional<Fees> raiseAfterTimeout(Fees before, GasPrice price) {
     BigInteger max = suggest(price).feePerGas().shiftLeft(1);
-    return raise(before, price).filter(fees -> fees.feePerGas().compareTo(max) <= 0);
+    return raise(before, price)
+        .filter(fees -> fees.feePerGas().compareTo(max) <= 0 || isTipTooLow(before, price));
+  }
+
+  /** Returns whether fees that were chosen earlier still pay the current price. */
+  boolean isSufficient(Fees fees, GasPrice price) {
+    return fees.feePerGas().compareTo(price.total()) >= 0 && !isTipTooLow(fees, price);
+  }
+
+  private boolean isTipTooLow(Fees fees, GasPrice price) {
+    return !isLegacy(price) && fees.priorityFee().compareTo(suggest(price).priorityFee()) < 0;
   }
 
   /**
@@ -167,6 +179,7 @@ public final class TransactionSender {
       boolean isStrict)
       throws ChainUnavailableException {
     Fees fees = first;
+    boolean wasLegacy = isLegacy(price);
     for (int attempts = 1; ; attempts++) {
       boolean isLegacy = isLegacy(price);
       SenderAccount.Signed signed = account.sign(template, nonce, fees, isLegacy);
@@ -179,7 +192,8 @@ public final class TransactionSender {
           switch (verdict) {
             case UNDERPRICED -> policy.doubleTip(fees, suggest(price));
             case OVER_FEE_CAP -> attempts == 1 ? reducedFees(fees, price) : Optional.empty();
-            case WRONG_TYPE -> isLegacy ? Optional.empty() : asLegacy(price);
+            case WRONG_TYPE ->
+                isLegacy == wasLegacy ? switchType(isLegacy, price) : Optional.empty();
             default -> Optional.empty();
           };
       if (next.isEmpty() || attempts == ATTEMPTS_MAX) {
@@ -202,8 +216,9 @@ public final class TransactionSender {
         .filter(minimal -> minimal.feePerGas().compareTo(refused.feePerGas()) < 0);
   }
 
-  private Optional<Fees> asLegacy(GasPrice price) {
-    isTypedRefused = true;
-    return isLegacy(price) ? Optional.of(suggest(price)) : Optional.empty();
+  /** Returns the fees for the other transaction type, or empty if the type cannot change. */
+  private Optional<Fees> switchType(boolean wasLegacy, GasPrice price) {
+    isTypedRefused = !wasLegacy;
+    return isLegacy(price) == wasLegacy ? Optional.empty() : Optional.of(suggest(price));
   }
 }

@@ -37,6 +37,9 @@ final class SendVerdictTest {
           TOO_LARGE    | oversized data: transaction size 140000, limit 131072
           TOO_LARGE    | transaction too large
           WRONG_TYPE   | transaction type not supported: type 2 rejected, pool not yet in London
+          GAS_TOO_LOW  | intrinsic gas too low: gas 21000, minimum needed 21400
+          GAS_TOO_LOW  | insufficient gas for floor data gas cost: gas 21400, minimum needed 22000
+          GAS_TOO_LOW  | Intrinsic gas exceeds gas limit
           WRONG_TYPE   | Invalid transaction type
           ACCEPTED     | ALREADY_EXISTS: already known
           ACCEPTED     | INTERNAL_ERROR: existing tx with same hash

@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -224,6 +225,74 @@ final class PoolRefusalsTest {
   }
 
   @Test
+  void theFallbackToLegacyEndsWhenLegacyIsRefused() throws Exception {
+    proxy.refuse(sent -> sent.getType().isEip1559(), "Invalid transaction type");
+    deliver(1);
+    proxy.refuse(sent -> sent.getType().isLegacy(), "Invalid transaction type");
+    assertEquals(2, field(deliver(2), "type"));
+  }
+
+  /**
+   * Makes the pool and simulations demand more gas than a transaction had.
+   *
+   * @param minimum the gas to demand; if 0, it is set when the next transaction arrives
+   */
+  private void raiseGasMinimum(AtomicLong minimum, String refusal) {
+    proxy.refuse(
+        sent -> {
+          long gas = sent.getGasLimit().longValueExact();
+          minimum.compareAndSet(0, gas + gas / 5);
+          return gas < minimum.get();
+        },
+        refusal);
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_estimateGas") && minimum.get() > 0) {
+        response.put("result", RpcCall.quantity(minimum.get()));
+      } else if (method.equals("eth_call")
+          && params.get(0).has("gas")
+          && Long.decode(params.get(0).get("gas").stringValue()) < minimum.get()) {
+        response.putObject("error").put("message", refusal);
+      }
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"intrinsic gas too low", "too little gas for data"})
+  void aRefusedDeliveryIsOfferedAgainWithTheNewEstimate(String refusal) throws Exception {
+    AtomicLong minimum = new AtomicLong();
+    raiseGasMinimum(minimum, refusal);
+    assertTrue(field(deliver(1), "gas") >= minimum.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Intrinsic gas exceeds gas limit", "too little gas for data"})
+  void aPendingDeliveryWhoseGasNoLongerSufficesIsEstimatedAgain(String refusal) throws Exception {
+    anvil.stopMining();
+    Submission.Sent old = new Submissions(submitter).sent(bridge.delivery(1, 1));
+    anvil.rpc("anvil_dropAllTransactions");
+    raiseGasMinimum(new AtomicLong(), refusal);
+    SubmissionStatus status = new SubmissionStatus.Pending(old);
+    for (int round = 0; round < 3 && status instanceof SubmissionStatus.Pending; round++) {
+      now = now.plus(NonceQueue.BLOCKS_TIMEOUT);
+      status = submitter.check(old);
+    }
+    assertInstanceOf(SubmissionStatus.Dropped.class, status);
+    Submission.Sent sent = new Submissions(submitter).sent(bridge.delivery(1, 1));
+    assertEquals(old.nonce(), sent.nonce());
+    anvil.mine(1);
+    assertTrue(new Submissions(submitter).mined(sent).success());
+  }
+
+  @Test
+  void aProbeOffersTheNewEstimate() throws Exception {
+    proxy.refuse(any -> true, "out of gas quota");
+    assertTrue(problem().contains("out of gas quota"));
+    raiseGasMinimum(new AtomicLong(), "too little gas for data");
+    assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
+    assertTrue(submitter.hasRecovered());
+  }
+
+  @Test
   void anRpcFeeCapReducesTheFeeHeadroomAndThenSplitsTheDelivery() throws Exception {
     String capped = "tx fee (4.80 ether) exceeds the configured cap (1.00 ether)";
     proxy.refuse(any -> true, capped);
@@ -321,6 +390,20 @@ final class PoolRefusalsTest {
           && Long.decode(params.get(1).stringValue()) < oldest) {
         response.remove("result");
         response.putObject("error").put("code", -32000).put("message", "missing trie node");
+      }
+    });
+    assertThrows(NonceTakenException.class, this::pay);
+  }
+
+  /** Besu reports a nonce of 0 for a block whose state it has pruned. */
+  @Test
+  void aNonceOfZeroInAnOldBlockIsNotTrusted() {
+    useNonceZero();
+    anvil.mine(40);
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_getTransactionCount")
+          && params.get(1).stringValue().startsWith("0x")) {
+        response.put("result", "0x0");
       }
     });
     assertThrows(NonceTakenException.class, this::pay);

@@ -1,0 +1,189 @@
+package dev.mallard.chain.evm.internal.tx;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.Anvil;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.CredentialsSigner;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.MisbehavingRpc;
+import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.evm.TestBridge;
+import dev.mallard.chain.evm.TransactionTemplate;
+import dev.mallard.chain.evm.internal.rpc.RpcCall;
+import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.crypto.transaction.type.Transaction1559;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Tests transactions of commands and of a node's duties on a chain whose minimum price or minimum
+ * gas is above what they would first offer.
+ */
+final class RisingMinimumsTest {
+  private static final RsmId CHAIN = new RsmId(7001);
+  private static final long GWEI = 1_000_000_000;
+
+  private final List<Fees> offered = new CopyOnWriteArrayList<>();
+  private Instant now = Instant.now();
+  @AutoClose private Anvil anvil;
+  @AutoClose private MisbehavingRpc proxy;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    anvil = Anvil.start(folder, CHAIN.value());
+    anvil.fund(TestBridge.KEY.getAddress());
+    proxy = MisbehavingRpc.inFrontOf(anvil);
+  }
+
+  private void report(long baseFee, long tip, long gasPrice) {
+    proxy.inject((method, params, response) -> {
+      if (method.equals("eth_maxPriorityFeePerGas")) {
+        response.put("result", RpcCall.quantity(tip));
+      } else if (method.equals("eth_gasPrice")) {
+        response.put("result", RpcCall.quantity(gasPrice));
+      } else if (method.equals("eth_getBlockByNumber")
+          && response.get("result") instanceof ObjectNode block) {
+        block.put("baseFeePerGas", RpcCall.quantity(baseFee));
+      }
+    });
+  }
+
+  /** Confirms, but does not relay, a transaction that pays less than the minimum. */
+  private void dropBelow(long minimum, long baseFee) {
+    proxy.refuse(
+        sent -> {
+          Transaction1559 typed = (Transaction1559) sent.getTransaction();
+          Fees fees = new Fees(typed.getMaxPriorityFeePerGas(), typed.getMaxFeePerGas());
+          offered.add(fees);
+          return Math.min(fees.feePerGas().longValue(), baseFee + fees.priorityFee().longValue())
+              < minimum;
+        },
+        "Known transaction");
+  }
+
+  private NonceQueue queue(ChainProfile profile) {
+    return new NonceQueue(
+        RpcPool.of(CHAIN, List.of(proxy.url()), profile),
+        new SenderAccount(CHAIN.value(), new CredentialsSigner(TestBridge.KEY)),
+        profile.fees(12_000_000),
+        profile,
+        () -> now);
+  }
+
+  private static DeliveryCall call(long gas) {
+    return new DeliveryCall(TestBridge.OTHER_ADDRESS, Optional.empty(), 0, "0x", gas);
+  }
+
+  private static Submission.Sent send(NonceQueue queue, long gas) throws IOException {
+    return assertInstanceOf(
+        Submission.Sent.class, queue.send(call(gas)).submission().orElseThrow());
+  }
+
+  private SubmissionStatus.Mined pay(Runnable afterPricing) throws IOException {
+    TransactionTemplate payment =
+        new TransactionTemplate(TestBridge.OTHER_ADDRESS.toHex(), BigInteger.ONE, "0x", 21_000);
+    TimedWait wait = new TimedWait(Duration.ofMinutes(1), _ -> {}, () -> now = now.plusSeconds(3));
+    return new EvmNode(proxy.url())
+        .transactions(CHAIN)
+        .transact(new CredentialsSigner(TestBridge.KEY), 0, payment, _ -> afterPricing.run(), wait);
+  }
+
+  @Test
+  void commandsAndNodesPayASilentMinimumAtOnceEvenIfTheBaseFeeFalls() throws IOException {
+    report(4 * GWEI, 0, 10 * GWEI);
+    dropBelow(10 * GWEI, 3_500_000_000L);
+    assertTrue(pay(() -> {}).success());
+    Submission.Sent _ = send(queue(ChainProfile.NONE), 21_000);
+    Fees expected = new Fees(BigInteger.valueOf(7 * GWEI), BigInteger.valueOf(15 * GWEI));
+    assertEquals(List.of(expected, expected), offered);
+  }
+
+  @Test
+  void aSilentMinimumIsPaidOnlyWithinTheBound() throws IOException {
+    report(GWEI, 0, 10 * GWEI);
+    dropBelow(10 * GWEI, GWEI);
+    Submission.Sent _ =
+        send(queue(ChainProfile.NONE.with(ProfileKey.FEE_WEI_MAX, 5 * GWEI)), 21_000);
+    assertEquals(BigInteger.valueOf(5 * GWEI), offered.getFirst().feePerGas());
+  }
+
+  @Test
+  void aGasPriceThatIsTheNextBaseFeePlusTheTipRaisesNoTip() throws IOException {
+    report(80 * GWEI, GWEI, 91 * GWEI);
+    dropBelow(0, 0);
+    assertTrue(pay(() -> {}).success());
+    assertEquals(BigInteger.valueOf(GWEI), offered.getFirst().priorityFee());
+  }
+
+  /** The first fee cap is over twice a new one, which otherwise ends a command's fee bumps. */
+  @Test
+  void aCommandRaisesItsTipWhenTheBaseFeeFallsBelowTheMinimum() throws IOException {
+    report(20 * GWEI, 0, 20 * GWEI);
+    dropBelow(10 * GWEI, GWEI);
+    assertTrue(pay(() -> report(GWEI, 0, 10 * GWEI)).success());
+    assertEquals(2, offered.size());
+  }
+
+  @Test
+  void aRefusedCallThatNoCallerChecksBlocksNoLaterOne() throws IOException {
+    anvil.stopMining();
+    NonceQueue queue = queue(ChainProfile.NONE);
+    Submission.Sent _ = send(queue, 21_000);
+    anvil.rpc("anvil_dropAllTransactions");
+    proxy.refuse(sent -> sent.getGasLimit().longValue() < 30_000, "intrinsic gas too low");
+    Submission.Sent later = send(queue, 30_000);
+    for (int round = 0; round < 2; round++) {
+      now = now.plus(NonceQueue.BLOCKS_TIMEOUT);
+      assertInstanceOf(SubmissionStatus.Pending.class, queue.check(later));
+    }
+    anvil.mine(1);
+    assertInstanceOf(SubmissionStatus.Mined.class, queue.check(later));
+  }
+
+  @Test
+  void theFeesOfAnOfferAtAHigherPriceDoNotMakeTheNextOneUnaffordable() throws IOException {
+    NonceQueue queue = queue(ChainProfile.NONE);
+    report(400 * GWEI, GWEI, 401 * GWEI);
+    proxy.refuse(any -> true, "no gas today");
+    assertEquals(Optional.empty(), queue.send(call(21_000)).submission());
+    proxy.clearFaults();
+    anvil.rpc("anvil_setBalance", TestBridge.KEY.getAddress(), RpcCall.quantity(210_000 * GWEI));
+    assertEquals(0, send(queue, 21_000).nonce());
+  }
+
+  @Test
+  void aFreeTransactionAdoptsThePriceThatALaterOneHadToPay() throws IOException {
+    NonceQueue queue = queue(ChainProfile.NONE);
+    report(0, 0, 0);
+    dropBelow(1, 0);
+    Submission.Sent free = send(queue, 21_000);
+    proxy.refuse(
+        sent -> ((Transaction1559) sent.getTransaction()).getMaxFeePerGas().longValue() < 2 * GWEI,
+        "transaction underpriced");
+    anvil.stopMining();
+    Submission.Sent _ = send(queue, 21_000);
+    dropBelow(1, 0);
+    now = now.plus(NonceQueue.BLOCKS_TIMEOUT);
+    assertInstanceOf(SubmissionStatus.Pending.class, queue.check(free));
+    anvil.mine(1);
+    assertInstanceOf(SubmissionStatus.Mined.class, queue.check(free));
+  }
+}
