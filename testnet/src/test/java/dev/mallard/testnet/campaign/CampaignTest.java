@@ -191,6 +191,35 @@ final class CampaignTest {
     requireClean(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.HEAD, Mode.LAG, 200, 33, 6_000)));
   }
 
+  /** Variants 0 and 2 rise before a transaction arrives, and 1 and 5 while it is pending. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 2, 5})
+  void deliveriesFollowARisingGasMinimum(long variant) {
+    requireClean(
+        schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.MIN_GAS, Mode.ERROR, 40, 100, variant)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 2})
+  void deliveriesFollowARisingMinimumPrice(long variant) {
+    requireClean(
+        schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.MIN_PRICE, Mode.ERROR, 20, 100, variant)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PRUNING, ERROR, 0", "PRUNING, ERROR, 1", "HISTORY, ERROR, 1", "HISTORY, LAG, 50000"})
+  void aNodeRestartsBehindAChainNodeThatLacksHistory(Part part, Mode mode, long variant) {
+    int seconds = part == Part.PRUNING ? 1 : 200;
+    requireClean(
+        schedule(
+            Cadence.PERIODIC,
+            1,
+            1,
+            1,
+            fault(part, mode, seconds, 100, variant),
+            fault(Part.RESTART, Mode.ERROR, 150, 100, 0)));
+  }
+
   @Test
   void theNodeReturnsToItsPreferredEndpoint() {
     requireClean(

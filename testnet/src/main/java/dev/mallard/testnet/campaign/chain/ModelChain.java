@@ -53,6 +53,7 @@ public final class ModelChain {
   private final StakeTable validators;
   private final StakeTable remote;
   private final SplittableRandom random;
+  private final Minimums minimums;
   private final ModelPool pool;
   private final List<ModelBlock> blocks = new ArrayList<>();
 
@@ -86,7 +87,8 @@ public final class ModelChain {
     this.validators = validators;
     this.remote = remote;
     this.random = new SplittableRandom(SeededRandom.mix(schedule.seed()) + side);
-    this.pool = new ModelPool(validators.size());
+    this.minimums = new Minimums(schedule, side, time);
+    this.pool = new ModelPool(validators.size(), minimums);
     BlockBuilder empty = new BlockBuilder(outgoing(), ModelState.empty(validators.size()), rules());
     blocks.add(empty.seal(nextHead(Hash32.ZERO)));
     blocks.add(empty.seal(nextHead(latest().head().ref().hash())));
@@ -252,6 +254,10 @@ public final class ModelChain {
   /** Returns whether any user's message is waiting for a block. */
   public boolean hasPendingMessages() {
     return !messages.isEmpty();
+  }
+
+  public Minimums minimums() {
+    return minimums;
   }
 
   public ModelPool pool() {

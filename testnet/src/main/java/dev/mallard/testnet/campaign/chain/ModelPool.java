@@ -13,7 +13,10 @@ public final class ModelPool {
 
   private final List<NavigableMap<Long, ModelTransaction>> bySender = new ArrayList<>();
 
-  ModelPool(int senders) {
+  private final Minimums minimums;
+
+  ModelPool(int senders, Minimums minimums) {
+    this.minimums = minimums;
     for (int i = 0; i < senders; i++) {
       bySender.add(new TreeMap<>());
     }
@@ -29,6 +32,10 @@ public final class ModelPool {
       return Optional.of("exceeds block gas limit");
     }
 
+    Optional<String> belowMinimum = minimums.onOffer(offered, rules);
+    if (belowMinimum.isPresent()) {
+      return belowMinimum;
+    }
     if (offered.tip() < rules.tipMin()) {
       return Optional.of("transaction underpriced");
     }
@@ -46,7 +53,7 @@ public final class ModelPool {
 
   /**
    * Returns the sender's transaction with this nonce if it pays enough for a block to include it
-   * now. First drops the sender's transactions that have a lower nonce or exceed the chain's gas
+   * now. First drops the sender's transactions that have a lower nonce or violate the chain's gas
    * limits.
    */
   Optional<ModelTransaction> executable(int sender, long nonce, ChainRules rules) {
@@ -54,7 +61,9 @@ public final class ModelPool {
     own.headMap(nonce).clear();
     own.values()
         .removeIf(it -> it.gas() > Math.min(rules.blockGasMax(), rules.transactionGasMax()));
+    own.values().removeIf(it -> minimums.isEvicted(it, rules));
     return Optional.ofNullable(own.get(nonce))
+        .filter(it -> minimums.isPaid(it, rules))
         .filter(it -> Math.min(it.tip(), it.fee() - rules.baseFee()) >= rules.tipMin());
   }
 

@@ -94,7 +94,9 @@ public final class CostCheck implements CampaignWorld.Observer {
 
   private void recordPrice(int side) {
     ChainRules rules = world.chain(side).rules();
-    initialFeeMax[side] = Math.max(initialFeeMax[side], 2 * rules.baseFee() + rules.tipMin());
+    long baseFee = Math.max(rules.baseFee(), world.chain(side).latest().baseFee());
+    long tip = Math.max(rules.tipMin(), world.chain(side).minimums().announcedPrice());
+    initialFeeMax[side] = Math.max(initialFeeMax[side], 2 * baseFee + tip);
   }
 
   private void requireSentToAll(CampaignNode node, SentFee offer) {
@@ -119,7 +121,7 @@ public final class CostCheck implements CampaignWorld.Observer {
    */
   private void requireTightGas(
       CampaignNode node, ModelTransaction transaction, ModelDelivery delivery) {
-    long needed = delivery.gasNeeded(node.chain().rules().gasCostPercent());
+    long needed = node.chain().minimums().gas(delivery, node.chain().rules());
     boolean isExcused =
         reverts.containsKey(node)
             || !faults.wereAllSound(node, PENDING_MILLIS)

@@ -101,7 +101,8 @@ public final class EndpointStateCheck implements CampaignWorld.Observer {
       case FAILING -> faults.had(endpoint, DELAY_MILLIS, fault -> true);
       case REFUSING ->
           !faults.wereAllSound(node, DELAY_MILLIS)
-              || faults.had(node, DELAY_MILLIS, Part.NOISE, Part.FEES, Part.GAS_RULES);
+              || faults.had(node, DELAY_MILLIS, Part.NOISE)
+              || faults.hadNewRules(node, DELAY_MILLIS);
       case BEHIND, INCONSISTENT -> !faults.wasSound(endpoint, DELAY_MILLIS);
     };
   }

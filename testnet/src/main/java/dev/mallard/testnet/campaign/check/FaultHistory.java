@@ -30,6 +30,13 @@ record FaultHistory(CampaignWorld world) {
     return any(millis, fault -> node.isAffectedBy(fault) && List.of(parts).contains(fault.part()));
   }
 
+  /**
+   * Returns whether the node's chain changed its prices or gas rules in the last {@code millis}.
+   */
+  boolean hadNewRules(CampaignNode node, long millis) {
+    return had(node, millis, Part.FEES, Part.GAS_RULES, Part.MIN_PRICE, Part.MIN_GAS);
+  }
+
   boolean had(ModelEndpoint endpoint, long millis, Predicate<Fault> filter) {
     return endpoint.faults().stream()
         .anyMatch(fault -> fault.overlaps(now() - millis, now()) && filter.test(fault));

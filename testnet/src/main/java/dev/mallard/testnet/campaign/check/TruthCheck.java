@@ -303,7 +303,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
       case FINALITY -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.CADENCE);
       case CLOCK -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
       case TRANSACTIONS ->
-          isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.FEES, Part.GAS_RULES);
+          isRpcFaulty
+              || faults.had(node, LINGER_MILLIS, Part.HALT)
+              || faults.hadNewRules(node, LINGER_MILLIS);
       case VALIDATORS, REMOTE_CHAIN -> true; // Checked in namesRightChain instead.
     };
   }

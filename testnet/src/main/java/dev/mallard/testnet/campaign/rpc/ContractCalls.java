@@ -5,6 +5,7 @@ import dev.mallard.chain.TableUpdate;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import dev.mallard.testnet.campaign.chain.AbiWords;
+import dev.mallard.testnet.campaign.chain.Minimums;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.chain.ModelDelivery;
 import dev.mallard.testnet.campaign.chain.ModelState;
@@ -104,7 +105,12 @@ final class ContractCalls {
     if (refusal.isPresent()) {
       throw new RpcError("execution reverted", refusal.get());
     }
-    return delivery.gasNeeded(price);
+    Minimums minimums = view.chain().minimums();
+    Optional<String> tooLow = minimums.gasRefusal(delivery, gas, view.chain().rules());
+    if (tooLow.isPresent()) {
+      throw new RpcError(tooLow.get());
+    }
+    return minimums.gas(delivery, view.chain().rules());
   }
 
   /**

@@ -22,6 +22,7 @@ final class EndpointView {
   private final FalseChains falseChains;
   private final List<Fault> faults;
   private final long nowMillis;
+  private final Retention retention;
   private final Optional<Fault> forgery;
   private final boolean isForeign;
   private final long latest;
@@ -32,6 +33,7 @@ final class EndpointView {
     this.falseChains = falseChains;
     this.faults = faults;
     this.nowMillis = nowMillis;
+    this.retention = new Retention(chain, faults);
     this.forgery = faults.stream().filter(fault -> fault.part() == Part.FORGERY).findFirst();
     this.isForeign =
         faults.stream().anyMatch(fault -> fault.part() == Part.NETWORK)
@@ -51,7 +53,7 @@ final class EndpointView {
    * kind of data. It is now, unless a lag or stall fault keeps that data out of date.
    */
   private long asOf(Part part) {
-    long millis = nowMillis;
+    long millis = retention.syncedUntil(nowMillis);
     for (Fault fault : faults) {
       if (fault.is(part, Mode.LAG)) {
         millis = Math.min(millis, Math.max(fault.fromMillis(), nowMillis - fault.amount()));
@@ -83,6 +85,29 @@ final class EndpointView {
 
   ModelChain chain() {
     return chain;
+  }
+
+  Retention retention() {
+    return retention;
+  }
+
+  /** Returns whether a request reads the state of a block for which the endpoint has none. */
+  boolean lacksStateFor(String method, JsonNode params) {
+    int position =
+        switch (method) {
+          case "eth_call",
+              "eth_estimateGas",
+              "eth_getCode",
+              "eth_getBalance",
+              "eth_getTransactionCount" ->
+              1;
+          case "eth_getStorageAt" -> 2;
+          default -> -1;
+        };
+    return position >= 0
+        && block(params.get(position))
+            .filter(block -> retention.lacksState(block.number(), latest))
+            .isPresent();
   }
 
   boolean isForeign() {
@@ -148,6 +173,7 @@ final class EndpointView {
           default -> -1;
         };
     return block(name)
+        .filter(block -> !retention.lacksBlock(block.number()))
         .map(ModelBlock::head)
         .filter(head -> wrong != 2)
         .map(head -> {

@@ -113,7 +113,8 @@ public final class ModelEndpoint {
     List<Fault> active = new ArrayList<>();
     boolean isNoisy = false;
     for (Fault fault : faults) {
-      if (fault.overlaps(time.now(), time.now())) {
+      long earliest = fault.part() == Part.PRUNING ? 0 : time.now();
+      if (fault.overlaps(earliest, time.now())) {
         isNoisy |= fault.part() == Part.NOISE;
         if (random.nextInt(100) < fault.percent()) {
           active.add(fault);
@@ -192,6 +193,9 @@ public final class ModelEndpoint {
 
   private @Nullable Object serve(EndpointView view, String method, JsonNode params)
       throws RpcError {
+    if (view.lacksStateFor(method, params)) {
+      return view.retention().withoutState(method);
+    }
     return switch (method) {
       case "eth_sendRawTransaction" -> pool.send(view, transaction(params));
       case "eth_getTransactionCount" -> pool.nonce(view, params.get(1));

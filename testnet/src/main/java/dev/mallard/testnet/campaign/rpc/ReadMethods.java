@@ -41,7 +41,10 @@ final class ReadMethods {
       case "eth_getBalance" -> BALANCE;
       case "eth_maxPriorityFeePerGas" -> quantity(view.chain().rules().tipMin());
       case "eth_gasPrice" ->
-          quantity(view.chain().rules().baseFee() + view.chain().rules().tipMin());
+          quantity(
+              Math.max(
+                  view.chain().rules().baseFee() + view.chain().rules().tipMin(),
+                  view.chain().minimums().announcedPrice()));
       default -> throw new IllegalArgumentException("the model chain does not implement " + method);
     };
   }
@@ -88,6 +91,9 @@ final class ReadMethods {
     List<Object> found = new ArrayList<>();
     long last = Math.min(to, view.heightOf(Part.LOGS));
     for (long number = from; number <= last && faultVariant != 0; number++) {
+      if (view.retention().skipsLogs(number)) {
+        continue;
+      }
       ModelBlock block = view.block(number).orElseThrow();
       for (int i = 0; i < block.logs().size(); i++) {
         if (matches(block.logs().get(i), filter)) {

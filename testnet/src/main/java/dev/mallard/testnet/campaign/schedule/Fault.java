@@ -36,12 +36,23 @@ public record Fault(
     TRANSPORT,
     /** Up to 20 % of requests fail at random, and 10 % of log results are empty. */
     NOISE,
+    /** The endpoint begins to prune old state, and keeps doing so after the fault's interval. */
+    PRUNING,
+    /**
+     * The endpoint has lost blocks. With {@code LAG} or {@code STALL} these are the newest ones,
+     * which it then syncs again, and otherwise the old ones.
+     */
+    HISTORY,
     /** The URL leads to another network that has the same chain id. */
     NETWORK,
     /** The endpoint serves a self-consistent chain that is forged from some block on. */
     FORGERY,
     FEES,
     GAS_RULES,
+    /** The minimum gas price rises permanently when the fault begins. */
+    MIN_PRICE,
+    /** The minimum gas limit rises permanently, at a moment within the fault's interval. */
+    MIN_GAS,
     CADENCE,
     HALT,
     /** The chain itself replaces finalized blocks. */

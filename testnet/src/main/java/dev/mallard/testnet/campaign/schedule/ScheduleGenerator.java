@@ -45,6 +45,10 @@ public final class ScheduleGenerator {
           .flatMap(List::stream)
           .toList();
 
+  /** The parts that a schedule draws at most once each. */
+  private static final List<Part> SINGLE_PARTS =
+      List.of(Part.MIN_PRICE, Part.MIN_GAS, Part.PRUNING, Part.HISTORY);
+
   private final SplittableRandom random;
   private final List<Schedule.Chain> chains = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
@@ -71,8 +75,14 @@ public final class ScheduleGenerator {
     if (random.nextInt(4) == 0) {
       addNoise(end);
     }
-    faults.sort(Comparator.comparingLong(Fault::fromMillis));
     int messageMillis = oneOf(1_000, 5_000, 5_000, 20_000, 90_000);
+    for (Part part : SINGLE_PARTS) {
+      if (random.nextInt(4) == 0) {
+        addFault(part);
+      }
+    }
+    end = faults.stream().mapToLong(Fault::untilMillis).max().orElse(end);
+    faults.sort(Comparator.comparingLong(Fault::fromMillis));
     return new Schedule(seed, List.copyOf(chains), messageMillis, List.copyOf(faults), end);
   }
 
