@@ -1,5 +1,6 @@
 package dev.mallard.node.health;
 
+import java.util.OptionalLong;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
@@ -72,6 +73,7 @@ public final class ChainStatus {
   private volatile long seenWallMillis;
   private volatile boolean hasSeenBlockArrive;
   private volatile long finalizedMillis;
+  private final HeadLag lag = new HeadLag();
 
   /**
    * Recent samples of the finality lag: the seconds between the newest and the finalized block,
@@ -142,6 +144,7 @@ public final class ChainStatus {
       seenMillis = nowMillis;
       seenWallMillis = wallMillis;
       hasSeenBlockArrive = before != null;
+      lag.onBlock(now.latest(), nowMillis, wallMillis);
     }
     if (before == null || !before.finalized().equals(now.finalized()) || isIdle(before)) {
       finalizedMillis = nowMillis;
@@ -435,7 +438,8 @@ public final class ChainStatus {
               + " contracts and use a new data folder");
     }
     return stall(now, nowMillis)
-        .or(() ->
+.or(() -> lagging(nowMillis))
+.or(() ->
             inconsistentReads.values().stream()
                 .flatMap(suspect -> suspect.lasting(nowMillis).stream())
                 .findFirst()
@@ -446,9 +450,29 @@ public final class ChainStatus {
                             + rpcKey())));
   }
 
+  private long ageSecondsMaxWithGrace() {
+    return (long) headAgeSecondsMax + headAgeSecondsMax / HEAD_AGE_GRACE_DIVISOR;
+  }
+
   private boolean isHeadOld(long nowMillis) {
-    long secondsMax = (long) headAgeSecondsMax + headAgeSecondsMax / HEAD_AGE_GRACE_DIVISOR;
-    return (nowMillis - seenMillis) / 1000 > secondsMax && hasEmptyBlocks.getAsBoolean();
+    return (nowMillis - seenMillis) / 1000 > ageSecondsMaxWithGrace() && hasEmptyBlocks.getAsBoolean();
+  }
+
+  /**
+   * Returns a fault while blocks arrive late. On a chain without empty blocks it ends when they stop
+   * arriving, because no new block will show that the chain node has caught up.
+   */
+  private Optional<Fault> lagging(long nowMillis) {
+    OptionalLong seconds = lag.above(ageSecondsMaxWithGrace());
+    boolean isArriving = (nowMillis - seenMillis) / 1000 <= headAgeSecondsMax;
+    if (seconds.isEmpty() || !(isArriving || hasEmptyBlocks.getAsBoolean())) {
+      return Optional.empty();
+    }
+    return rpcFault(
+        "the chain node has fallen behind: its blocks arrive " + seconds.getAsLong()
+            + " s late (chain.head-age-seconds-max " + headAgeSecondsMax + ")",
+        "check the chain node's peers, CPU and disk, or add another one to " + rpcKey()
+            + "; the bridge node recovers automatically");
   }
 
   private Optional<Fault> stall(ChainHeads now, long nowMillis) {

@@ -1,0 +1,67 @@
+package dev.mallard.node.health;
+
+import dev.mallard.chain.BlockHead;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects a chain node that imports blocks more slowly than the chain produces them.
+ *
+ * <p>A block's delay is the monotonic time of its arrival minus its timestamp. That includes an
+ * unknown offset between the two clocks, so only its growth above the smallest delay counts. The
+ * block must also be old by the wall clock, because timestamps that once ran ahead grow slowly for a
+ * while. So neither a wrong wall clock nor a step of it looks like a lag. Thread-safe.
+ */
+final class HeadLag {
+  /** The two clocks may drift apart by one part in this many. */
+  private static final int DRIFT_PARTS = 1_000;
+
+  /** After this many arrivals with one timestamp, the chain's clock counts as stopped. */
+  private static final int EQUAL_TIMESTAMPS_MAX = 8;
+
+  private @Nullable BlockHead last;
+  private long lastMillis;
+  private int equalTimestamps;
+  private double delaySecondsMin;
+  private long lastLagSeconds;
+
+  /**
+   * The smaller lag of the last two blocks. One late block shows no lag: the chain may have halted,
+   * or the node may have missed the block's arrival.
+   */
+  private long lagSeconds;
+
+  /** Records the arrival of a new latest block. */
+  synchronized void onBlock(BlockHead block, long nowMillis, long wallMillis) {
+    double delay = nowMillis / 1000.0 - block.timestampSeconds();
+    BlockHead before = last;
+    boolean isEqual = before != null && before.timestampSeconds() == block.timestampSeconds();
+    equalTimestamps = isEqual ? equalTimestamps + 1 : 0;
+    double drift = (nowMillis - lastMillis) / 1000.0 / DRIFT_PARTS;
+    delaySecondsMin =
+        before == null || wasClockSetBack(before, block)
+            ? delay
+            : Math.min(delay, delaySecondsMin + drift);
+    long lag =
+        Math.min(Math.round(delay - delaySecondsMin), wallMillis / 1000 - block.timestampSeconds());
+    lagSeconds = Math.min(lag, lastLagSeconds);
+    lastLagSeconds = lag;
+    last = block;
+    lastMillis = nowMillis;
+  }
+
+  /**
+   * Returns whether the block producer's clock was set back. Where timestamps must not decrease, they
+   * then stand still.
+   */
+  private boolean wasClockSetBack(BlockHead before, BlockHead block) {
+    return equalTimestamps >= EQUAL_TIMESTAMPS_MAX
+        || (block.ref().number() > before.ref().number()
+            && block.timestampSeconds() < before.timestampSeconds());
+  }
+
+  /** Returns the lag in seconds, if it exceeds the limit. */
+  synchronized OptionalLong above(long secondsMax) {
+    return lagSeconds > secondsMax ? OptionalLong.of(lagSeconds) : OptionalLong.empty();
+  }
+}

@@ -1,0 +1,103 @@
+package dev.mallard.node.health;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the chain's health while blocks keep arriving. The limit on a block's age is 30 s. */
+final class HeadLagTest {
+  private static final long DAY = 86_400;
+
+  private ChainStatus status = ChainStatusTest.status(600, true);
+  private long number;
+  private long seconds = 1_800_000_000;
+  private long timestamp = seconds;
+  private long wallError;
+
+  /** Lets blocks arrive, and returns whether the chain was healthy after each of them. */
+  private boolean arrive(int blocks, long everySeconds, long timestampStep) {
+    boolean isHealthy = true;
+    for (int i = 0; i < blocks; i++) {
+      number++;
+      seconds += everySeconds;
+      timestamp += timestampStep;
+      BlockHead head =
+          new BlockHead(new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), timestamp);
+      status.onHeads(new ChainHeads(head, head), monotonicMillis(), 1_000 * (seconds + wallError));
+      isHealthy &= isHealthy();
+    }
+    return isHealthy;
+  }
+
+  private long monotonicMillis() {
+    return 1_000 * (seconds - 1_799_000_000);
+  }
+
+  private boolean isHealthy() {
+    return status.health(monotonicMillis()).ok();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 40 * DAY})
+  void aChainNodeThatFallsBehindIsReportedUntilItCatchesUp(long error) {
+    wallError = error;
+    assertTrue(arrive(5, 1, 1));
+    assertTrue(arrive(8, 5, 1), "32 s behind");
+    assertFalse(arrive(4, 5, 1));
+    String detail = status.health(monotonicMillis()).detail();
+    assertTrue(detail.contains("44 s late"), detail);
+    arrive(100, 1, 1);
+    assertFalse(isHealthy(), "it keeps pace, but is still behind");
+    assertTrue(arrive(1, 1, 40));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-40 * DAY, -100, 100, 40 * DAY})
+  void aWrongWallClockIsNoLag(long error) {
+    wallError = error;
+    assertTrue(arrive(20, 12, 12));
+    wallError = -error;
+    assertTrue(arrive(20, 12, 12));
+  }
+
+  @Test
+  void clocksThatDriftApartAreNoLag() {
+    wallError = DAY;
+    for (int i = 0; i < 100; i++) {
+      assertTrue(arrive(500, 12, 12) && arrive(1, 12, 11));
+    }
+  }
+
+  @Test
+  void timestampsThatRanAheadMayGrowSlowly() {
+    assertTrue(arrive(1, 1, 1_000));
+    assertTrue(arrive(100, 5, 1));
+  }
+
+  @Test
+  void aProducerWhoseClockIsSetBackIsNoLag() {
+    assertTrue(arrive(5, 1, 1) && arrive(1, 1, -600) && arrive(5, 1, 1));
+    assertTrue(arrive(200, 3, 0) && arrive(5, 1, 1), "timestamps stand still");
+  }
+
+  @Test
+  void oneOldBlockAfterAHaltIsNoLag() {
+    assertTrue(arrive(5, 1, 1) && arrive(1, 600, 1) && arrive(1, 1, 600));
+  }
+
+  @Test
+  void aChainWithoutEmptyBlocksIsBehindOnlyWhileLateBlocksArrive() {
+    status = ChainStatusTest.status(600, false);
+    assertTrue(arrive(5, DAY, DAY));
+    assertFalse(arrive(12, 5, 1));
+    seconds += 31;
+    assertTrue(isHealthy());
+  }
+}
