@@ -62,6 +62,11 @@ public final class ChainFollower {
     links.forEach(LinkFollower::refresh);
   }
 
+  /** Ends the calls of the listeners from the event worker. May be called from any thread. */
+  public void close() {
+    links.forEach(LinkFollower::close);
+  }
+
   /**
    * Polls the chain once.
    *

@@ -18,14 +18,20 @@ import org.slf4j.LoggerFactory;
 final class InboxEventCursor {
   private static final Logger LOG = LoggerFactory.getLogger(InboxEventCursor.class);
 
-  /** The maximum number of blocks in one query for Inbox events. */
-  private static final int BLOCKS_MAX = 100;
+  /** The number of blocks in a query for Inbox events, unless the last queries found few. */
+  private static final int PAGE_BLOCKS_MIN = 100;
+
+  /** The number of blocks up to which a query doubles, if one request can read many blocks. */
+  private static final int PAGE_BLOCKS_MAX = 2_000;
+
+  /** A query that returns fewer events than this is followed by a wider one. */
+  private static final int FEW_EVENTS = 64;
 
   /**
    * The number of consecutive failures that are treated as transient, before the cursor checks for
    * pruning.
    */
-  private static final int FAILURES_MAX = 2;
+  static final int FAILURES_MAX = 2;
 
   /**
    * The number of newest blocks that are never skipped as pruned. It is also the safety margin that
@@ -38,14 +44,21 @@ final class InboxEventCursor {
 
   private final ChainConnector chain;
   private final StreamId incoming;
+  private final int pageBlocksMax;
+  private int pageBlocks = PAGE_BLOCKS_MIN;
   private long lastReadBlock;
   private long count = -1;
   private int failures;
 
-  InboxEventCursor(ChainConnector chain, StreamId incoming, long from) {
+  InboxEventCursor(ChainConnector chain, StreamId incoming, long from, boolean hasRangeQueries) {
+    this.pageBlocksMax = hasRangeQueries ? PAGE_BLOCKS_MAX : PAGE_BLOCKS_MIN;
     this.chain = chain;
     this.incoming = incoming;
     this.lastReadBlock = from - 1;
+  }
+
+  long nextBlock() {
+    return lastReadBlock + 1;
   }
 
   boolean isAt(InboxEventCursor other) {
@@ -63,15 +76,15 @@ final class InboxEventCursor {
   }
 
   /**
-   * Reads the events up to the block of the given Inbox state, and passes them to the sink. Most
-   * events occur only when the Inbox accepts entries, so the query is skipped while the Inbox's
-   * entry count is unchanged.
+   * Reads one page of events towards the block of the given Inbox state, passes them to the sink,
+   * and returns whether that block is reached. Most events occur only when the Inbox accepts
+   * entries, so the query is skipped while the Inbox's entry count is unchanged.
    *
    * @param head the number of the latest block
    * @param isAnyAwaited whether to query even so, because an event without a delivery is expected,
    *     such as a retry or the release of a payout
    */
-  void read(InboxState inbox, long head, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
+  boolean read(InboxState inbox, long head, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
       throws ChainUnavailableException {
     long to = inbox.at().number();
     boolean mayHaveEvents = isAnyAwaited || count != inbox.count();
@@ -79,12 +92,18 @@ final class InboxEventCursor {
         lastReadBlock < 0
             ? to
             : Math.max(lastReadBlock + 1, to - LinkFollower.EVENT_CATCHUP_BLOCKS_MAX);
-    while (mayHaveEvents && from <= to) {
-      long end = Math.min(to, from + BLOCKS_MAX - 1);
+    if (mayHaveEvents && from <= to) {
+      long end = Math.min(to, from + pageBlocks - 1);
       try {
-        sink.accept(chain.inboxEvents(incoming, from, end));
+        List<InboxEvent> events = chain.inboxEvents(incoming, from, end);
+        sink.accept(events);
         failures = 0;
+        pageBlocks =
+            end < to && events.size() < FEW_EVENTS
+                ? Math.min(pageBlocksMax, 2 * pageBlocks)
+                : PAGE_BLOCKS_MIN;
       } catch (ChainUnavailableException e) {
+        pageBlocks = PAGE_BLOCKS_MIN;
         long recent = head - RECENT_BLOCKS;
         if (++failures <= FAILURES_MAX || from >= recent || isServed(from) || !isServed(recent)) {
           throw e;
@@ -98,10 +117,13 @@ final class InboxEventCursor {
             end);
       }
       lastReadBlock = end;
-      from = end + 1;
+      if (end < to) {
+        return false;
+      }
     }
     lastReadBlock = Math.max(lastReadBlock, to);
     count = inbox.count();
+    return true;
   }
 
   /**

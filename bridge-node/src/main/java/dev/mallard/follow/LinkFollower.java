@@ -15,6 +15,7 @@ import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,11 +59,10 @@ public final class LinkFollower {
   private @Nullable ChainHeads lastReadHeads;
   private @Nullable InboxState lastLatest;
   private @Nullable Epoch epoch;
-  private final InboxEventCursor latestEvents;
-  private final InboxEventCursor finalizedEvents;
+  private final InboxEventReader events;
   private boolean finalityBroken;
 
-  /** Whether entries were pending at the block up to which events have been read. */
+  /** Whether entries were pending in the finalized state that was last reported. */
   private boolean werePending;
 
   /**
@@ -74,14 +74,7 @@ public final class LinkFollower {
   /** Whether the next poll must read the Outbox even if the cursor is at the finalized head. */
   private boolean isRereadDue;
 
-  /**
-   * Creates a follower that has read nothing yet.
-   *
-   * @param cursor the persisted position up to which the Outbox was read; empty to start at its
-   *     deployment
-   * @param eventsFrom the first block whose Inbox events are wanted; 0 to start at the newest block
-   * @param recovery the fallback for when the chain's nodes have pruned the Outbox's history
-   */
+  /** Creates a follower that reads the Inbox's events within its polls, as a simulation needs. */
   public LinkFollower(
       ChainConnector chain,
       StreamId outgoing,
@@ -89,12 +82,32 @@ public final class LinkFollower {
       long eventsFrom,
       LinkListener listener,
       OutboxRecovery recovery) {
+    this(chain, outgoing, cursor, eventsFrom, listener, recovery, Runnable::run);
+  }
+
+  /**
+   * Creates a follower that has read nothing yet.
+   *
+   * @param cursor the persisted position up to which the Outbox was read; empty to start at its
+   *     deployment
+   * @param eventsFrom the first block whose Inbox events are wanted; 0 to start at the newest block
+   * @param recovery the fallback for when the chain's nodes have pruned the Outbox's history
+   * @param eventWorker reads the Inbox's events, one task at a time
+   */
+  public LinkFollower(
+      ChainConnector chain,
+      StreamId outgoing,
+      Optional<OutboxCursor> cursor,
+      long eventsFrom,
+      LinkListener listener,
+      OutboxRecovery recovery,
+      Executor eventWorker) {
     this.recovery = recovery;
     this.chain = chain;
     this.outgoing = outgoing;
     this.cursor = cursor.orElse(null);
-    this.latestEvents = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
-    this.finalizedEvents = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
+    this.events =
+        new InboxEventReader(chain, outgoing.reverse(), eventsFrom, listener, eventWorker);
     this.listener = listener;
   }
 
@@ -128,10 +141,15 @@ public final class LinkFollower {
         inboxFailure = e;
       }
     }
+    events.proceed();
     readOutbox(now.finalized());
     if (inboxFailure != null) {
       throw inboxFailure;
     }
+  }
+
+  void close() {
+    events.close();
   }
 
   private boolean isFinalizedNew(ChainHeads now) {
@@ -288,7 +306,7 @@ public final class LinkFollower {
         throw e;
       }
       inboxByBlock.put(latest.at(), latest);
-      latestEvents.read(latest, head, listener.isAwaitingEvents(), listener::onInboxEvents);
+      events.setTarget(new InboxEventReader.Target(latest, Optional.empty(), 0));
       return false;
     }
     finalized = confirm(latest, finalized);
@@ -301,8 +319,7 @@ public final class LinkFollower {
       listener.onInbox(latest, finalized);
     }
     lastLatest = latest;
-    readEvents(latest, finalized); // Events are read last, so that deliveries do not wait for them.
-    listener.onSettled(settled.count());
+    events.setTarget(new InboxEventReader.Target(latest, Optional.of(finalized), settled.count()));
     werePending = arePending;
     return true;
   }
@@ -337,47 +354,6 @@ public final class LinkFollower {
     if (!finalized.epoch().equals(epoch) && !chain.continuity().isInDoubt()) {
       listener.onInboxEpoch(chain.believed(outgoing.destination(), finalized));
       epoch = finalized.epoch();
-    }
-  }
-
-  /**
-   * Reads the Inbox's events up to the finalized and the latest block. Finalized and latest events
-   * have separate cursors. If the two are at the same block, the finalized events are queried once
-   * and reported as both kinds.
-   */
-  private void readEvents(InboxState latest, InboxState finalized)
-      throws ChainUnavailableException {
-    // A pending entry gets its outcome without a change of the Inbox's count.
-    boolean isAnyAwaited = listener.isAwaitingEvents() || werePending;
-    long head = latest.at().number();
-    boolean isSweeping = listener.isSweepWanted();
-    if (isAnyAwaited || !isSweeping || finalizedEvents.isSweepDue(finalized)) {
-      readFinalizedEvents(finalized, head, isAnyAwaited || isSweeping);
-    }
-    latestEvents.read(latest, head, isAnyAwaited, listener::onInboxEvents);
-  }
-
-  private void readFinalizedEvents(InboxState finalized, long head, boolean isAnyAwaited)
-      throws ChainUnavailableException {
-    if (finalizedEvents.isAt(latestEvents)) {
-      finalizedEvents.read(
-          finalized,
-          head,
-          isAnyAwaited,
-          events -> {
-            listener.onInboxEvents(events);
-            listener.onFinalEvents(events);
-          });
-      latestEvents.moveTo(finalizedEvents);
-    } else {
-      finalizedEvents.read(
-          finalized,
-          head,
-          isAnyAwaited,
-          events -> {
-            listener.onRereadEvents(events);
-            listener.onFinalEvents(events);
-          });
     }
   }
 }

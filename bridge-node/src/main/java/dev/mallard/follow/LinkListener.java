@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Receives what the follower reads from the local Outbox and Inbox about the streams to and from
  * one remote chain. The methods are called on the thread that drives the follower, and must hand
- * off their work without blocking.
+ * off their work without blocking. Those about the Inbox's events are called on the event worker.
  */
 public interface LinkListener {
   /**
@@ -89,6 +89,21 @@ public interface LinkListener {
    * already read the Outbox.
    */
   default void onBehind(BlockRef readTo) {}
+
+  /** Returns whether one request can read the events of many blocks. The result must not change. */
+  default boolean hasRangeQueries() {
+    return true;
+  }
+
+  // The remaining methods are called on the event worker.
+
+  /**
+   * Called after events were read, with the first finalized block whose events are still unread.
+   */
+  default void onEventsRead(long nextBlock) {}
+
+  /** Called when events could not be read. The read is repeated. */
+  default void onEventsUnavailable(String reason) {}
 
   /**
    * Returns whether the listener expects Inbox events that can occur without a delivery, such as a

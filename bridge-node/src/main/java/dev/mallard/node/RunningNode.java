@@ -113,6 +113,10 @@ final class RunningNode implements AutoCloseable {
    */
   private final ThreadWorkers unfinalWorker = new ThreadWorkers("unfinal", 1, 1);
 
+  /** The worker that reads the Inbox's events. Each remote chain queues at most one task. */
+  private final ThreadWorkers eventWorker = new ThreadWorkers("events", 1, 1);
+
+  private final List<StoredEventPosition> eventPositions = new CopyOnWriteArrayList<>();
   private final UnfinalFollower unfinal;
   private final PeerNetwork network;
   private final PeerTransport transport;
@@ -266,7 +270,8 @@ final class RunningNode implements AutoCloseable {
             origin.limits(),
             origin.outboxes(),
             Routing.ALL_TO_ALL_MAX);
-    long rewoundAt = store.finalizedState().replaced(remote.id()).eventsFrom();
+    StoredEventPosition events =
+        new StoredEventPosition(store.finalizedState(), remote.id(), NodeClock.SYSTEM);
     LoopLimits loopLimits = loopLimits(config.c3b());
     // Even departed validators of the stream's first epoch may still need this node's messages.
     network.addPeers(first);
@@ -300,7 +305,13 @@ final class RunningNode implements AutoCloseable {
           Optional.of(registry).filter(_ -> config.chain().familyConfig().hasCheckpoints());
       monitor.add(
           new ChainMonitor.Link(
-              replica, checkpoints, rewoundAt, isBetweenLedgers, this::saveTrusted));
+              replica,
+              checkpoints,
+              events,
+              task -> eventWorker.post(task, () -> {}),
+              isBetweenLedgers,
+              this::saveTrusted));
+      eventPositions.add(events);
       watchLedger(remote, replica, isBetweenLedgers);
     } catch (StoreException | RuntimeException e) {
       delivery.close();
@@ -409,6 +420,9 @@ final class RunningNode implements AutoCloseable {
   @Override
   public void close() {
     followerThread.close();
+    monitor.follower().close();
+    eventWorker.close();
+    eventPositions.forEach(StoredEventPosition::save);
     ledgerWatches.forEach(LedgerLinkWatch::checkWithdrawal);
     unfinalWorker.close();
     network.close();

@@ -112,7 +112,7 @@ class PrunedStateTest {
   void prunedEventsAreSkippedAndRetainedOnesRead() {
     chain.firstLogBlock = 872;
     ChainFollower follower = follower(10);
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 5; i++) {
       callbacks.clear();
       follower.poll(false);
     }
@@ -128,7 +128,9 @@ class PrunedStateTest {
       follower.poll(false);
     }
     chain.firstLogBlock = 0;
-    follower.poll(false);
+    for (int i = 0; i < 5; i++) {
+      follower.poll(false);
+    }
     assertEquals(10, chain.eventsFrom.getFirst());
   }
 

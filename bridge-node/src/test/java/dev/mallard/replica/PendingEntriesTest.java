@@ -16,6 +16,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Outcome;
+import dev.mallard.follow.EventPosition;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.replica.destination.DestinationStatus;
@@ -100,7 +101,9 @@ class PendingEntriesTest {
         };
     monitor =
         new ChainMonitor(chain, new ChainMonitor.Settings(key, 1_000, 60, 60, 0), index, clock);
-    monitor.add(new ChainMonitor.Link(node.replica, Optional.empty(), 0, false, _ -> {}));
+    monitor.add(
+        new ChainMonitor.Link(
+            node.replica, Optional.empty(), EventPosition.NONE, Runnable::run, false, _ -> {}));
     nextBlock();
   }
 

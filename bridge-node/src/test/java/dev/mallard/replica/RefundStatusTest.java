@@ -11,6 +11,7 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.follow.EventPosition;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
@@ -91,7 +92,9 @@ class RefundStatusTest {
             new ChainMonitor.Settings(key, 1_000, 60, 60, 0, traits),
             recordingIndex(),
             clock);
-    monitor.add(new ChainMonitor.Link(node.replica, Optional.empty(), 0, false, _ -> {}));
+    monitor.add(
+        new ChainMonitor.Link(
+            node.replica, Optional.empty(), EventPosition.NONE, Runnable::run, false, _ -> {}));
     send(1);
     index.onStage(OUT, 1, 1, MessageStage.SENT, 7_000);
     chain.finalityLag = FINALITY_BLOCKS;

@@ -8,6 +8,7 @@ import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
+import dev.mallard.follow.EventPosition;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.guide.ChainTraits;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -87,15 +89,16 @@ public final class ChainMonitor implements ChainListener {
    *
    * @param checkpoints the registry against which checkpoints are verified; empty if the local
    *     chain does not use checkpoints
-   * @param rewoundAt the block of the local Inbox's last rewind; events of earlier blocks are
-   *     ignored
+   * @param events the position from which the Inbox's events are read
+   * @param eventWorker reads the Inbox's events, one task at a time
    * @param isBetweenLedgers whether both chains are crash-fault ledgers
    * @param onTrusted stores the remote validator set that the Inbox trusts
    */
   public record Link(
       BridgeReplica replica,
       Optional<ValidatorList> checkpoints,
-      long rewoundAt,
+      EventPosition events,
+      Executor eventWorker,
       boolean isBetweenLedgers,
       Consumer<BelievedTable> onTrusted) {}
 
@@ -167,18 +170,18 @@ public final class ChainMonitor implements ChainListener {
             settings.waitSecondsMax(),
             link.isBetweenLedgers());
     LinkEvents events =
-        new LinkEvents(monitor, index, link.onTrusted(), status, settings.traits(), clock);
+        new LinkEvents(
+            monitor, index, link.onTrusted(), link.events(), status, settings.traits(), clock);
     replica.start();
     links.add(monitor);
     accounts.add(replica.source());
 
-    // Read Inbox events from the stored cursor's block on, to catch those that this node missed
-    // while it was offline. Skip the blocks before the Inbox's last rewind.
     Optional<OutboxCursor> cursor = replica.recovered().cursor();
-    long eventsFrom =
-        cursor.map(read -> Math.max(read.block().number(), link.rewoundAt())).orElse(0L);
+    long eventsFrom = link.events().resume(cursor);
     OutboxRecovery recovery = checkpoints.isPresent() ? checkpoints.get() : OutboxRecovery.NONE;
-    follower.add(new LinkFollower(chain, outgoing, cursor, eventsFrom, events, recovery));
+    follower.add(
+        new LinkFollower(
+            chain, outgoing, cursor, eventsFrom, events, recovery, link.eventWorker()));
   }
 
   /** Registers a listener that receives the finalized block after each successful poll. */

@@ -1,6 +1,5 @@
 package dev.mallard.node.health;
 
-import java.util.OptionalLong;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
@@ -22,6 +21,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -438,8 +438,8 @@ public final class ChainStatus {
               + " contracts and use a new data folder");
     }
     return stall(now, nowMillis)
-.or(() -> lagging(nowMillis))
-.or(() ->
+        .or(() -> lagging(nowMillis))
+        .or(() ->
             inconsistentReads.values().stream()
                 .flatMap(suspect -> suspect.lasting(nowMillis).stream())
                 .findFirst()
@@ -455,12 +455,13 @@ public final class ChainStatus {
   }
 
   private boolean isHeadOld(long nowMillis) {
-    return (nowMillis - seenMillis) / 1000 > ageSecondsMaxWithGrace() && hasEmptyBlocks.getAsBoolean();
+    return (nowMillis - seenMillis) / 1000 > ageSecondsMaxWithGrace()
+        && hasEmptyBlocks.getAsBoolean();
   }
 
   /**
-   * Returns a fault while blocks arrive late. On a chain without empty blocks it ends when they stop
-   * arriving, because no new block will show that the chain node has caught up.
+   * Returns a fault while blocks arrive late. On a chain without empty blocks it ends when they
+   * stop arriving, because no new block will show that the chain node has caught up.
    */
   private Optional<Fault> lagging(long nowMillis) {
     OptionalLong seconds = lag.above(ageSecondsMaxWithGrace());
@@ -469,9 +470,13 @@ public final class ChainStatus {
       return Optional.empty();
     }
     return rpcFault(
-        "the chain node has fallen behind: its blocks arrive " + seconds.getAsLong()
-            + " s late (chain.head-age-seconds-max " + headAgeSecondsMax + ")",
-        "check the chain node's peers, CPU and disk, or add another one to " + rpcKey()
+        "the chain node has fallen behind: its blocks arrive "
+            + seconds.getAsLong()
+            + " s late (chain.head-age-seconds-max "
+            + headAgeSecondsMax
+            + ")",
+        "check the chain node's peers, CPU and disk, or add another one to "
+            + rpcKey()
             + "; the bridge node recovers automatically");
   }
 

@@ -13,8 +13,8 @@ import java.util.Map;
  * Tracks the token transfers whose payout is delayed on the local chain. When a delay ends, the
  * TokenBridge's event has only the delay's id, which this class maps back to the message. An
  * instance processes the events of either the newest blocks or the finalized blocks. Status queries
- * from the remote chain's nodes are answered from finalized events only. Confined to the chain
- * follower's thread.
+ * from the remote chain's nodes are answered from finalized events only. Confined to the event
+ * worker.
  */
 final class DelayedTransfers {
   /**

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * Holds back the failed and expired outcomes of receipts, on a chain that executes entries in any
  * order ([AVM-4]). There a receipt can overtake the response that pays a refund. A response
  * precedes its receipt in the stream, so an outcome is passed on once all earlier entries are
- * settled. That also covers messages that get no response. Confined to the follower's thread.
+ * settled. That also covers messages that get no response. Confined to the event worker.
  */
 final class EarlyReceipts {
   /** The maximum number of held runs of outcomes; above it, the oldest is passed on ([G-4]). */

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A block's delay is the monotonic time of its arrival minus its timestamp. That includes an
  * unknown offset between the two clocks, so only its growth above the smallest delay counts. The
- * block must also be old by the wall clock, because timestamps that once ran ahead grow slowly for a
- * while. So neither a wrong wall clock nor a step of it looks like a lag. Thread-safe.
+ * block must also be old by the wall clock, because timestamps that once ran ahead grow slowly for
+ * a while. So neither a wrong wall clock nor a step of it looks like a lag. Thread-safe.
  */
 final class HeadLag {
   /** The two clocks may drift apart by one part in this many. */
@@ -51,8 +51,8 @@ final class HeadLag {
   }
 
   /**
-   * Returns whether the block producer's clock was set back. Where timestamps must not decrease, they
-   * then stand still.
+   * Returns whether the block producer's clock was set back. Where timestamps must not decrease,
+   * they then stand still.
    */
   private boolean wasClockSetBack(BlockHead before, BlockHead block) {
     return equalTimestamps >= EQUAL_TIMESTAMPS_MAX

@@ -6,6 +6,7 @@ import dev.mallard.chain.InboxState;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Outcome;
+import dev.mallard.follow.EventPosition;
 import dev.mallard.follow.LinkListener;
 import dev.mallard.guide.ChainTraits;
 import dev.mallard.replica.destination.DestinationStream;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Dispatches the follower's events for one remote chain to the pair of streams, the chain status
- * and the message index. Runs on the follower's thread.
+ * and the message index. The methods about the Inbox's events run on the event worker, and the
+ * others on the follower's thread.
  */
 final class LinkEvents implements LinkListener {
   private static final Logger LOG = LoggerFactory.getLogger(LinkEvents.class);
@@ -34,6 +36,7 @@ final class LinkEvents implements LinkListener {
   private final MessageIndex index;
   private final ChainStatus chainStatus;
   private final Consumer<BelievedTable> onTrusted;
+  private final EventPosition position;
   private final NodeClock clock;
   private final LinkMonitor monitor;
   private final PruningHealth pruning;
@@ -46,7 +49,7 @@ final class LinkEvents implements LinkListener {
   private final EarlyReceipts earlyReceipts = new EarlyReceipts(this::recordReceipt);
 
   /** The Inbox's entry count at the finalized block. */
-  private long acceptedCount;
+  private volatile long acceptedCount;
 
   /**
    * The block of the newest finalized response. A node that catches up reads such blocks again as
@@ -63,6 +66,7 @@ final class LinkEvents implements LinkListener {
       LinkMonitor monitor,
       MessageIndex index,
       Consumer<BelievedTable> onTrusted,
+      EventPosition position,
       ChainStatus chainStatus,
       ChainTraits traits,
       NodeClock clock)
@@ -74,6 +78,7 @@ final class LinkEvents implements LinkListener {
     this.incoming = destination.stream();
     this.index = index;
     this.onTrusted = onTrusted;
+    this.position = position;
     this.traits = traits;
     this.clock = clock;
     this.pruning = monitor.pruning();
@@ -173,6 +178,22 @@ final class LinkEvents implements LinkListener {
   @Override
   public boolean isAwaitingEvents() {
     return delays.isAnyOpen() || finalDelays.isAnyOpen() || retryable.isAnyOpen(clock.wallMillis());
+  }
+
+  @Override
+  public boolean hasRangeQueries() {
+    return traits.hasRangeQueries();
+  }
+
+  @Override
+  public void onEventsRead(long nextBlock) {
+    monitor.eventReads().onSuccess();
+    position.onRead(nextBlock);
+  }
+
+  @Override
+  public void onEventsUnavailable(String reason) {
+    monitor.eventReads().onFailure(reason, clock.nowMillis());
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Tracks the entries that failed on the local chain and may be retried: messages, and receipts
  * ("answers") that the original sender's contract failed to handle. While any is tracked, the
  * follower reads the events of every block, because a retry can occur in a block without a
- * delivery. Confined to the follower's thread.
+ * delivery. Confined to the event worker.
  */
 final class RetryableMessages {
   /**

@@ -29,7 +29,8 @@ final class HeadLagTest {
       seconds += everySeconds;
       timestamp += timestampStep;
       BlockHead head =
-          new BlockHead(new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), timestamp);
+          new BlockHead(
+              new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), timestamp);
       status.onHeads(new ChainHeads(head, head), monotonicMillis(), 1_000 * (seconds + wallError));
       isHealthy &= isHealthy();
     }

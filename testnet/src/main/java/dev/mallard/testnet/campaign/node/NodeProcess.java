@@ -15,6 +15,7 @@ import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TransactionSigner;
 import dev.mallard.deliver.DeliveryLimits;
+import dev.mallard.follow.EventPosition;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
@@ -206,7 +207,10 @@ public final class NodeProcess {
     BridgeReplica created = new BridgeReplica(values, PooledBodies.copying(ports(outgoing)));
     topology.remotes().settle(trusted);
     topology.remotes().onTime(environment.wallMillis());
-    monitor.add(new ChainMonitor.Link(created, Optional.of(registry), 0, false, set -> {}));
+    Workers events = environment.blockingWorker();
+    monitor.add(
+        new ChainMonitor.Link(
+            created, Optional.of(registry), EventPosition.NONE, events::offer, false, set -> {}));
     router.add(created);
     replica = created;
   }

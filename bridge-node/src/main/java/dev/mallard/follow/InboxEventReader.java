@@ -1,0 +1,153 @@
+package dev.mallard.follow;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the Inbox's events of one stream on a worker, so that relaying never waits for them. Each
+ * poll of the chain allows one page of finalized and one page of newer events, which bounds their
+ * share of the RPC's capacity. At most one task of each reader waits for the worker.
+ */
+final class InboxEventReader {
+  /** After repeated failures, the reader leaves out up to this many polls between attempts. */
+  private static final int SKIPPED_POLLS_MAX = 4;
+
+  private final LinkListener listener;
+  private final Executor worker;
+  private final AtomicBoolean isQueued = new AtomicBoolean();
+  private final AtomicInteger pollsToSkip = new AtomicInteger();
+  private volatile @Nullable Target target;
+  private volatile @Nullable Target reached;
+  private boolean isClosed;
+
+  // Confined to the worker.
+  private final InboxEventCursor latestEvents;
+  private final InboxEventCursor finalizedEvents;
+  private int failures;
+
+  /** Whether entries were pending at the block up to which events have been read. */
+  private boolean werePending;
+
+  /**
+   * The Inbox's states up to which events are to be read.
+   *
+   * @param finalized empty while the finalized state is unreadable
+   * @param settledCount the number of finalized entries that have an outcome
+   */
+  record Target(InboxState latest, Optional<InboxState> finalized, long settledCount) {}
+
+  /**
+   * Creates a reader that has read nothing yet.
+   *
+   * @param worker runs its tasks one at a time
+   */
+  InboxEventReader(
+      ChainConnector chain, StreamId incoming, long from, LinkListener listener, Executor worker) {
+    this.listener = listener;
+    this.worker = worker;
+    this.latestEvents = new InboxEventCursor(chain, incoming, from, listener.hasRangeQueries());
+    this.finalizedEvents = new InboxEventCursor(chain, incoming, from, listener.hasRangeQueries());
+  }
+
+  /** Sets the states up to which the next calls of {@link #proceed} read. */
+  void setTarget(Target next) {
+    target = next;
+  }
+
+  /** Has the worker read the next page, unless the target is reached. Call it once in each poll. */
+  void proceed() {
+    Target wanted = target;
+    if (wanted != null
+        && !wanted.equals(reached)
+        && pollsToSkip.getAndUpdate(polls -> Math.max(0, polls - 1)) == 0
+        && isQueued.compareAndSet(false, true)) {
+      worker.execute(this::run);
+    }
+  }
+
+  /** Ensures that the listener is no longer called, even by a query that is still in flight. */
+  synchronized void close() {
+    isClosed = true;
+  }
+
+  private synchronized void report(Runnable callback) {
+    if (!isClosed) {
+      callback.run();
+    }
+  }
+
+  private void run() {
+    isQueued.set(false);
+    Target wanted = Objects.requireNonNull(target);
+    failures++;
+    try {
+      if (read(wanted)) {
+        reached = wanted;
+      }
+      failures = 0;
+      report(() -> listener.onEventsRead(finalizedEvents.nextBlock()));
+    } catch (ChainUnavailableException e) {
+      report(() -> listener.onEventsUnavailable(String.valueOf(e.getMessage())));
+    } finally {
+      pollsToSkip.set(Math.clamp(failures - InboxEventCursor.FAILURES_MAX, 0, SKIPPED_POLLS_MAX));
+    }
+  }
+
+  /**
+   * Reads a page towards the finalized and the latest block, and returns whether both are reached.
+   */
+  private boolean read(Target to) throws ChainUnavailableException {
+    // A pending entry gets its outcome without a change of the Inbox's count.
+    boolean isAnyAwaited = listener.isAwaitingEvents() || werePending;
+    long head = to.latest().at().number();
+    Consumer<List<InboxEvent>> sink = events -> report(() -> listener.onInboxEvents(events));
+    if (to.finalized().isEmpty()) {
+      return latestEvents.read(to.latest(), head, isAnyAwaited, sink);
+    }
+    InboxState finalized = to.finalized().get();
+    boolean isSweeping = listener.isSweepWanted();
+    boolean isFinalRead = true;
+    if (isAnyAwaited || !isSweeping || finalizedEvents.isSweepDue(finalized)) {
+      isFinalRead = readFinalized(finalized, head, isAnyAwaited || isSweeping);
+    }
+    if (!isFinalRead && finalizedEvents.isAt(latestEvents)) {
+      return false; // The next page also serves both cursors.
+    }
+    if (!latestEvents.read(to.latest(), head, isAnyAwaited, sink) || !isFinalRead) {
+      return false;
+    }
+    report(() -> listener.onSettled(to.settledCount()));
+    werePending = to.settledCount() < finalized.count();
+    return true;
+  }
+
+  /**
+   * Reads a page of finalized events. If both cursors are at the same block, the events are queried
+   * once and reported as both kinds.
+   */
+  private boolean readFinalized(InboxState finalized, long head, boolean isAnyAwaited)
+      throws ChainUnavailableException {
+    boolean isShared = finalizedEvents.isAt(latestEvents);
+    Consumer<List<InboxEvent>> first =
+        isShared ? listener::onInboxEvents : listener::onRereadEvents;
+    Consumer<List<InboxEvent>> both = first.andThen(listener::onFinalEvents);
+    boolean isReached =
+        finalizedEvents.read(
+            finalized, head, isAnyAwaited, events -> report(() -> both.accept(events)));
+    if (isShared) {
+      latestEvents.moveTo(finalizedEvents);
+    }
+    return isReached;
+  }
+}
