@@ -12,8 +12,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the local chain for all streams that begin or end on it. Each poll reads the chain's
- * heads once, and then lets every {@link LinkFollower} read up to them. An unreachable chain is
- * retried indefinitely, with exponential back-off.
+ * heads once, and then lets every {@link LinkFollower} read up to them. While all streams are idle,
+ * a poll only looks for a new block. An unreachable chain is retried indefinitely, with exponential
+ * back-off.
  *
  * <p>The caller invokes {@link #poll} after a new-head notification, or when the delay that the
  * last call returned has passed, and never from two threads at once.
@@ -94,8 +95,14 @@ public final class ChainFollower {
    */
   private boolean read() throws ChainUnavailableException {
 
-    ChainHeads now = chain.heads();
     ChainHeads before = heads;
+    boolean isIdle =
+        failures == 0 && !links.isEmpty() && links.stream().allMatch(LinkFollower::isIdle);
+    ChainHeads now = isIdle && before != null ? chain.headsWhileIdle(before) : chain.heads();
+    if (isIdle && now.equals(before) && !chain.continuity().isInDoubt()) {
+      links.forEach(LinkFollower::readEvents);
+      return false;
+    }
     boolean latestMoved = before == null || !before.latest().ref().equals(now.latest().ref());
     if (!now.equals(before)) {
       listener.onHeads(now);

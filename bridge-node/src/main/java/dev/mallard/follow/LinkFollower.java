@@ -15,6 +15,7 @@ import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,6 +75,14 @@ public final class LinkFollower {
   /** Whether the next poll must read the Outbox even if the cursor is at the finalized head. */
   private boolean isRereadDue;
 
+  private boolean isOutboxConsistent;
+
+  /** The Outbox's entry count at the latest block, if the connector reports it. */
+  private OptionalLong sent = OptionalLong.empty();
+
+  /** Whether the Inbox has the same entries, all settled, at the latest and the finalized block. */
+  private boolean isInboxSettled;
+
   /** Creates a follower that reads the Inbox's events within its polls, as a simulation needs. */
   public LinkFollower(
       ChainConnector chain,
@@ -121,6 +130,30 @@ public final class LinkFollower {
   }
 
   /**
+   * Returns whether only a new block can bring work: everything that was sent is read, and no
+   * delivery awaits finality.
+   */
+  boolean isIdle() {
+    ChainHeads heads = lastReadHeads;
+    OutboxCursor read = cursor;
+    return heads != null
+        && read != null
+        && read.block().number() <= heads.finalized().ref().number()
+        && sent.equals(OptionalLong.of(read.count()))
+        && isInboxSettled
+        && isOutboxConsistent
+        && !isRereadDue
+        && !finalityBroken;
+  }
+
+  /**
+   * Has the event worker read the next page of events, if any remain. Never blocks on that worker.
+   */
+  void readEvents() {
+    events.proceed();
+  }
+
+  /**
    * Reads the Inbox and the Outbox up to the given heads. Neither direction holds up the other: a
    * failure to read the Inbox is thrown only after the Outbox has been read.
    */
@@ -141,7 +174,7 @@ public final class LinkFollower {
         inboxFailure = e;
       }
     }
-    events.proceed();
+    readEvents();
     readOutbox(now.finalized());
     if (inboxFailure != null) {
       throw inboxFailure;
@@ -199,6 +232,7 @@ public final class LinkFollower {
       }
     }
     while (isReadPossible(from, finalized.ref())) {
+      isOutboxConsistent = false;
       switch (chain.readOutbox(outgoing, from, finalized, READ_BLOCKS_MAX)) {
         case OutboxRead.Progress progress -> {
           boolean isOnlyCompared = finalityBroken && !listener.isReadWanted();
@@ -238,6 +272,7 @@ public final class LinkFollower {
 
   private void onConsistent() {
     isRereadDue = false;
+    isOutboxConsistent = true;
     recovery.onRead();
     listener.onOutboxConsistent();
     if (finalityBroken) {
@@ -285,8 +320,10 @@ public final class LinkFollower {
    * finalized, because a reorg could still undo it ([CATCH-3]).
    */
   private boolean readInbox(ChainHeads now) throws ChainUnavailableException {
+    isInboxSettled = false;
     InboxState latest = chain.inbox(outgoing.reverse(), now.latest().ref());
-    chain.sentCount(outgoing, latest.at()).ifPresent(listener::onSent);
+    sent = chain.sentCount(outgoing, latest.at());
+    sent.ifPresent(listener::onSent);
     InboxState finalized;
     try {
       finalized =
@@ -321,6 +358,11 @@ public final class LinkFollower {
     lastLatest = latest;
     events.setTarget(new InboxEventReader.Target(latest, Optional.of(finalized), settled.count()));
     werePending = arePending;
+    isInboxSettled =
+        !arePending
+            && latest.count() == finalized.count()
+            && latest.sequence() == finalized.sequence()
+            && latest.epoch().equals(finalized.epoch());
     return true;
   }
 

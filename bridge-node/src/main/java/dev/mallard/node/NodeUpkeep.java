@@ -1,14 +1,17 @@
 package dev.mallard.node;
 
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.follow.ReadPace;
 import dev.mallard.keys.BridgeSigner;
 import dev.mallard.keys.SignatureScheme;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.ChainStatus;
+import dev.mallard.node.health.NodeClock;
 import dev.mallard.replica.StoreRewinder;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.stake.BelievedTable;
@@ -54,6 +57,18 @@ final class NodeUpkeep {
    */
   private static final int UPKEEP_MILLIS = 15_000;
 
+  /**
+   * Without a sign of a rewind, the Inbox is checked for one after so many blocks or so much time.
+   */
+  private static final int REWIND_BLOCKS = 6;
+
+  private static final long REWIND_MILLIS_MAX = 60_000;
+
+  /** A chain's only validator looks for local peers after so many blocks or so much time. */
+  private static final int ALONE_BLOCKS = 24;
+
+  private static final long ALONE_MILLIS_MAX = 300_000;
+
   private final NodeConfig config;
   private final NodeEnvironment environment;
   private final SignatureScheme scheme;
@@ -73,6 +88,12 @@ final class NodeUpkeep {
   private final List<NodeConfig.Remote> unconnected;
   private final Thread upkeepThread = new Thread(this::runUpkeep, "upkeep");
   private final Semaphore wake = new Semaphore(0);
+  private final ReadPace rewindPace = new ReadPace(REWIND_BLOCKS);
+  private final ReadPace alonePace = new ReadPace(ALONE_BLOCKS);
+
+  /** The remote chains' validator sets at the last check for rewinds. */
+  private List<StakeTable> checkedSets = List.of();
+
   private volatile @Nullable RunningNode running;
   private volatile boolean closed;
 
@@ -303,10 +324,17 @@ final class NodeUpkeep {
    * was rewound ([EPOCH-9]). Returns false if the chain cannot be read.
    */
   private boolean isRewindDue(RunningNode node) {
+    List<StakeTable> sets = node.links().stream().map(ChainLink::validators).toList();
+    boolean hasSign =
+        !sets.equals(checkedSets) || node.links().stream().anyMatch(ChainLink::isRewindLikely);
+    if (!tryRead(rewindPace, hasSign ? 0 : REWIND_MILLIS_MAX)) {
+      return false;
+    }
+    checkedSets = sets;
     try {
       for (ChainLink link : node.links()) {
         if (link.replica().source().withdrawnTo().isPresent()
-            || rewinds.pending(link.remoteChain()).isPresent()) {
+            || rewinds.pending(link.remoteChain(), chainStatus.heads()).isPresent()) {
           return true;
         }
       }
@@ -314,6 +342,11 @@ final class NodeUpkeep {
       LOG.debug("could not check for validator set replacements, will retry: {}", e.getMessage());
     }
     return false;
+  }
+
+  private boolean tryRead(ReadPace pace, long millisMax) {
+    long block = chainStatus.heads().map(heads -> heads.finalized().ref().number()).orElse(0L);
+    return pace.tryRead(block, NodeClock.SYSTEM.nowMillis(), millisMax);
   }
 
   /**
@@ -357,7 +390,12 @@ final class NodeUpkeep {
     int turn = Math.floorMod(position.orElse(0) - validators.epoch().number(), validators.size());
     int turnsAhead = position.isPresent() ? turn : validators.size();
     try {
-      duties.perform(turnsAhead);
+      Optional<ChainHeads> heads = chainStatus.heads();
+      if (heads.isPresent()) {
+        duties.perform(turnsAhead, heads.get().latest());
+      } else {
+        duties.perform(turnsAhead);
+      }
     } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
       LOG.debug("could not call the StakeRegistry, will retry: {}", e.getMessage());
     }
@@ -385,7 +423,10 @@ final class NodeUpkeep {
    * address of some local peer is unknown.
    */
   private void findPeers(RunningNode node) {
-    if (node.network().needsDiscovery(config.chain().id())) {
+    StakeTable validators = node.validators();
+    boolean isAlone = validators.size() == 1 && validators.indexOf(key.address()).isPresent();
+    if (node.network().needsDiscovery(config.chain().id())
+        && (!isAlone || tryRead(alonePace, ALONE_MILLIS_MAX))) {
       try {
         node.network().addRegistryEndpoints(registry.read());
       } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.

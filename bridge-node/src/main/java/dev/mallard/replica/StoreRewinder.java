@@ -3,6 +3,7 @@ package dev.mallard.replica;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.InboxState;
@@ -52,10 +53,16 @@ public final class StoreRewinder {
    * unreadable ([CATCH-3]), so the caller must poll.
    */
   public Optional<Replacement> pending(RsmId remote) throws StoreException {
+    return pending(remote, Optional.empty());
+  }
+
+  /** Like {@link #pending(RsmId)}, but reads the heads only if none are given. */
+  public Optional<Replacement> pending(RsmId remote, Optional<ChainHeads> heads)
+      throws StoreException {
     StreamId incoming = new StreamId(remote, chain.rsm());
     long applied = stored.replaced(remote).recovery().replacements();
     try {
-      BlockRef finalized = chain.heads().finalized().ref();
+      BlockRef finalized = (heads.isPresent() ? heads.get() : chain.heads()).finalized().ref();
       if (chain.continuity().isInDoubt()) {
         return Optional.empty();
       }

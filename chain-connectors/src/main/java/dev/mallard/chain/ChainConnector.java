@@ -31,6 +31,16 @@ public interface ChainConnector extends AutoCloseable {
   ChainHeads heads() throws ChainUnavailableException;
 
   /**
+   * Returns the heads for a caller that waits only for a new block, and not for finality. While the
+   * latest block is unchanged, a connector may save requests by returning {@code known}.
+   *
+   * @param known the heads that the caller has read last
+   */
+  default ChainHeads headsWhileIdle(ChainHeads known) throws ChainUnavailableException {
+    return heads();
+  }
+
+  /**
    * Gives the connector a finalized block that the node stored in an earlier run. Call it before
    * reading from the chain. From then on, the connector skips RPC endpoints whose chain lacks that
    * block. Never blocks.
@@ -114,8 +124,8 @@ public interface ChainConnector extends AutoCloseable {
   /**
    * Returns the number of entries sent on an outgoing stream up to a block. A connector may fetch
    * this count as part of {@link #inbox}; the result is empty unless the preceding call of that
-   * method did so for the same block. The count is unverified, so use it only for warnings. Never
-   * blocks.
+   * method did so for the same block. The count is unverified, so use it only for warnings, and to
+   * tell whether the stream is idle. Never blocks.
    */
   default OptionalLong sentCount(StreamId outgoing, BlockRef at) {
     return OptionalLong.empty();

@@ -17,4 +17,14 @@ public interface ValidatorDuties {
    * @throws ChainUnavailableException if no RPC endpoint responded
    */
   void perform(int before) throws ChainUnavailableException;
+
+  /**
+   * Like {@link #perform(int)}, for a caller that follows the chain. While no duty is due, it may
+   * skip its reads until the chain has advanced further.
+   *
+   * @param latest the newest block that the caller has seen
+   */
+  default void perform(int before, BlockHead latest) throws ChainUnavailableException {
+    perform(before);
+  }
 }

@@ -14,6 +14,7 @@ import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +33,11 @@ public final class EvmNodeFeeds implements NodeFeeds {
   @Override
   public List<GovernanceFeed> governance(NodeConfig config, List<ChainDescriptor> files) {
     return GovernanceSource.of(config, ChainFile.among(files)).stream()
-        .map(source -> new GovernanceFeed(source.id(), source::read, source::close))
+        .map(source ->
+            new GovernanceFeed(
+                source.id(),
+                new GovernancePoller(source, InstantSource.system())::read,
+                source::close))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package dev.mallard.node.health;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.follow.ReadPace;
 import dev.mallard.replica.source.SourceStream;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
@@ -22,10 +23,12 @@ final class AccountWatch {
   static final int POLL_BLOCKS = 16;
 
   /**
-   * The longest time between two polls, because an idle chain may never produce {@link
-   * #POLL_BLOCKS} further blocks.
+   * The longest time between two polls while a problem or a receipt is open, or no block arrives.
    */
   static final long POLL_MILLIS_MAX = 30_000;
+
+  /** The longest time between two polls otherwise. */
+  private static final long IDLE_POLL_MILLIS_MAX = 180_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(AccountWatch.class);
 
@@ -33,8 +36,8 @@ final class AccountWatch {
   private final BridgeAddress account;
   private final List<SourceStream> sources = new CopyOnWriteArrayList<>();
   private final ChainStatus chainStatus;
-  private long nextBlock;
-  private long polledAtMillis;
+  private final ReadPace pace = new ReadPace(POLL_BLOCKS);
+  private boolean hasFailed;
 
   AccountWatch(ChainConnector chain, BridgeAddress account, ChainStatus chainStatus) {
     this.chain = chain;
@@ -51,20 +54,17 @@ final class AccountWatch {
 
   /**
    * Reads the balance of the account that pays for deliveries, and checks whether the sent messages
-   * all have receipts. Does nothing if the last read was fewer than {@link #POLL_BLOCKS} blocks and
-   * less than {@link #POLL_MILLIS_MAX} ago, unless the block number has fallen far back. Called
-   * after each successful poll of the chain.
+   * all have receipts. Does nothing unless a read is due. Called after each successful poll of the
+   * chain.
    *
    * @param block the number of the newest block
    */
   void onChainPolled(long block, long nowMillis) {
-    if (block < nextBlock
-        && block > nextBlock - 2 * POLL_BLOCKS
-        && nowMillis - polledAtMillis < POLL_MILLIS_MAX) {
+    if (!pace.tryRead(
+        block, nowMillis, mayWait(nowMillis) ? IDLE_POLL_MILLIS_MAX : POLL_MILLIS_MAX)) {
       return;
     }
-    nextBlock = block + POLL_BLOCKS;
-    polledAtMillis = nowMillis;
+    hasFailed = false;
     try {
       chain.funds(account, Math.max(1, sources.size())).ifPresent(chainStatus::onFunds);
       for (SourceStream source : sources) {
@@ -74,7 +74,17 @@ final class AccountWatch {
         }
       }
     } catch (ChainUnavailableException e) {
+      hasFailed = true;
       LOG.debug("could not poll the account, will retry: {}", e.getMessage());
     }
+  }
+
+  private boolean mayWait(long nowMillis) {
+    return !hasFailed
+        && chainStatus.millisSinceBlock(nowMillis) < POLL_MILLIS_MAX
+        && !chainStatus.isLowOnFunds()
+        && chain.sendingProblem().isEmpty()
+        && sources.stream()
+            .allMatch(source -> source.status().count() <= chainStatus.reported(source.stream()));
   }
 }

@@ -39,7 +39,7 @@ public final class ChainMonitor implements ChainListener {
 
   /**
    * The interval at which chain state is read again even without a new block, in case a response
-   * was wrong.
+   * was wrong. While blocks arrive, the next block's reads serve for that.
    */
   private static final long REFRESH_MILLIS = 15_000;
 
@@ -194,6 +194,7 @@ public final class ChainMonitor implements ChainListener {
   @Override
   public void onHeads(ChainHeads heads) {
     status.onHeads(heads, clock.nowMillis(), clock.wallMillis());
+    refreshIfDue();
     onHeads.accept(heads);
   }
 
@@ -215,6 +216,13 @@ public final class ChainMonitor implements ChainListener {
   private void afterPoll() {
     long now = clock.nowMillis();
     links.forEach(link -> link.onPoll(now));
+    if (status.millisSinceBlock(now) >= REFRESH_MILLIS) {
+      refreshIfDue();
+    }
+  }
+
+  private void refreshIfDue() {
+    long now = clock.nowMillis();
     if (now >= refreshAtMillis) {
       refreshAtMillis = now + REFRESH_MILLIS;
       follower.refresh();

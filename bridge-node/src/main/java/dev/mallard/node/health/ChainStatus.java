@@ -311,8 +311,16 @@ public final class ChainStatus {
   }
 
   /** Returns the chain heads from the last poll, or empty if none were read yet. */
-  Optional<ChainHeads> heads() {
+  public Optional<ChainHeads> heads() {
     return Optional.ofNullable(heads);
+  }
+
+  long millisSinceBlock(long nowMillis) {
+    return nowMillis - seenMillis;
+  }
+
+  boolean isLowOnFunds() {
+    return isLowOnFunds;
   }
 
   void onSuspect(StreamId outgoing, String reason, long nowMillis) {

@@ -116,7 +116,8 @@ final class LinkMonitor {
         "events " + replica.destination().stream(),
         true,
         reason,
-        "messages still cross, but their status is out of date; repair the chain node, or add another one to "
+        "messages still cross, but their status is out of date; repair the chain node, or add"
+            + " another one to "
             + chainStatus.rpcKey(),
         true);
   }

@@ -198,6 +198,11 @@ public final class EvmConnector implements ChainConnector {
   }
 
   @Override
+  public ChainHeads headsWhileIdle(ChainHeads known) throws ChainUnavailableException {
+    return heads.readWhileIdle(known);
+  }
+
+  @Override
   public void expectFinalized(BlockRef stored) {
     heads.anchor().onStored(stored);
   }
@@ -286,6 +291,9 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public List<UnfinalEntries> unfinal(long fromBlock, BlockHead latest)
       throws ChainUnavailableException {
+    if (fromBlock == latest.ref().number() && stateCache.showsNoEntriesIn(latest)) {
+      return List.of();
+    }
     return unfinalReaders.get(pool.indexInUse()).read(fromBlock, latest);
   }
 

@@ -15,6 +15,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.node.GovernancePoller;
 import dev.mallard.family.chain.ChainListing;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.guide.Governance;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -300,6 +302,40 @@ final class AuditCommandTest {
     };
     TestCli.assertContains(governance(a).toString(), expected);
     assertAuditPrints(0, expected);
+  }
+
+  @Test
+  void aPollerRereadsTheStateOnlyAfterAnEventOrTenMinutes() throws Exception {
+    CouncilClient.handOver(a.chainEnd()).remaining().execute(step -> {});
+    AtomicInteger calls = new AtomicInteger();
+    DialectProxy.Rule counting =
+        _ -> {
+          calls.incrementAndGet();
+          return null;
+        };
+    try (DialectProxy proxy = new DialectProxy(a.file().rpc());
+        GovernanceSource source =
+            new GovernanceSource(
+                a.file().id(),
+                List.of(URI.create(proxy.url())),
+                a.file().inbox(),
+                Optional.empty(),
+                List.of(b.file().id()))) {
+      GovernancePoller poller = new GovernancePoller(source, InstantSource.fixed(Instant.EPOCH));
+      assertEquals(List.of(), poller.read().notices());
+      proxy.setRules(List.of(counting));
+      a.rpc.order("evm_mine");
+      assertEquals(List.of(), poller.read().notices());
+      assertEquals(2, calls.getAndSet(0), "the head and the logs");
+
+      a.rpc.order("evm_increaseTime", 600);
+      a.rpc.order("evm_mine");
+      assertEquals(List.of(), poller.read().notices());
+      assertTrue(calls.get() > 10, calls::toString);
+
+      propose(1);
+      assertEquals(1, poller.read().of(Kind.PROPOSAL).size());
+    }
   }
 
   @Test

@@ -7,7 +7,9 @@ import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,11 +28,19 @@ public final class EndpointCheck {
   private static final int ATTEMPTS = 3;
 
   private static final Duration ATTEMPT_PAUSE = Duration.ofSeconds(1);
+
+  /**
+   * While the node is idle, a routine check of the endpoint in use waits for this many new blocks.
+   * The polls already show whether that endpoint responds, and little else can have changed.
+   */
+  private static final int IDLE_BLOCKS = 6;
+
   private static final Logger LOG = LoggerFactory.getLogger(EndpointCheck.class);
 
   private final RpcPool pool;
   private final HeadReader heads;
   private final List<Part> parts;
+  private final Map<EndpointState, Long> checkedAtBlock = new ConcurrentHashMap<>();
 
   /**
    * One step of an RPC endpoint's health check. It verifies what the endpoint reports about one
@@ -49,8 +59,15 @@ public final class EndpointCheck {
 
   /** Starts a background health check of each RPC endpoint that is due for one. Never blocks. */
   public void startDue() {
+    long block = heads.latest().map(BlockRef::number).orElse(0L);
+    EndpointState inUse = pool.endpoints().get(pool.indexInUse());
     for (EndpointState endpoint : pool.endpoints()) {
-      if (endpoint.beginCheck()) {
+      boolean mayWait =
+          heads.isIdle()
+              && endpoint.equals(inUse)
+              && Math.abs(block - checkedAtBlock.getOrDefault(endpoint, 0L)) < IDLE_BLOCKS;
+      if (endpoint.beginCheck(mayWait)) {
+        checkedAtBlock.put(endpoint, block);
         pool.inBackground(() -> endpoint.onChecked(run(endpoint)));
       }
     }
@@ -74,7 +91,7 @@ public final class EndpointCheck {
   }
 
   private HeadView check(RpcEndpoint endpoint, HeadView.Known known) throws EndpointFaultException {
-    HeadView view = heads.view(endpoint, known, List.of());
+    HeadView view = heads.view(endpoint, known);
     // The endpoint must have reached the chain height that the node knew when this check began.
     // If the node now knows a lower height, that one applies: a reorg may have shortened the
     // chain, or the earlier height may have been wrong.

@@ -26,6 +26,7 @@ public final class HeadFailover {
   private final InstantSource wallClock;
   private final InstantSource steadyClock;
   private final Map<EndpointState, HeadProgress> progressByEndpoint = new HashMap<>();
+  private volatile boolean isComparing;
 
   /**
    * The observed progress of one endpoint's heads.
@@ -72,6 +73,7 @@ public final class HeadFailover {
 
       @Override
       public Optional<HeadView> conclude() {
+        isComparing = candidates.size() > 1;
         chosen = candidates.isEmpty() ? Optional.empty() : Optional.of(choose(candidates));
         return chosen.map(Candidate::view);
       }
@@ -81,6 +83,11 @@ public final class HeadFailover {
         return chosen.map(Candidate::endpoint);
       }
     };
+  }
+
+  /** Returns whether the last poll consulted a backup, because an endpoint appeared stalled. */
+  boolean isComparing() {
+    return isComparing;
   }
 
   private synchronized Candidate assess(EndpointState endpoint, HeadView view) {

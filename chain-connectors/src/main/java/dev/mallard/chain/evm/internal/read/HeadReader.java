@@ -6,14 +6,17 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -31,7 +34,16 @@ public final class HeadReader {
   private final ChainProfile profile;
   private final FinalizedAnchor anchor = new FinalizedAnchor();
   private volatile boolean isAvalanche;
+  private volatile boolean isIdle;
   private volatile Optional<BlockHead> latestHead = Optional.empty();
+
+  /** One endpoint's latest block, and the response that it was parsed from. */
+  private record Newest(RpcEndpoint endpoint, RpcResponse response, BlockHead head) {
+    static Newest read(RpcEndpoint endpoint) throws EndpointFaultException {
+      RpcResponse response = endpoint.send(RpcCall.block("latest"));
+      return new Newest(endpoint, response, BlockReader.head(response, "latest"));
+    }
+  }
 
   public HeadReader(
       RpcPool pool,
@@ -53,10 +65,46 @@ public final class HeadReader {
    * can see them.
    */
   public ChainHeads read() throws ChainUnavailableException {
+    isIdle = false;
+    return read(Optional.empty());
+  }
+
+  /**
+   * Requests only the latest block, and returns {@code before} if that is unchanged. Otherwise it
+   * reads and checks the heads as {@link #read()} does. It also does so whenever several endpoints
+   * must be compared, or a new block has been announced.
+   */
+  public ChainHeads readWhileIdle(ChainHeads before) throws ChainUnavailableException {
+    if (pool.quorum() > 1 || failover.isComparing() || !anchor.isAttached()) {
+      return read();
+    }
+    isIdle = true;
+    if (stateCache.isHeadAnnounced()) {
+      return read(Optional.empty());
+    }
+    Newest newest = pool.read("the newest block", Newest::read);
+    if (newest.head().equals(before.latest())) {
+      return before;
+    }
+    if (newest.head().ref().number() <= before.latest().ref().number()) {
+      return read(Optional.empty());
+    }
+    stateCache.onNewHead(newest.head().ref().hash());
+    return read(Optional.of(newest));
+  }
+
+  /** Returns whether the last poll came from a caller that waits only for a new block. */
+  boolean isIdle() {
+    return isIdle;
+  }
+
+  private ChainHeads read(Optional<Newest> newest) throws ChainUnavailableException {
     HeadView.Known known = known();
+    // Only the first attempt uses the block, because it may be the reason for a retry.
+    AtomicReference<Optional<Newest>> unused = new AtomicReference<>(newest);
     try {
       Set<RpcEndpoint> confirming = new HashSet<>();
-      HeadView view = pool.tip().readFresh(() -> select(known, confirming::add));
+      HeadView view = pool.tip().readFresh(() -> select(known, unused, confirming::add));
       anchor.onConfirmed(known.anchor(), view.anchor());
       if (known
           .anchor()
@@ -74,7 +122,7 @@ public final class HeadReader {
         throw e;
       }
       HeadView.Known withoutAnchor = new HeadView.Known(Optional.empty(), latest(), false);
-      return pool.tip().readFresh(() -> select(withoutAnchor, _ -> {})).heads();
+      return pool.tip().readFresh(() -> select(withoutAnchor, unused, _ -> {})).heads();
     }
   }
 
@@ -106,20 +154,32 @@ public final class HeadReader {
   /**
    * Polls the endpoints and selects the heads to use, by failover or by quorum.
    *
+   * @param unused holds a latest block that need not be requested again; emptied by the first
+   *     attempt
    * @param onPassed receives each endpoint whose heads are consistent with the blocks in {@code
    *     known}
    */
-  private HeadView select(HeadView.Known known, Consumer<RpcEndpoint> onPassed)
+  private HeadView select(
+      HeadView.Known known,
+      AtomicReference<Optional<Newest>> unused,
+      Consumer<RpcEndpoint> onPassed)
       throws ChainUnavailableException {
     boolean isSingle = pool.quorum() == 1;
     Optional<HeadStateCache.Query> expected =
-        isSingle ? stateCache.prefetchQuery() : Optional.empty();
+        isSingle ? stateCache.takePrefetchQuery() : Optional.empty();
     List<RpcCall> extras = expected.map(HeadStateCache.Query::calls).orElse(List.of());
     HeadView view =
         pool.collectAnywhere(
             "the newest blocks",
             endpoint -> {
-              HeadView own = view(endpoint, known, extras);
+              Optional<RpcResponse> newest =
+                  unused
+                      .getAndSet(Optional.empty())
+                      .filter(it -> it.endpoint().equals(endpoint))
+                      .map(Newest::response);
+              HeadView own =
+                  HeadView.read(
+                      endpoint, known, finality, extras, newest, profile.isFinalityInstant());
               onPassed.accept(endpoint);
               if (isSingle) {
                 pool.tip().requireNotBehind(own.latestNumber());
@@ -127,19 +187,15 @@ public final class HeadReader {
               return own;
             },
             isSingle ? failover.collector() : new HeadQuorum(pool.quorum(), latestHead));
-    BlockRef newest = view.heads().latest().ref();
-    expected.ifPresent(query -> stateCache.put(query, newest, view.extras()));
+    BlockRef latest = view.heads().latest().ref();
+    expected.ifPresent(query -> stateCache.put(query, latest, view.extras()));
     isAvalanche = view.isAvalanche();
     latestHead = Optional.of(view.heads().latest());
     return view;
   }
 
-  /**
-   * Reads one endpoint's heads and checks them against the blocks in {@code known}. The calls in
-   * {@code extras} are sent in the same batch.
-   */
-  HeadView view(RpcEndpoint endpoint, HeadView.Known known, List<RpcCall> extras)
-      throws EndpointFaultException {
-    return HeadView.read(endpoint, known, finality, extras);
+  /** Reads one endpoint's heads and checks them against the blocks in {@code known}. */
+  HeadView view(RpcEndpoint endpoint, HeadView.Known known) throws EndpointFaultException {
+    return HeadView.read(endpoint, known, finality, List.of(), Optional.empty(), false);
   }
 }

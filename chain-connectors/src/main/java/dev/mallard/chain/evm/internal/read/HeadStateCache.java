@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm.internal.read;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,18 +85,25 @@ public final class HeadStateCache {
 
   /**
    * Returns the calls that read stream state at the block of the latest new-head notification.
-   * Returns empty if there was no notification, if no stream has been read yet, or if the last
-   * {@link #UNKNOWN_MAX} queries failed.
+   * Returns empty if there was no notification since the last call, if no stream has been read yet,
+   * or if the last {@link #UNKNOWN_MAX} queries failed.
    */
-  synchronized Optional<Query> prefetchQuery() {
-    return watched.isEmpty() || notifiedBlock == null || unknownInARow >= UNKNOWN_MAX
+  synchronized Optional<Query> takePrefetchQuery() {
+    @Nullable Hash32 block = notifiedBlock;
+    notifiedBlock = null;
+    return watched.isEmpty() || block == null || unknownInARow >= UNKNOWN_MAX
         ? Optional.empty()
-        : Optional.of(query(List.copyOf(watched), notifiedBlock));
+        : Optional.of(query(List.copyOf(watched), block));
+  }
+
+  /** Returns whether a new head was announced since the last {@link #takePrefetchQuery}. */
+  synchronized boolean isHeadAnnounced() {
+    return notifiedBlock != null;
   }
 
   /**
    * Returns the calls that read the Inbox's and the Outbox's state for the remote chain {@code
-   * other} at a block. From now on, {@link #prefetchQuery} also covers that chain.
+   * other} at a block. From now on, {@link #takePrefetchQuery} also covers that chain.
    */
   synchronized Query watch(RsmId other, BlockRef block) {
     watched.add(other);
@@ -113,7 +122,7 @@ public final class HeadStateCache {
 
   /**
    * Caches the responses to a query, provided that the query was for the given block and all its
-   * calls succeeded. Also counts the failed queries in a row, for {@link #prefetchQuery}.
+   * calls succeeded. Also counts the failed queries in a row, for {@link #takePrefetchQuery}.
    */
   synchronized void put(Query query, BlockRef block, List<RpcResponse> responses) {
     boolean known = responses.stream().allMatch(RpcResponse.Result.class::isInstance);
@@ -149,6 +158,35 @@ public final class HeadStateCache {
   /** Returns the Outbox's cached response about the stream to a remote chain at a block. */
   synchronized Optional<RpcResponse> outbox(RsmId other, BlockRef at) {
     return responses(other, at).map(List::getLast);
+  }
+
+  /**
+   * Returns the highest block from {@code oldest} on that has a cached state for a remote chain.
+   */
+  synchronized Optional<BlockRef> newestSince(RsmId other, BlockRef oldest) {
+    return cache.keySet().stream()
+        .filter(block -> block.number() >= oldest.number() && responses(other, block).isPresent())
+        .max(Comparator.comparingLong(BlockRef::number));
+  }
+
+  /**
+   * Returns whether the Outbox gave the same responses at a block and at its parent, for all
+   * watched chains. Expired responses count too, so the result serves only for display.
+   */
+  public synchronized boolean showsNoEntriesIn(BlockHead block) {
+    BlockRef parent = new BlockRef(Math.max(0, block.ref().number() - 1), block.parentHash());
+    Map<RsmId, CacheEntry> before = cache.getOrDefault(parent, Map.of());
+    Map<RsmId, CacheEntry> after = cache.getOrDefault(block.ref(), Map.of());
+    for (RsmId other : watched) {
+      @Nullable CacheEntry one = before.get(other);
+      @Nullable CacheEntry next = after.get(other);
+      if (one == null
+          || next == null
+          || !one.responses().getLast().equals(next.responses().getLast())) {
+        return false;
+      }
+    }
+    return !watched.isEmpty();
   }
 
   private Optional<List<RpcResponse>> responses(RsmId other, BlockRef at) {

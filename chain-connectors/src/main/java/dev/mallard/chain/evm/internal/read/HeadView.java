@@ -48,20 +48,41 @@ record HeadView(
   /**
    * Reads and checks an endpoint's heads. This takes one request if each head is the corresponding
    * block in {@code known} or its child, and otherwise normally two.
+   *
+   * @param newest the endpoint's response for its latest block, if it has just been read
+   * @param isFinalityInstant whether that block is also the finalized one
    */
-  static HeadView read(RpcEndpoint endpoint, Known known, FinalityProof proof, List<RpcCall> extras)
+  static HeadView read(
+      RpcEndpoint endpoint,
+      Known known,
+      FinalityProof proof,
+      List<RpcCall> extras,
+      Optional<RpcResponse> newest,
+      boolean isFinalityInstant)
       throws EndpointFaultException {
     Optional<Block> named = known.anchor().filter(block -> block.proof() == Proof.NAMED);
     List<RpcCall> calls = new ArrayList<>();
-    calls.add(RpcCall.block("finalized"));
-    calls.add(RpcCall.block("latest"));
+    Optional<RpcResponse> newestFinal = newest.filter(_ -> isFinalityInstant);
+    if (newestFinal.isEmpty()) {
+      calls.add(RpcCall.block("finalized"));
+    }
+    if (newest.isEmpty()) {
+      calls.add(RpcCall.block("latest"));
+    }
     named.ifPresent(block -> calls.add(RpcCall.block(block.ref().number())));
     calls.addAll(extras);
-    List<RpcResponse> responses = endpoint.send(calls);
+    List<RpcResponse> responses = new ArrayList<>(endpoint.send(calls));
+    newestFinal.ifPresent(responses::addFirst);
+    newest.ifPresent(response -> responses.add(1, response));
     BlockHead latest = BlockReader.head(responses.get(1), "latest");
     BlockHead finalized =
         BlockReader.head(
             responses.getFirst(), "finalized (the chain may have no finalized block yet)");
+    if (newest.isPresent()
+        && finalized.ref().number() >= latest.ref().number()
+        && !finalized.equals(latest)) {
+      return read(endpoint, known, proof, extras, Optional.empty(), false); // A newer block exists.
+    }
     requireOrder(finalized.ref(), latest.ref(), known.anchor());
     requireProven(finalized, proof);
 
@@ -79,7 +100,7 @@ record HeadView(
         new ChainHeads(latest, finalized),
         next,
         BlockReader.isAvalanche(responses.get(1).object("block latest")),
-        responses.subList(calls.size() - extras.size(), calls.size()));
+        responses.subList(responses.size() - extras.size(), responses.size()));
   }
 
   private static void requireOrder(BlockRef finalized, BlockRef latest, Optional<Block> anchor)

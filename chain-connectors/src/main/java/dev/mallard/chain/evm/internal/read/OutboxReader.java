@@ -192,16 +192,21 @@ public final class OutboxReader {
   }
 
   /**
-   * Returns whether the read can be skipped: the cached Outbox state at {@code finalized} shows no
-   * new entry, and the cursor is at most {@link #IDLE_LAG_BLOCKS_MAX} blocks behind. The caller
-   * then leaves the cursor in place, so a stale cached state cannot make it skip an entry. The
-   * cursor's block needs no reorg check, because it was a finalized head and each later head was
-   * checked to descend from it.
+   * Returns whether the read can be skipped: the cached Outbox state at {@code finalized}, or else
+   * at a later block, shows no new entry, and the cursor is at most {@link #IDLE_LAG_BLOCKS_MAX}
+   * blocks behind. The caller then leaves the cursor in place, so a stale cached state cannot make
+   * it skip an entry. The cursor's block needs no reorg check, because it was a finalized head and
+   * each later head was checked to descend from it.
    */
   private boolean isIdle(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
+    Optional<OutboxLogs.StreamState> state =
+        cached(stream, finalized)
+            .or(() ->
+                stateCache
+                    .newestSince(stream.destination(), finalized)
+                    .flatMap(block -> cached(stream, block)));
     return finalized.number() - cursor.block().number() <= IDLE_LAG_BLOCKS_MAX
-        && cached(stream, finalized)
-            .equals(Optional.of(new OutboxLogs.StreamState(cursor.count(), cursor.acc())));
+        && state.equals(Optional.of(new OutboxLogs.StreamState(cursor.count(), cursor.acc())));
   }
 
   /** Returns a stream's cached state at a block, or empty if the cache has no usable response. */

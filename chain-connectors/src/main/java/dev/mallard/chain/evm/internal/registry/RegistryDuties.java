@@ -3,6 +3,7 @@ package dev.mallard.chain.evm.internal.registry;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.ValidatorDuties;
@@ -19,6 +20,7 @@ import dev.mallard.stake.internal.Backoff;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -54,6 +56,9 @@ public final class RegistryDuties implements ValidatorDuties {
 
   private static final long BACKOFF_SECONDS_MAX = TimeUnit.HOURS.toSeconds(1);
 
+  /** While nothing is due, the registry is also read after each multiple of this many blocks. */
+  private static final int IDLE_BLOCKS = 12;
+
   private static final int STAKE_BITS = 96;
 
   static final String HEARTBEAT = REGISTRY.awake().encodeFunctionCall();
@@ -73,6 +78,11 @@ public final class RegistryDuties implements ValidatorDuties {
 
   private Optional<SubmissionStatus.Mined> lastHandledReceipt = Optional.empty();
   private long backoffSeconds;
+
+  /** The newest block's timestamp at the last read, if that found nothing to do or to wait for. */
+  private OptionalLong idleAt = OptionalLong.empty();
+
+  private long lastBlock;
 
   public RegistryDuties(RpcPool pool, RegistryCalls calls, ChainClock clock) {
     this.pool = pool;
@@ -105,8 +115,27 @@ public final class RegistryDuties implements ValidatorDuties {
     }
   }
 
+  /**
+   * While nothing is due, reads the registry once in each period of chain time or blocks. All
+   * validators share those periods, so they still notice a duty together and can take turns.
+   */
+  @Override
+  public synchronized void perform(int turnsAhead, BlockHead latest)
+      throws ChainUnavailableException {
+    if (idleAt.isPresent() && latest.ref().number() / IDLE_BLOCKS == lastBlock / IDLE_BLOCKS) {
+      long seconds = Math.max(idleAt.getAsLong(), latest.timestampSeconds());
+      boolean isAwaitingBlock = clock.seconds(seconds) > seconds;
+      if (!isAwaitingBlock && stake.period(seconds) == stake.period(idleAt.getAsLong())) {
+        return;
+      }
+    }
+    lastBlock = latest.ref().number();
+    perform(turnsAhead);
+  }
+
   @Override
   public synchronized void perform(int turnsAhead) throws ChainUnavailableException {
+    idleAt = OptionalLong.empty();
     if (calls.hasPendingCall()) {
       return;
     }
@@ -135,6 +164,8 @@ public final class RegistryDuties implements ValidatorDuties {
       endableSince = 0;
       if (isBlockDue(status, now - turnsAhead * TURN_SECONDS)) {
         boolean _ = calls.send(HEARTBEAT, "a heartbeat (to produce a block)");
+      } else {
+        idleAt = OptionalLong.of(status.seconds());
       }
       return;
     }

@@ -80,6 +80,14 @@ final class StakeDuties {
   }
 
   /**
+   * Returns the number of the period, of at most a minute, in which a time in Unix seconds falls.
+   */
+  long period(long seconds) {
+    long epochSecondsMin = settings.map(Settings::epochSecondsMin).orElse(0L);
+    return seconds / Math.clamp(epochSecondsMin, RegistryDuties.TURN_SECONDS, CHECK_SECONDS);
+  }
+
+  /**
    * Makes the next call that is due, and returns whether a transaction was sent.
    *
    * @param now the chain's time in Unix seconds
@@ -92,8 +100,7 @@ final class StakeDuties {
       settings = Optional.of(pool.read("the registry's stake module", this::readSettings));
     }
     Settings known = settings.get();
-    long check =
-        now / Math.clamp(known.epochSecondsMin(), RegistryDuties.TURN_SECONDS, CHECK_SECONDS);
+    long check = period(now);
     if (known.module().equals(BridgeAddress.ZERO) || check == lastCheck) {
       return false;
     }

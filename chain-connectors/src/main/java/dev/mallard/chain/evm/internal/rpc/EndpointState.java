@@ -29,6 +29,9 @@ public final class EndpointState {
   /** The time between two health checks of an endpoint that has no fault. */
   static final Duration CHECK_INTERVAL = Duration.ofSeconds(20);
 
+  /** The longest time from the start of one routine check to the next, if that may wait. */
+  private static final Duration IDLE_CHECK_INTERVAL = Duration.ofSeconds(60);
+
   private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(5);
 
   /**
@@ -56,6 +59,9 @@ public final class EndpointState {
   private Instant faultyUntil = Instant.MIN;
   private Instant checkDueAt;
   private boolean isChecking;
+
+  /** The time until which the next check may wait. Any sign of a fault ends the wait. */
+  private Instant mayWaitUntil = Instant.MIN;
 
   /**
    * The number of recent faults, which sets the back-off between health checks. It is reset when an
@@ -189,6 +195,7 @@ public final class EndpointState {
 
   /** Schedules the next health check early, because a fault is suspected. */
   public synchronized void checkSoon() {
+    mayWaitUntil = Instant.MIN;
     Instant soon = clock.instant().plus(limits.backoffMin());
     checkDueAt = soon.isBefore(checkDueAt) ? soon : checkDueAt;
   }
@@ -217,11 +224,16 @@ public final class EndpointState {
   /**
    * If a health check is due and none is running, marks one as running and returns true. The caller
    * must then perform the check and call {@link #onChecked}.
+   *
+   * @param mayWait whether a routine check of a healthy endpoint may wait for {@link
+   *     #IDLE_CHECK_INTERVAL}
    */
-  public synchronized boolean beginCheck() {
-    if (isChecking || clock.instant().isBefore(checkDueAt)) {
+  public synchronized boolean beginCheck(boolean mayWait) {
+    Instant now = clock.instant();
+    if (isChecking || now.isBefore(checkDueAt) || (mayWait && now.isBefore(mayWaitUntil))) {
       return false;
     }
+    mayWaitUntil = state.isSound() ? now.plus(IDLE_CHECK_INTERVAL) : Instant.MIN;
     isChecking = true;
     isChainIdChecked = false;
     return true;
@@ -259,6 +271,7 @@ public final class EndpointState {
       LOG.info("chain {}: {} has a fault: {}", chain, name(), reason);
     }
     isForkOverruled &= !next.isSound();
+    mayWaitUntil = next.isSound() ? mayWaitUntil : Instant.MIN;
     state = next;
     detail = reason;
   }

@@ -165,7 +165,7 @@ final class HeadStateCacheTest {
     ChainHeads heads = chain.heads();
     states.watch(TestBridge.OTHER, heads.latest().ref());
     states.onNewHead(heads.finalized().ref().hash());
-    HeadStateCache.Query request = states.prefetchQuery().orElseThrow();
+    HeadStateCache.Query request = states.takePrefetchQuery().orElseThrow();
     List<RpcResponse> responses =
         new RpcEndpoint(
                 new HttpEndpoint(proxy.url(), Duration.ofSeconds(10), 1 << 20),
@@ -192,7 +192,7 @@ final class HeadStateCacheTest {
     int prefetches = 0;
     for (int block = 0; block < 10; block++) {
       states.onNewHead(heads.latest().ref().hash());
-      Optional<HeadStateCache.Query> request = states.prefetchQuery();
+      Optional<HeadStateCache.Query> request = states.takePrefetchQuery();
       if (request.isPresent()) {
         prefetches++;
         states.put(request.get(), heads.latest().ref(), List.of(unknown, unknown));

@@ -2,6 +2,7 @@ package dev.mallard.chain.evm.internal.registry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
@@ -111,6 +112,23 @@ final class IdleChainDutiesTest {
       }
     }
     return nonce("latest") - first;
+  }
+
+  @Test
+  void whileNothingIsDueTheRegistryIsReadOnlyAfterTheChainAdvances() throws Exception {
+    contracts.activate(TestBridge.KEY);
+    assertEquals(1, sentAfter(0, 0), "the first heartbeat");
+    BlockHead seen = chain.heads().latest();
+    duties.perform(0, seen);
+    long first = nonce("pending");
+    anvil.rpc("evm_increaseTime", 7 * HOUR);
+    anvil.mine(1);
+    clockOffsetSeconds.addAndGet(-HOUR); // The time that the test takes must not count.
+
+    duties.perform(0, seen);
+    assertEquals(first, nonce("pending"));
+    duties.perform(0, chain.heads().latest());
+    assertEquals(first + 1, nonce("pending"), "the periodic heartbeat");
   }
 
   @Test

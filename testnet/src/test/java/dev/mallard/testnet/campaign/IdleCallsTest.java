@@ -1,0 +1,276 @@
+package dev.mallard.testnet.campaign;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.CredentialsSigner;
+import dev.mallard.chain.evm.EvmConnector;
+import dev.mallard.chain.evm.EvmOptions;
+import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.RpcEnvironment;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.evm.TransactionSigner;
+import dev.mallard.follow.ChainFollower;
+import dev.mallard.follow.LinkFollower;
+import dev.mallard.follow.LinkListener;
+import dev.mallard.follow.OutboxRecovery;
+import dev.mallard.follow.UnfinalFollower;
+import dev.mallard.node.health.ChainMonitor;
+import dev.mallard.node.health.ChainStatus;
+import dev.mallard.node.health.NodeClock;
+import dev.mallard.node.health.RestoreDiagnosis;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.store.index.NoOpIndex;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.node.CampaignWorld;
+import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+import dev.mallard.testnet.sim.time.Fibers;
+import dev.mallard.testnet.sim.time.Timeline;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.web3j.crypto.Credentials;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Counts the JSON-RPC calls with which a node follows an idle chain with 12 s blocks, in virtual
+ * time: those of the follower, the endpoint checks, the account's balance and the unfinalized
+ * blocks.
+ */
+final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeClock, LinkListener {
+  private static final int BLOCK_MILLIS = 12_000;
+  private static final int POLL_MILLIS = 1_000;
+  private static final int LATENCY_MILLIS = 10;
+  private static final long MEASURED_MINUTES = 12;
+
+  /** The daily calls that are left to the registry's duties, governance and the other watches. */
+  private static final int OTHER_CALLS = 22_000;
+
+  private final Map<String, Long> calls = new TreeMap<>();
+  private final List<Throwable> crashes = new ArrayList<>();
+  private final Timeline time = new Timeline();
+  private final Fibers fibers = new Fibers(time, crashes::add);
+  private ModelChain model;
+  private ModelEndpoint endpoint;
+  private Consumer<Optional<Hash32>> onNewHead = _ -> {};
+  private ChainProfile profile = ChainProfile.NONE;
+  private boolean isNotified;
+  private long readMillis;
+
+  private void start(int finalityDepth, boolean hasWebSocket) {
+    Schedule.Node node =
+        new Schedule.Node(List.of(new Schedule.Endpoint(LATENCY_MILLIS, 100, 10_000)), 1);
+    Schedule.Chain spec =
+        new Schedule.Chain(
+            Schedule.Cadence.PERIODIC, BLOCK_MILLIS, finalityDepth, false, List.of(node));
+    Schedule schedule = new Schedule(1, List.of(spec, spec), 1, List.of(), 0);
+    ModelChain sets = new CampaignWorld(schedule, _ -> {}).chain(0);
+    model = new ModelChain(schedule, 0, time, sets.validators(), sets.remote());
+    endpoint = new ModelEndpoint(schedule, 0, 0, 0, model, time, fibers);
+    model.start(block -> onNewHead.accept(Optional.of(block.head().ref().hash())));
+    EvmOptions options =
+        new EvmOptions(
+            model.validators().rsm(),
+            List.of(URI.create("http://rpc.invalid")),
+            Optional.of(URI.create("ws://rpc.invalid")).filter(_ -> hasWebSocket),
+            ModelChain.OUTBOX,
+            ModelChain.INBOX,
+            ModelChain.REGISTRY,
+            Optional.empty(),
+            1,
+            Duration.ofSeconds(Schedule.HEAD_AGE_SECONDS),
+            RpcLimits.DEFAULT,
+            FeeOptions.DEFAULT);
+    TransactionSigner signer = new CredentialsSigner(Credentials.create("0x01"));
+    ChainConnector chain =
+        new EvmConnector(
+            options,
+            profile,
+            FinalityProof.NODE_IS_TRUSTED,
+            new KeccakAccumulator(),
+            signer,
+            1,
+            this);
+    chain.onHeadHint(() -> isNotified = true);
+    execute(() -> follow(chain));
+  }
+
+  private void follow(ChainConnector chain) {
+    ChainMonitor.Settings settings =
+        new ChainMonitor.Settings(
+            model.validators().replica(0).key(), POLL_MILLIS, Schedule.HEAD_AGE_SECONDS, 1_800, 1);
+    ChainStatus status =
+        new ChainStatus(settings, chain::hasEmptyBlocks, chain::endpoints, RestoreDiagnosis.NONE);
+    UnfinalFollower unfinal = new UnfinalFollower(chain, new NoOpIndex());
+    ChainFollower follower =
+        new ChainMonitor(
+                chain,
+                status,
+                settings,
+                new NoOpIndex(),
+                this,
+                heads -> execute(() -> unfinal.read(heads)))
+            .follower();
+    follower.add(
+        new LinkFollower(chain, model.outgoing(), Optional.empty(), 0, this, OutboxRecovery.NONE));
+    while (crashes.isEmpty()) {
+      boolean wasNotified = isNotified;
+      isNotified = false;
+      int wait = follower.poll(wasNotified);
+      for (int waited = 0; waited < wait && !isNotified; waited += 100) {
+        fibers.sleep(100);
+      }
+    }
+  }
+
+  private void pass(long millis) {
+    long until = time.now() + millis;
+    boolean hasMore = true;
+    while (hasMore) {
+      hasMore = time.advance(until);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    fibers.killAll();
+    assertEquals(List.of(), crashes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false, 150000", "2, false, 150000", "0, true, 100000", "2, true, 100000"})
+  void anIdleNodeStaysWithinItsDailyCallsAndReadsAMessageAtOnce(
+      int finalityDepth, boolean hasWebSocket, int callsMax) {
+    requireCallsAndLatency(finalityDepth, hasWebSocket, callsMax);
+  }
+
+  private void requireCallsAndLatency(int finalityDepth, boolean hasWebSocket, int callsMax) {
+    start(finalityDepth, hasWebSocket);
+    pass(120_000);
+    calls.clear();
+    pass(TimeUnit.MINUTES.toMillis(MEASURED_MINUTES));
+
+    calls.replaceAll((_, count) -> count * TimeUnit.DAYS.toMinutes(1) / MEASURED_MINUTES);
+    long daily = calls.values().stream().mapToLong(count -> count).sum();
+    assertTrue(daily <= callsMax - OTHER_CALLS, daily + " calls a day: " + calls);
+
+    Bytes user = Bytes.repeat((byte) 1, BridgeAddress.ADDRESS_BYTES);
+    model.send(new OutboxEntry(0, user, user, 50_000, 0, 0, BigInteger.TEN, Bytes.EMPTY));
+    while (model.finalEntries().isEmpty()) {
+      pass(100);
+    }
+    assertEquals(0, readMillis);
+    pass((hasWebSocket ? 100 : POLL_MILLIS) + 20 * LATENCY_MILLIS);
+    assertTrue(readMillis > 0, "the message is read in the first poll after it is final");
+  }
+
+  /** Such chains usually have a stake module, whose reads need the calls that are saved here. */
+  @Test
+  void instantFinalitySavesACallForEachBlock() {
+    profile = ChainProfile.INSTANT;
+    requireCallsAndLatency(0, false, 140_000);
+  }
+
+  @Override
+  public Transport connect(URI url, Duration timeout, int responseBytesMax) {
+    return body -> {
+      JsonNode request = JsonMapper.shared().readTree(body);
+      for (JsonNode call : request.isArray() ? request : List.of(request)) {
+        calls.merge(call.get("method").stringValue(), 1L, Long::sum);
+      }
+      return endpoint.post(body, timeout);
+    };
+  }
+
+  @Override
+  public RpcEnvironment.Timer timer() {
+    return this;
+  }
+
+  @Override
+  public InstantSource wallClock() {
+    return () -> Instant.ofEpochMilli(wallMillis());
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    fibers.start(task, () -> true);
+  }
+
+  @Override
+  public void watchHeads(URI url, Consumer<Optional<Hash32>> listener) {
+    onNewHead = listener;
+  }
+
+  @Override
+  public void close() {}
+
+  @Override
+  public long nanoTime() {
+    return TimeUnit.MILLISECONDS.toNanos(time.now());
+  }
+
+  @Override
+  public void sleep(Duration duration) {
+    fibers.sleep(Math.max(1, duration.toMillis()));
+  }
+
+  @Override
+  public long nowMillis() {
+    return time.now();
+  }
+
+  @Override
+  public long wallMillis() {
+    return 1_000 * ModelChain.START_SECONDS + time.now();
+  }
+
+  @Override
+  public boolean isReadWanted() {
+    return true;
+  }
+
+  @Override
+  public void onOutbox(OutboxRead.Progress progress) {
+    if (!progress.blocks().isEmpty()) {
+      readMillis = time.now();
+    }
+  }
+
+  @Override
+  public void onFinalityBroken(BlockRef expected, BlockRef found) {
+    throw new AssertionError("the chain has replaced no finalized block");
+  }
+
+  @Override
+  public void onInbox(InboxState latest, InboxState finalized) {}
+
+  @Override
+  public void onInboxEpoch(BelievedTable trustedSet) {}
+}
