@@ -207,6 +207,12 @@ contract GatewayTest is HostileWorld {
         assertTrue(atB.isUnpaid(atB.sendMessage(to, "", new bytes[](0))));
     }
 
+    /// Every message pays for this call: one storage read, and 22 gas for each selector that sorts before the getter's.
+    function test_readingTheOwnSetsExpiryIsCheap() public {
+        b.outbox.confirmedSetExpiry(A);
+        assertLt(vm.lastCallGas().gasTotalUsed, 3400);
+    }
+
     function test_anOlderOutboxIsNotAskedForItsOwnSet() public {
         vm.mockCallRevert(address(b.outbox), abi.encodeWithSignature("confirmedSetExpiry(uint64)"), "");
         atB = install(b);

@@ -41,6 +41,7 @@ contract OwnSetTest is HostileWorld {
 
     function test_aChainThatIsConnectedLaterStartsWithTheCurrentSet() public {
         endEpoch(b);
+        assertEq(b.outbox.confirmedSetExpiry(7), 0);
         b.outbox.open(7, address(7), address(7));
         assertEq(b.outbox.confirmedSetExpiry(7), time() + 30 days);
         assertEq(b.outbox.confirmedSetExpiry(A), firstEnd);

@@ -213,7 +213,7 @@ public final class RecoveryStatus {
         if (!trustedSet.isExpired() && !isPaused()) {
           lines.add(
               "  Payouts are not held, and the forgers' validator set is trusted until "
-                  + (time(trustedSet.end()) + ": the guardian must pause as soon as it can"));
+                  + (time(trustedSet.end()) + ": " + pauseAdvice()));
         }
       }
       lines.add("  Next: " + next);
@@ -223,6 +223,25 @@ public final class RecoveryStatus {
 
   private boolean isPaused() throws IOException {
     return callView(destination.bridge().isPaused(source.number()));
+  }
+
+  /** A pause restarts the notice, so after the notice it would delay the forgers' removal. */
+  private String pauseAdvice() throws IOException {
+    String pause = "the guardian must pause as soon as it can";
+    if (!isAnnounced()) {
+      return pause;
+    }
+    return hasNoticePassed()
+        ? "re-anchor at once, and pause only if that is not possible yet"
+        : pause + ", although that restarts the notice";
+  }
+
+  private boolean isAnnounced() {
+    return notice.readyAt().isPresent() && !trustedSet.isLapsed();
+  }
+
+  private boolean hasNoticePassed() throws IOException {
+    return readyAt().compareTo(ChainTime.now(destination.chain())) <= 0;
   }
 
   private boolean awaitsRewindWithTokens() throws IOException {
@@ -280,7 +299,7 @@ public final class RecoveryStatus {
       return "run `mallard recover unwind` from any account";
     }
     boolean isPaused = isPaused();
-    boolean isAnnounced = notice.readyAt().isPresent() && !trustedSet.isLapsed();
+    boolean isAnnounced = isAnnounced();
     boolean mustCancel = !payouts.isEmpty() && !arePayoutsDelayedPastNotice(isAnnounced, isPaused);
     boolean isUrgent = mustCancel || (!slashable.isEmpty() && !isAnnounced);
     if (needsReanchor() && isUrgent && canPause(destination, source)) {
@@ -320,7 +339,7 @@ public final class RecoveryStatus {
     if (isPaused) {
       return "the notice runs once payouts resume: " + pauseCommand(destination, source, false);
     }
-    return readyAt().compareTo(ChainTime.now(destination.chain())) > 0
+    return !hasNoticePassed()
         ? "wait until the notice ends at "
             + time(readyAt())
             + "; a pause or cancellation restarts it"

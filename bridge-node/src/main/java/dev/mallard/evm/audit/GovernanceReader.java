@@ -151,7 +151,7 @@ final class GovernanceReader {
     if (seconds.signum() != 0 && end.isBefore(now.plus(Notice.EXPIRY_WARNING))) {
       notices.add(Notice.expiry(remote, end, end.isBefore(now)));
     }
-    // Before the chains are connected, the Outbox reports the first epoch's set, or none.
+    // The expiry matters only once the Inbox has accepted the remote chain as a source.
     if (seconds.signum() != 0 && pinned.version().has(OWN_SET_EXPIRY)) {
       readOwnSetExpiry(remote);
     }

@@ -91,7 +91,7 @@ final class EvmTransferTerms implements TransferTerms {
         IoFuture.start(chain.outbox().confirmedSetExpiry(set.remote()));
     BigInteger now = ChainTime.now(chain.chain());
     BigInteger end = pendingEnd.get();
-    // Before the chains are connected, the Outbox reports the first epoch's set, or none.
+    // The expiry matters only once the Inbox has accepted the remote chain as a source.
     boolean isExpired = set.end().signum() > 0 && end.signum() > 0 && now.compareTo(end) > 0;
     return isExpired ? Optional.of(ChainTime.instant(end)) : Optional.empty();
   }

@@ -296,7 +296,10 @@ final class RecoverCommandsTest {
     assertContains(status, "Next: the guardian must pause payouts");
     assertFalse(status.contains("prolongPause"), status);
     run("council call TokenBridge.cancel 1" + admin);
-    assertContains(runFailing("recover status --from 94"), "Payouts are not held");
+    assertContains(
+        runFailing("recover status --from 94"),
+        "Payouts are not held",
+        "must pause as soon as it can, although that restarts the notice");
   }
 
   @Test

@@ -141,6 +141,7 @@ final class RecoveryTest {
     // This forger delivers nothing more, so the test does not wait for its set to expire.
     run("council call TokenBridge.setPaused " + source.id + " false --yes --key " + guardian);
     await("the notice passes", () -> status().contains("the notice has passed"));
+    assertTrue(status().contains("re-anchor at once, and pause only if"), this::status);
     String reanchor = "council propose Inbox.reanchor " + source.id + asValidator();
     await(
         "the new epoch is final",
