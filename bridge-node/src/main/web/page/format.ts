@@ -48,6 +48,16 @@ export function roughly(seconds: number): string {
   return `about ${Math.round(seconds / 86_400)} days`;
 }
 
+/** A rate limit's wait, worded as in the quote's warning (`TransferQuote.roundedUp`): "6 days and 3 hours". */
+export function roundedUp(seconds: number): string {
+  const minutes = Math.ceil(seconds / 60);
+  if (minutes < 120) return minutes === 1 ? 'a minute' : `${minutes} minutes`;
+  const hours = Math.ceil(minutes / 60);
+  if (hours < 48) return `${hours} hours`;
+  const days = `${Math.floor(hours / 24)} days`;
+  return hours % 24 === 0 ? days : `${days} and ${count(hours % 24, 'hour')}`;
+}
+
 /** "1 bundle", "1,204 bundles". */
 export function count(number: number, thing: string): string {
   return `${number.toLocaleString('en')} ${thing}${number === 1 ? '' : 's'}`;

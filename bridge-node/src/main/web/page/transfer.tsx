@@ -12,7 +12,7 @@ import { algorandConnection } from './algorand/wallets.js';
 import { bridge, deploymentError, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
 import { crosses, type Fields, readAmount, readFields, readRecipient } from './fields.js';
-import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, shorten, tokenChainsOf, withChainNames } from './format.js';
+import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, roundedUp, shorten, tokenChainsOf, withChainNames } from './format.js';
 import { noteSent } from './own.js';
 import { Account, Notice, Trouble, Waiting } from './parts.js';
 import { Recent } from './recent.js';
@@ -392,6 +392,10 @@ function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
   if (warnings.some(({ code }) => code === 'paused')) return 'unknown: the bridge is paused';
   if (!quote) return '…';
   const { seconds, limitSeconds } = quote;
+  if (limitSeconds && limitSeconds >= 60) {
+    const delivery = seconds && seconds >= 60 ? `, plus ${roughly(seconds)} for delivery` : '';
+    return `${roundedUp(limitSeconds)}, because of the rate limit${delivery}`;
+  }
   if (limitSeconds) return `${roughly(limitSeconds + (seconds ?? 0))}, because of the rate limit`;
   return seconds ? roughly(seconds) : 'a few seconds after finality';
 }

@@ -90,7 +90,8 @@ public final class Audit {
           .warnings()
           .add(
               "deployed contracts cannot be upgraded: holders avoid these weaknesses by moving to a"
-                  + " successor bridge, between EVM chains with `mallard migrate`");
+                  + " successor bridge, between EVM chains with `mallard migrate`; for Algorand, see"
+                  + " \"Move to a successor\" in docs/ALGORAND.md");
     }
     if (!a.isCanonical() || !b.isCanonical()) {
       return Optional.empty();

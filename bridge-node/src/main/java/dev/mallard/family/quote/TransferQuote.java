@@ -169,14 +169,19 @@ public final class TransferQuote {
         request.isCall());
   }
 
-  /** Formats a wait, rounded up to whole minutes, hours or days. */
-  private static String roundedUp(long seconds) {
+  /** Formats a wait, rounded up to whole minutes or hours. The web UI's format.ts must agree. */
+  static String roundedUp(long seconds) {
     long minutes = Math.ceilDiv(seconds, 60);
     if (minutes < 120) {
       return minutes == 1 ? "a minute" : minutes + " minutes";
     }
     long hours = Math.ceilDiv(minutes, 60);
-    return hours < 48 ? hours + " hours" : Math.ceilDiv(hours, 24) + " days";
+    if (hours < 48) {
+      return hours + " hours";
+    }
+    long rest = hours % 24;
+    String days = hours / 24 + " days";
+    return rest == 0 ? days : days + " and " + rest + (rest == 1 ? " hour" : " hours");
   }
 
   private Warning noSlot() {

@@ -76,7 +76,8 @@ public final class TrustWarnings {
         ("Chain " + chain + " has version " + old.version())
             + (" contracts: " + old.weaknesses().getFirst() + "."),
         "`mallard audit` lists all weaknesses. If the bridge has a successor, move there: between"
-            + " EVM chains, with `mallard migrate`.",
+            + " EVM chains, with `mallard migrate`; for Algorand, see \"Move to a successor\" in"
+            + " docs/ALGORAND.md.",
         false);
   }
 
