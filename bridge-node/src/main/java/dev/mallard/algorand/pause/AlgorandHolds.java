@@ -13,11 +13,17 @@ import dev.mallard.family.pause.Holds;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** The administrator's hold of payouts in Algorand's TokenBridge ([AVM-8]). */
 final class AlgorandHolds implements Holds {
   private static final long HOLD_MICROALGOS = 5_000;
+
+  // These two must match note_hold in token_calls.py.
+  private static final Duration HOLD = Duration.ofDays(7);
+  private static final Duration SHARED_END = Duration.ofHours(1);
 
   @Override
   public Plan planHold(ChainDescriptor file, AccountKey key, RsmId remote) throws IOException {
@@ -37,11 +43,25 @@ final class AlgorandHolds implements Holds {
     chain.requireAdmin(wallet.address(), bridge.id(), "hold_payouts(" + remote + ")");
     AlgorandPlan.Step step =
         new AlgorandPlan.Step(
-            "hold payouts from chain " + remote + ", and refuse deposits to it, for 7 days",
+            "hold payouts from chain "
+                + remote
+                + ", and refuse deposits to it, "
+                + length(chain, remote),
             HOLD_MICROALGOS,
             () -> false,
             () ->
                 wallet.execute(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote))));
     return new AlgorandPlan(chain.id().toString(), wallet, List.of(step));
+  }
+
+  private static String length(AlgorandChain chain, RsmId remote) throws IOException {
+    Instant reported =
+        Instant.ofEpochSecond(
+            chain.reader().stream(remote).map(box -> box.value().holdReportedAt()).orElse(0L));
+    Instant renewable = reported.plus(SHARED_END);
+    return chain.time().isBefore(renewable)
+        ? ("until " + reported.plus(HOLD) + ": calls before " + renewable)
+            + " share the end of an earlier hold"
+        : "for 7 days";
   }
 }

@@ -43,6 +43,11 @@ record AlgorandPauseSwitch(
     return isTrafficPaused() || isHeld();
   }
 
+  @Override
+  public boolean holdsPayouts() {
+    return true;
+  }
+
   private boolean isTrafficPaused() throws IOException {
     return source().pausedUntil() > now();
   }

@@ -180,6 +180,11 @@ public final class AdminCalls {
     if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {
       verifyBinding(invocation, subject, isByCouncil);
     }
+    if (call.name().equals(CouncilCall.CANCEL_RANGE)) {
+      Cancellation.read(local, invocation)
+          .orElseThrow()
+          .verifyRange(subject, isByCouncil, warnings);
+    }
     if (!namesRemote(call)) {
       return;
     }
@@ -425,7 +430,8 @@ public final class AdminCalls {
       throw new IOException(text + " would fail: " + refusal.get());
     }
     Step.Task task = () -> chain.transact(caller, target, BigInteger.ZERO, data);
-    CallNotes notes = CallNotes.read(local, call.contract(), Numeric.hexStringToByteArray(data));
+    CallNotes notes =
+        CallNotes.readForPlan(local, call.contract(), Numeric.hexStringToByteArray(data));
     return caller.plan(
         List.of(
             new Step(

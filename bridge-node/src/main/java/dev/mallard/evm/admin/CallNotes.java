@@ -7,7 +7,9 @@ import dev.mallard.family.register.PermanentEffects;
 import dev.mallard.family.register.TokenSetup;
 import dev.mallard.family.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,6 +26,19 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
 
   static CallNotes read(DeployedChain chain, String contract, byte[] data) {
     return read(token -> Erc20Metadata.readOrUnknown(chain, token), contract, data);
+  }
+
+  /** Like {@link #read}, and also lists the payouts that the call would cancel now. */
+  static CallNotes readForPlan(DeployedChain chain, String contract, byte[] data)
+      throws IOException {
+    CallNotes notes = read(chain, contract, data);
+    List<String> effects = new ArrayList<>(notes.permanentEffects());
+    Optional<CouncilCall.Invocation> invocation = CouncilCall.read(contract, data);
+    if (invocation.isPresent()) {
+      Cancellation.read(chain, invocation.get())
+          .ifPresent(found -> effects.addAll(found.effects()));
+    }
+    return new CallNotes(notes.amounts(), effects);
   }
 
   /** Returns the notes on a call, with the symbols and decimals that {@code tokens} supplies. */

@@ -44,6 +44,7 @@ public record CouncilCall(
   public static final String RENEW_TABLE = "Inbox.renewTable";
   public static final String HOLD = "TokenBridge.prolongPause";
   public static final String CANCEL = "TokenBridge.cancel";
+  static final String CANCEL_RANGE = "TokenBridge.cancelRange";
 
   /** The length of a function selector in hex: {@code 0x} and four bytes. */
   private static final int SELECTOR_CHARS = 10;
@@ -76,8 +77,8 @@ public record CouncilCall(
       StakeRegistry.admit address owner, bool admitted : grants or revokes an account's permission to bond stake, where admission is required
       TokenBridge.bindPeer uint64 chain, address bridge : connects that chain's TokenBridge, irreversibly
       TokenBridge.cancel uint256 payment : cancels a delayed payout, because it was forged
-      TokenBridge.cancelRange uint64 chain, uint256 first, uint256 last : cancels the delayed payouts FIRST to LAST from that chain
-      TokenBridge.prolongPause uint64 chain : extends the pause of payouts from that chain by another pause period
+      TokenBridge.cancelRange uint64 chain, uint256 first, uint256 last : cancels the delayed payouts from that chain with the numbers FIRST to LAST
+      TokenBridge.prolongPause uint64 chain : extends the running pause of payouts from that chain until 7 days after the call
       TokenBridge.registerHome address token : allows deposits of a token that originates on this chain
       TokenBridge.registerWrapped uint64 chain, address token, string name, string symbol, uint8 decimals : creates the wrapped token for a token of that chain, irreversibly; `mallard token add` reads the values for you
       TokenBridge.setAdmin address account : transfers the TokenBridge to another administrator, irreversibly
@@ -98,7 +99,7 @@ public record CouncilCall(
           "Outbox.setBridge",
           WITHDRAW_REPLACEMENT,
           "StakeRegistry.admit",
-          "TokenBridge.cancelRange");
+          CANCEL_RANGE);
 
   /**
    * The calls for which the user may give only the remote chain's id. Their other arguments are

@@ -319,7 +319,7 @@ public final class CouncilClient {
             .map(why -> ", which would fail now: " + why)
             .orElse("");
     byte[] bytes = Numeric.hexStringToByteArray(data);
-    CallNotes notes = CallNotes.read(deployment, call.contract(), bytes);
+    CallNotes notes = CallNotes.readForPlan(deployment, call.contract(), bytes);
     String description =
         "propose " + CouncilCall.describe(call.contract(), bytes) + notes.amounts() + revertNote;
     Step.Task task = validator.transaction(council, council.propose(target, bytes));
@@ -340,10 +340,24 @@ public final class CouncilClient {
     Proposal proposal = proposal(id);
     String description =
         (isAgreed ? "approve " : "withdraw the approval of ") + proposal.description();
-    List<String> effects = isAgreed ? proposal.notes().permanentEffects() : List.of();
+    List<String> effects = isAgreed ? permanentEffects(number) : List.of();
     Step.Check isDone = () -> callView(council.agrees(number, validator.address())) == isAgreed;
     Step.Task task = validator.transaction(council, council.approve(number, isAgreed));
     return validator.plan(List.of(new Step(description, 400_000, isDone, task, effects)));
+  }
+
+  private List<String> permanentEffects(BigInteger id) throws IOException {
+    Council.Proposal stored = callView(council.proposal(id));
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
+    return CallNotes.readForPlan(deployment, contract, stored.data).permanentEffects();
+  }
+
+  /** Returns a proposal's call, if it is a known one and has been executed. */
+  public Optional<CouncilCall.Invocation> executedCall(long id) throws IOException {
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+    return stored.isMade
+        ? CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
+        : Optional.empty();
   }
 
   boolean isValidator(Wallet wallet) throws IOException {
@@ -368,7 +382,7 @@ public final class CouncilClient {
             1_500_000,
             () -> proposal(id).isMade(),
             payer.transaction(council, council.make(number)),
-            proposal.notes().permanentEffects());
+            permanentEffects(number));
     Step block = ChainTime.planBlockAt(payer, callView(council.proposal(number)).readyAt);
     return payer.plan(List.of(block, execute));
   }

@@ -69,6 +69,11 @@ final class EvmPauseSwitch implements PauseSwitch {
   }
 
   @Override
+  public boolean holdsPayouts() {
+    return part == Part.TOKEN_BRIDGE;
+  }
+
+  @Override
   public String state() throws IOException {
     String subject = "The " + part + " of chain " + deployment.id();
     if (!isPaused()) {

@@ -1,6 +1,7 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.callView;
 import static dev.mallard.evm.client.RemoteSetStatus.time;
@@ -70,6 +71,10 @@ public final class RecoveryStatus {
 
   /** Returns whether no recovery step remains. */
   public boolean isHealthy() {
+    return isFreeOfForgery() && !trustedSet.isExpired();
+  }
+
+  private boolean isFreeOfForgery() {
     return !needsReanchor()
         && rewind.isEmpty()
         && payouts.isEmpty()
@@ -216,9 +221,39 @@ public final class RecoveryStatus {
                   + (time(trustedSet.end()) + ": " + pauseAdvice()));
         }
       }
+      if (needsReanchor()) {
+        reverseStreamAdvice().ifPresent(advice -> lines.add("  " + advice));
+      }
       lines.add("  Next: " + next);
     }
     return lines;
+  }
+
+  /** The reverse stream carries the updates that keep the destination's set trusted. */
+  private Optional<String> reverseStreamAdvice() throws IOException {
+    RemoteSetStatus reverse = RemoteSetStatus.read(source, destination.number());
+    if (reverse.end().signum() == 0 || reverse.isExpired()) {
+      return Optional.empty();
+    }
+    BigInteger sent = callView(destination.outbox().stream(source.number())).component1();
+    String last = destination.id() + "-" + source.id() + "-" + sent;
+    return Optional.of(
+        ("Chain " + source.id() + " trusts the validator set of chain " + destination.id())
+            + (" until " + time(reverse.end()) + ": deliver its updates weekly")
+            + (sent.signum() == 0 ? "" : ", now with `mallard deliver " + last + " --node URL`"));
+  }
+
+  private String renewalStep() throws IOException {
+    String stuck = trustedSet.describeExpiry() + ", so this stream is stuck: ";
+    String renew = adminCommand(destination, CouncilCall.RENEW_TABLE + " " + source.id());
+    if (!destination.version().has(NOTICE)) {
+      return stuck + renew;
+    }
+    return isAnnounced()
+        ? stuck + "from " + time(readyAt()) + " on, run " + renew
+        : stuck
+            + "start the notice with "
+            + adminCommand(destination, CouncilCall.ANNOUNCE_REPLACEMENT + " " + source.id());
   }
 
   private boolean isPaused() throws IOException {
@@ -292,6 +327,9 @@ public final class RecoveryStatus {
   }
 
   private String nextStep() throws IOException {
+    if (isFreeOfForgery()) {
+      return renewalStep();
+    }
     if (refunds.inFlight() > 0 && canPause(source, destination)) {
       return "the source's guardian must pause payouts: " + pauseCommand(source, destination, true);
     }

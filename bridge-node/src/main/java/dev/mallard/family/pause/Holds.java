@@ -9,7 +9,7 @@ import java.io.IOException;
 /** An administrator's renewable hold of payouts, which needs no running pause. */
 public interface Holds {
   /**
-   * Plans to hold the payouts from a remote chain for 7 days.
+   * Plans to hold the payouts from a remote chain for up to 7 days.
    *
    * @throws IOException if the chain would refuse the call
    */

@@ -11,6 +11,9 @@ public interface PauseSwitch {
   /** Returns whether the traffic is paused as of the newest block. */
   boolean isPaused() throws IOException;
 
+  /** Returns whether a pause keeps delayed payouts from being released. */
+  boolean holdsPayouts();
+
   /** Describes the switch's current state in a sentence. */
   String state() throws IOException;
 

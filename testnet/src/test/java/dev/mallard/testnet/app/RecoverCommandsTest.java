@@ -23,6 +23,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +135,16 @@ final class RecoverCommandsTest {
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
     assertContains(run("recover report --from 94" + holder), "no signer to slash");
     assertContains(runFailing("recover status"), "call TokenBridge.cancelRange 94 2 3 --at 93");
+    assertContains(
+        run("council call TokenBridge.cancelRange 94 1 9 --dry-run" + admin),
+        "it cancels payout 1 from chain 94: 3 native tokens to " + SAVINGS,
+        "it cancels payout 3 from chain 94");
     run("council call TokenBridge.cancelRange 94 2 2" + admin);
+    for (String range : List.of("94 2 2", "94 4 9", "94 3 1", "95 1 3")) {
+      assertContains(
+          runFailing("council call TokenBridge.cancelRange " + range + admin),
+          "matches no waiting payout");
+    }
 
     run("council call Outbox.announceReplacement 94" + admin);
     run("council call TokenBridge.setPaused 94 false" + admin);
@@ -264,10 +274,21 @@ final class RecoverCommandsTest {
     String status = "recover status --from 94";
     String prolong = "council call TokenBridge.prolongPause 94";
     assertContains(
-        runFailing(status), "Meanwhile: keep payouts held", prolong, "Change no rate limit");
+        runFailing(status),
+        "Meanwhile: keep payouts held",
+        prolong,
+        "Change no rate limit",
+        "deliver its updates weekly, now with `mallard deliver 93-94-");
+    assertContains(
+        run("resume --at 93 --dry-run" + admin),
+        "1 delayed payout from chain 94 waits on chain 93",
+        "cancel the forged ones first");
 
     run("recover report" + holder);
-    run("council call TokenBridge.cancel 1" + admin);
+    assertContains(
+        run("council call TokenBridge.cancel 1" + admin),
+        "it cancels payout 1 from chain 94: 1 native token");
+    assertFalse(run("resume --at 93 --dry-run" + admin).contains("delayed payout"));
     source.advanceTime(DAY);
     newEpoch(5);
     run("council call Outbox.announceReplacement 94" + admin);
@@ -276,13 +297,53 @@ final class RecoverCommandsTest {
 
     for (int days = 0; days <= 30; days += 6) {
       origin.advanceTime(DAY.multipliedBy(6));
-      run(prolong + admin);
+      assertContains(run(prolong + admin), pauseEnd());
     }
     assertContains(runFailing(status), "Meanwhile: keep payouts held", prolong, "Next: cancel");
     run("council call TokenBridge.cancel 2" + admin);
     String expired = runFailing(status);
     assertContains(expired, "TokenBridge.setPaused 94 false", "Change no rate limit");
     assertFalse(expired.contains(prolong), expired);
+  }
+
+  @Test
+  void aCouncilSeesWhatItCancelsAndUntilWhenItHolds() throws Exception {
+    run("council call TokenBridge.setPaused 94 true" + admin);
+    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+    String cancel = "council propose TokenBridge.cancelRange 94 ";
+    assertContains(runFailing(cancel + "0 0" + validator(0)), "matches no waiting payout");
+    assertContains(run(cancel + "2 9 --dry-run" + validator(0)), "no waiting payout yet");
+    assertContains(run(cancel + "1 1" + validator(0)), "it cancels payout 1 from chain 94");
+    assertContains(run("council approve 1" + validator(1)), "it cancels payout 1 from chain 94");
+
+    run("council propose TokenBridge.prolongPause 94" + validator(0));
+    assertFalse(run("council approve 2" + validator(1)).contains("is paused"));
+    origin.advanceTime(DAY);
+    assertContains(run("council approve 2" + holder), pauseEnd());
+  }
+
+  private String pauseEnd() throws Exception {
+    long end = origin.bridge.pausedUntil(source.id).send().longValueExact();
+    return "is paused for chain 94 until " + Instant.ofEpochSecond(end);
+  }
+
+  @Test
+  void aDepositToAKeylessRecipientRefillsTheEscrowButNotTheAudit() throws Exception {
+    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+    assertEquals(coins(1), origin.client.balance(Forger.ACCOUNT));
+    // The command refuses deposits until the rewind, so this calls the contract.
+    BigInteger zero = BigInteger.ZERO;
+    String keyless = "0x000000000000000000000000000000000000dead";
+    var deposit =
+        origin.bridge.send(
+            NATIVE, source.id, keyless, coins(1), zero, zero, new byte[0], SAVINGS, zero);
+    origin.client.transact(
+        Wallet.open(origin.client, 1),
+        origin.bridge.getContractAddress(),
+        coins(2),
+        deposit.encodeFunctionCall());
+    assertEquals(coins(10), origin.bridge.escrowed(NATIVE, source.id).send());
+    assertContains(runFailing("audit"), "short of the wrapped supply");
   }
 
   @Test
@@ -378,8 +439,11 @@ final class RecoverCommandsTest {
     run("council call Outbox.announceReplacement 94" + admin);
     origin.advanceTime(DAY.multipliedBy(31));
     assertContains(
+        runFailing("recover status --from 94"), "stream is stuck", "call Inbox.renewTable 94");
+    assertContains(
         runFailing("council call Inbox.renewTable 94" + admin), "epoch 1, which has expired");
     source.advanceTime(DAY.multipliedBy(31));
+    assertContains(runFailing("recover status --from 93"), "Outbox.announceReplacement 93 --at 94");
     newEpoch(5);
     run("council call Inbox.renewTable 94" + admin);
     assertEquals(BigInteger.TWO, origin.inbox.stream(source.id).send().component3());

@@ -19,6 +19,7 @@ import dev.mallard.guide.Governance.Kind;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
@@ -127,7 +128,11 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     bridge.deliverToEvm();
     cli.expect(1, hold + ON_ALGORAND + cli.keyOptions(1), "with hold_payouts(31337)");
     asAdmin(1, hold + " 7 --at 4160", "not connected to chain 7");
-    asAdmin(0, hold + ON_ALGORAND, "hold payouts from chain 31337");
+    asAdmin(0, hold + ON_ALGORAND, "hold payouts from chain 31337", "for 7 days", "held until");
+    long end = bridge.algorand.reader().stream(ManualBridge.EVM).orElseThrow().value().holdEnd();
+    String until = "until " + Instant.ofEpochSecond(end);
+    bridge.advanceTime(Duration.ofMinutes(10));
+    asAdmin(0, hold + ON_ALGORAND, "to it, " + until, "Payouts are held " + until);
 
     cli.expect(1, deposit, "paused");
     cli.expect(0, "transfer --to 4160 --token ALGO --amount 5" + cli.keyOptions(1), "paused");
@@ -141,7 +146,12 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     asAdmin(1, RENEW + ON_ALGORAND, "the notice has not passed");
 
     asAdmin(0, "pause --at 4160", "is paused until", "Payouts are held until");
-    asAdmin(0, "resume --at 4160", "end the administrator's hold", "is not paused.");
+    asAdmin(
+        0,
+        "resume --at 4160",
+        "1 delayed payout from chain 31337 waits on chain 4160",
+        "end the administrator's hold",
+        "is not paused.");
     asAdmin(0, "release");
     assertEquals(before + 5_000_000, user.spendable());
   }

@@ -105,6 +105,7 @@ final class EvmOnlyCommandsTest {
   void councilNamesTheCallsThatAlgorandHas() {
     new FolderCli(temp)
         .expect(1, "council propose Inbox.renewTable 1 --at 9", "has no council", "council call");
+    new FolderCli(temp).expect(1, "council show --at 9", "TokenBridge.prolongPause");
     new FolderCli(temp).expect(1, "council show --at 5", "not one of the known chains: 1, 9");
   }
 

@@ -25,6 +25,9 @@ import dev.mallard.family.claim.ClaimChain;
 import dev.mallard.family.claim.Claims;
 import dev.mallard.family.connect.ChainView;
 import dev.mallard.family.pause.Holds;
+import dev.mallard.family.pause.Part;
+import dev.mallard.family.pause.PauseSession;
+import dev.mallard.family.pause.PauseSwitch;
 import dev.mallard.family.replace.Replacements;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.RsmId;
@@ -34,7 +37,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,8 +95,7 @@ public final class CouncilCommand extends CommandGroup {
                   + "\", which has no council:")
               + (" its administrator can use `mallard council call` with "
                   + String.join(", ", REPLACEMENT_CALLS)
-                  + ", "
-                  + CouncilCall.CANCEL));
+                  + (", " + CouncilCall.HOLD + ", " + CouncilCall.CANCEL)));
     }
 
     /** Returns the selected chain, of any family. Without {@code --at}, EVM chains come first. */
@@ -208,6 +212,7 @@ public final class CouncilCommand extends CommandGroup {
     return runAction(
         at,
         options,
+        OptionalLong.empty(),
         (chain, council, wallet) -> {
           AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
           return council.planProposal(wallet, call, calls.encode(call, arguments(what), true));
@@ -250,16 +255,43 @@ public final class CouncilCommand extends CommandGroup {
       Optional<Holds> holds = Families.of(file).pauses().holds();
       if (holds.isPresent()) {
         RsmId remote = remoteId(what.getLast(), file);
-        return options
-            .execute(holds.get().planHold(file, options.openAccount(), remote))
-            .exitCode();
+        AccountKey key = options.openAccount();
+        TransactionOptions.Result end = options.execute(holds.get().planHold(file, key, remote));
+        if (end.isDone()) {
+          printPauseEnd(file, key, call, arguments(what));
+        }
+        return end.exitCode();
       }
     }
     try (DeployedChain chain = DeployedChain.connect(at.chain())) {
       AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
       String data = calls.encode(call, arguments(what), false);
-      TransactionPlan plan = calls.planCall(Wallet.open(chain.chain(), options.open()), call, data);
-      return options.execute(plan).exitCode();
+      AccountKey key = options.openAccount();
+      Wallet wallet = Wallet.open(chain.chain(), key.secp256k1());
+      TransactionOptions.Result end = options.execute(calls.planCall(wallet, call, data));
+      if (end.isDone()) {
+        printPauseEnd(chain.file(), key, call, arguments(what));
+      }
+      return end.exitCode();
+    }
+  }
+
+  /** Prints the new end of a pause, if the executed call has prolonged one. */
+  private void printPauseEnd(
+      ChainDescriptor file, AccountKey key, CouncilCall call, List<String> arguments) {
+    if (!call.function().equals("prolongPause")) {
+      return;
+    }
+    List<Part> parts =
+        Stream.of(Part.values()).filter(part -> part.toString().equals(call.contract())).toList();
+    try (PauseSession session = Families.of(file).pauses().open(file, key)) {
+      for (PauseSwitch pauseSwitch : session.switches(parts)) {
+        if (pauseSwitch.remote() == Long.parseUnsignedLong(arguments.getFirst())) {
+          println(pauseSwitch.state());
+        }
+      }
+    } catch (IOException unreadable) {
+      warn("the pause was prolonged, but its end could not be read: " + unreadable.getMessage());
     }
   }
 
@@ -373,6 +405,7 @@ public final class CouncilCommand extends CommandGroup {
     return runAction(
         at,
         options,
+        OptionalLong.of(id),
         (chain, council, wallet) -> {
           Proposal proposal = council.proposal(id);
           if (proposal.isMade()) {
@@ -396,15 +429,22 @@ public final class CouncilCommand extends CommandGroup {
         throws IOException;
   }
 
-  private int runAction(ChainSelection at, TransactionOptions options, CouncilAction action)
+  /** Runs an action; {@code proposal} is the number of the proposal that it may execute. */
+  private int runAction(
+      ChainSelection at, TransactionOptions options, OptionalLong proposal, CouncilAction action)
       throws IOException {
-
     try (DeployedChain chain = DeployedChain.connect(at.chain())) {
       CouncilClient council = CouncilClient.open(chain);
-      Wallet wallet = Wallet.open(chain.chain(), options.open());
+      AccountKey key = options.openAccount();
+      Wallet wallet = Wallet.open(chain.chain(), key.secp256k1());
       TransactionPlan plan = action.plan(chain, council, wallet);
       TransactionOptions.Result end = options.execute(plan);
       if (end.isDone()) {
+        if (proposal.isPresent()) {
+          council
+              .executedCall(proposal.getAsLong())
+              .ifPresent(made -> printPauseEnd(chain.file(), key, made.call(), made.arguments()));
+        }
         println("Follow the proposal with `mallard council show`.");
       }
       return end.exitCode();

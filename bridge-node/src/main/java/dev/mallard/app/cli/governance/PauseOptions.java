@@ -9,11 +9,12 @@ import dev.mallard.config.input.PastedText;
 import dev.mallard.family.Families;
 import dev.mallard.family.chain.ChainDescriptor;
 import dev.mallard.family.chain.Plan;
+import dev.mallard.family.claim.ClaimChain;
+import dev.mallard.family.claim.Payout;
 import dev.mallard.family.pause.Part;
 import dev.mallard.family.pause.PauseSession;
 import dev.mallard.family.pause.PauseSwitch;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +97,7 @@ final class PauseOptions extends CommandSupport {
     AccountKey key = options.openAccount();
     for (ChainDescriptor file : selected) {
       try (PauseSession session = Families.of(file).pauses().open(file, key)) {
-        apply(pauses, file.id(), session);
+        apply(pauses, file, session);
       } catch (IOException failure) {
         fail("chain " + file.id() + ": " + failure.getMessage());
       }
@@ -122,7 +123,8 @@ final class PauseOptions extends CommandSupport {
     return able;
   }
 
-  private void apply(boolean pauses, RsmId chain, PauseSession session) throws IOException {
+  private void apply(boolean pauses, ChainDescriptor file, PauseSession session)
+      throws IOException {
     List<PauseSwitch> changed = new ArrayList<>();
     boolean isAnySelected = false;
     for (PauseSwitch pauseSwitch : switches(pauses, session)) {
@@ -155,7 +157,10 @@ final class PauseOptions extends CommandSupport {
       }
     }
     if (!isAnySelected) {
-      println("There is no pause to end on chain " + chain + ".");
+      println("There is no pause to end on chain " + file.id() + ".");
+    }
+    if (!pauses) {
+      warnOfPayouts(file, changed.stream().filter(PauseSwitch::holdsPayouts).toList());
     }
     Plan plan = session.plan();
     if (pauses && !plan.descriptions().isEmpty()) {
@@ -169,6 +174,36 @@ final class PauseOptions extends CommandSupport {
       for (PauseSwitch element : changed) {
         println(element.state());
       }
+    }
+  }
+
+  /**
+   * Warns of the payouts that the end of a pause sets free. It reads only the paying chain, and a
+   * failure to list them does not keep the guardian from resuming.
+   */
+  private void warnOfPayouts(ChainDescriptor file, List<PauseSwitch> resumed) {
+    if (resumed.isEmpty()) {
+      return;
+    }
+    String advice =
+        ". Once the pause ends, any account can release those that are due. After a forgery,"
+            + " cancel the forged ones first: see `mallard release --list` and docs/SECURITY.md";
+    try (ClaimChain chain = Families.of(file).claims().open(file, Optional.empty())) {
+      List<Payout> waiting = chain.payouts().waiting();
+      for (PauseSwitch pauseSwitch : resumed) {
+        long count =
+            waiting.stream().filter(payout -> payout.remote() == pauseSwitch.remote()).count();
+        if (count > 0) {
+          warn(
+              (count + (count == 1 ? " delayed payout" : " delayed payouts"))
+                  + (" from chain " + pauseSwitch.remote() + (count == 1 ? " waits" : " wait"))
+                  + (" on chain " + file.id() + advice));
+        }
+      }
+    } catch (IOException unreadable) {
+      warn(
+          ("the delayed payouts on chain " + file.id() + " could not be counted (")
+              + (unreadable.getMessage() + ")" + advice));
     }
   }
 

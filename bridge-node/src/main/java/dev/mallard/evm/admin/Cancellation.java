@@ -1,0 +1,94 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.evm.client.ContractViews.callView;
+
+import dev.mallard.evm.admin.CouncilCall.Invocation;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Erc20Metadata;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The payouts that a call of {@code TokenBridge.cancel} or {@code cancelRange} would cancel now. It
+ * reads no logs, so it works with any RPC.
+ *
+ * @param effects one clause for each payout or group of payouts; empty if the call cancels none
+ * @param coversFuture whether the call names numbers that no payout has had yet
+ */
+record Cancellation(List<String> effects, boolean coversFuture) {
+  private static final int LISTED_MAX = 20;
+  private static final int READ_MAX = 200;
+
+  Cancellation {
+    effects = List.copyOf(effects);
+  }
+
+  /** Returns empty for any other call. */
+  static Optional<Cancellation> read(DeployedChain chain, Invocation invocation)
+      throws IOException {
+    String name = invocation.call().name();
+    if (!name.equals(CouncilCall.CANCEL) && !name.equals(CouncilCall.CANCEL_RANGE)) {
+      return Optional.empty();
+    }
+    List<BigInteger> values = invocation.arguments().stream().map(BigInteger::new).toList();
+    return Optional.of(
+        name.equals(CouncilCall.CANCEL)
+            ? read(chain, Optional.empty(), values.getFirst(), values.getFirst())
+            : read(chain, Optional.of(values.getFirst()), values.get(1), values.getLast()));
+  }
+
+  private static Cancellation read(
+      DeployedChain chain, Optional<BigInteger> remote, BigInteger first, BigInteger last)
+      throws IOException {
+    BigInteger newest = callView(chain.bridge().delayedCount());
+    BigInteger end = last.min(newest);
+    List<String> effects = new ArrayList<>();
+    int found = 0;
+    BigInteger number = first;
+    for (int read = 0; read < READ_MAX && number.compareTo(end) <= 0; read++) {
+      var payout = callView(chain.bridge().delayed(number));
+      BigInteger amount = payout.component5();
+      if (amount.signum() != 0 && remote.map(payout.component4()::equals).orElse(true)) {
+        found++;
+        if (found <= LISTED_MAX) {
+          BridgeAddress token = BridgeAddress.fromHex(payout.component1());
+          effects.add(
+              ("it cancels payout " + number + " from chain " + payout.component4() + ": ")
+                  + (Erc20Metadata.describe(chain, token, amount) + " to " + payout.component3()));
+        }
+      }
+      number = number.add(BigInteger.ONE);
+    }
+    if (found > LISTED_MAX) {
+      effects.add("it cancels " + (found - LISTED_MAX) + " more");
+    }
+    if (number.compareTo(end) <= 0) {
+      effects.add("it cancels that chain's payouts among the numbers " + number + " to " + end);
+    }
+    return new Cancellation(effects, last.compareTo(newest) > 0 && first.compareTo(last) <= 0);
+  }
+
+  /**
+   * Refuses a range that would only restart the notice. A council's call executes later, so it may
+   * name payouts that the forgers have yet to deliver.
+   */
+  void verifyRange(String subject, boolean isByCouncil, Consumer<String> warnings)
+      throws IOException {
+    if (isByCouncil && coversFuture) {
+      warnings.accept(
+          subject
+              + (effects.isEmpty() ? " matches no waiting payout yet. It" : " also")
+              + " cancels the payouts that get its numbers before it executes, even genuine ones");
+    } else if (effects.isEmpty()) {
+      throw new IOException(
+          subject
+              + " matches no waiting payout from that chain, and would only restart the notice:"
+              + " FIRST and LAST are payout numbers, as `mallard release --list` shows them");
+    }
+  }
+}
