@@ -195,6 +195,18 @@ test('the network view shows the coverage of the node’s own chain', async () =
   await close(page);
 });
 
+test('the form words a long wait as the rate limit’s warning does', async () => {
+  const page = await open('#/transfer');
+  await page.route(/\/v1\/quote/, async (route) => {
+    const quote = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...quote, limitSeconds: 527_798 } });
+  });
+  await page.getByLabel('Amount').fill('1200');
+  await page.getByText('6 days and 3 hours, because of the rate limit').waitFor(PATIENCE);
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await close(page);
+});
+
 test('the form promises no time while a message is overdue, and adds a rate limit’s wait', async (t) => {
   t.after(() => (node.settings.isOverdue = false));
   const page = await open('#/transfer?amount=1200');

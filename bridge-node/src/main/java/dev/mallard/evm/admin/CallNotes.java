@@ -28,19 +28,6 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
     return read(token -> Erc20Metadata.readOrUnknown(chain, token), contract, data);
   }
 
-  /** Like {@link #read}, and also lists the payouts that the call would cancel now. */
-  static CallNotes readForPlan(DeployedChain chain, String contract, byte[] data)
-      throws IOException {
-    CallNotes notes = read(chain, contract, data);
-    List<String> effects = new ArrayList<>(notes.permanentEffects());
-    Optional<CouncilCall.Invocation> invocation = CouncilCall.read(contract, data);
-    if (invocation.isPresent()) {
-      Cancellation.read(chain, invocation.get())
-          .ifPresent(found -> effects.addAll(found.effects()));
-    }
-    return new CallNotes(notes.amounts(), effects);
-  }
-
   /** Returns the notes on a call, with the symbols and decimals that {@code tokens} supplies. */
   public static CallNotes read(
       Function<BridgeAddress, TokenMetadata> tokens, String contract, byte[] data) {
@@ -61,6 +48,19 @@ public record CallNotes(String amounts, List<String> permanentEffects) {
               " (" + Amounts.gwei(new BigInteger(arguments.get(1))) + " per gas)", effects);
       default -> new CallNotes("", effects);
     };
+  }
+
+  /** Like {@link #read}, and also lists the payouts that the call would cancel now. */
+  static CallNotes readForPlan(DeployedChain chain, String contract, byte[] data)
+      throws IOException {
+    CallNotes notes = read(chain, contract, data);
+    List<String> effects = new ArrayList<>(notes.permanentEffects());
+    Optional<CouncilCall.Invocation> invocation = CouncilCall.read(contract, data);
+    if (invocation.isPresent()) {
+      Cancellation.read(chain, invocation.get())
+          .ifPresent(found -> effects.addAll(found.effects()));
+    }
+    return new CallNotes(notes.amounts(), effects);
   }
 
   private static CallNotes ofLimit(
